@@ -29,12 +29,9 @@ public static class HandApplied
     /// <summary>The stored resource as what is desired; null when it does not fit its kind: it was stored before the schema of today.</summary>
     public static DesiredResource? Desired(KubeObject live) => Known.GetValue(live, static stored => new Reading(Read(WithWishes(stored, WithSpec(stored, Spec(stored)))))).Resource;
 
-    /// <summary>Whether the same is desired of the object under other metadata.</summary>
-    public static bool IsSameUnder(JsonElement metadata, KubeObject live)
-    {
-        var annotations = Fields.Find(metadata, "annotations"u8);
-        return Array.TrueForAll(Wishes, name => live.Annotation(name) == (annotations.ValueKind == JsonValueKind.Object && annotations.TryGetProperty(name, out var wish) ? wish.GetString() : null));
-    }
+    /// <summary>Whether the same is desired of a spec under both.</summary>
+    public static bool HaveSameWishes(ResourceMetadata one, ResourceMetadata other) =>
+        Array.TrueForAll(Wishes, name => one.Annotations.GetValueOrDefault(name) == other.Annotations.GetValueOrDefault(name));
 
     /// <summary>A worker took it on as it is stored; what is made from it is looked after since.</summary>
     public static bool IsTakenOn(KubeObject live) => Is(live) && live.Annotation(Marks.DesiredHash) is { } hash && hash == Desired(live)?.Hash;

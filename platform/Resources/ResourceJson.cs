@@ -8,18 +8,14 @@ public static class ResourceJson
 {
     public static JsonSerializerOptions Options { get; } = Create();
 
-    // Null in a field that has no null would reach rules that rely on it.
-    private static readonly JsonSerializerOptions WithoutNulls = CreateWithoutNulls();
+    /// <summary>For rules: null in a field that has no null would reach those that rely on it.</summary>
+    public static JsonSerializerOptions WithoutNulls { get; } = CreateWithoutNulls();
 
     /// <exception cref="JsonException">A value does not fit its type; manifests are checked against the schema before.</exception>
     public static Resource Read(ResourceKind kind, JsonElement json) => (Resource)json.Deserialize(kind.ClrType, Options)!;
 
     public static T Read<T>(JsonElement json)
         where T : Resource => json.Deserialize<T>(Options)!;
-
-    /// <summary>The metadata of an object, whatever else is in it.</summary>
-    /// <exception cref="JsonException">A value does not fit its type.</exception>
-    public static ResourceMetadata ReadMetadata(JsonElement json) => json.Deserialize<Labelled>(WithoutNulls)!.Metadata;
 
     /// <summary>For rules, which also judge what is at odds with the schema.</summary>
     /// <param name="misfit">Path of the value that does not fit its type, <c>$.spec.partitions</c>; empty when all fit.</param>
@@ -71,10 +67,5 @@ public static class ResourceJson
         var options = new JsonSerializerOptions(Options) { RespectNullableAnnotations = true };
         options.MakeReadOnly(populateMissingResolver: true);
         return options;
-    }
-
-    private sealed record Labelled
-    {
-        public ResourceMetadata Metadata { get; init; } = new();
     }
 }

@@ -14,9 +14,14 @@ public abstract class SchemaNode
     /// <param name="properties">In the order in which they are declared.</param>
     public sealed class Object(ImmutableArray<SchemaProperty> properties) : SchemaNode
     {
+        private readonly Dictionary<string, SchemaProperty> _byName = properties.ToDictionary(property => property.Name, StringComparer.Ordinal);
+
         public ImmutableArray<SchemaProperty> Properties { get; } = properties;
 
-        public SchemaProperty? Find(string name) => Properties.FirstOrDefault(property => property.Name == name);
+        /// <summary>Names of those that must be given.</summary>
+        public ImmutableArray<string> Required { get; } = [.. properties.Where(property => property.IsRequired).Select(property => property.Name)];
+
+        public SchemaProperty? Find(string name) => _byName.GetValueOrDefault(name);
 
         public SchemaProperty? Find(JsonProperty field)
         {

@@ -43,8 +43,7 @@ public sealed class AdmissionReviewer(Func<INeighbours> neighbours, UpdatePrevie
         var buffer = ArrayPool<byte>.Shared.Rent((int)review.Length);
         try
         {
-            review.CopyTo(buffer);
-            var known = KnownParts.LeaveOut(buffer.AsSpan(0, (int)review.Length), neighbours, out var length);
+            var known = KnownParts.LeaveOut(review, neighbours, buffer, out var length);
             using var document = JsonDocument.Parse(buffer.AsMemory(0, length), new JsonDocumentOptions { MaxDepth = MaximumDepth });
             var (request, problem) = ReviewParser.Read(document.RootElement, known);
             return request is null ? Refuse(400, problem!) : answer(request);

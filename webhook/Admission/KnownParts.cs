@@ -1,38 +1,38 @@
+using System.Buffers;
 using System.Text.Json;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>
 /// What need not be read of a review, for it is known. With every update API servers send the stored object as well, byte for byte as a watch told of it, and
-/// most updates change nothing but metadata. Reading JSON is most of what a review costs. Immutable.
+/// an update changes few of its fields. Reading JSON is most of what a review costs. Immutable.
 /// </summary>
 /// <param name="Old">The stored object; null when the review has another one, or that is not known here.</param>
-/// <param name="IsAllButMetadata">Whether the new object differs from it in metadata alone.</param>
-/// <param name="HasSameAnnotations">Whether it has the same annotations as well.</param>
-internal sealed record KnownParts(StoredResource? Old, bool IsAllButMetadata, bool HasSameAnnotations)
+/// <param name="New">The new object, whose structure has no fault that the stored one has not; null when it is still to be read.</param>
+/// <param name="NewJson">Its bytes in the review, and valid as long as that.</param>
+internal sealed record KnownParts(StoredResource? Old, Resource? New, ReadOnlySequence<byte> NewJson)
 {
-    public static KnownParts None { get; } = new(null, false, false);
+    public static KnownParts None { get; } = new(null, null, default);
 
-    /// <param name="review">Is left without those parts.</param>
+    /// <param name="rest">As long as the review at least; gets what is left of it without those parts.</param>
     /// <param name="length">In bytes, of what is left.</param>
-    public static KnownParts LeaveOut(Span<byte> review, INeighbours neighbours, out int length)
+    public static KnownParts LeaveOut(ReadOnlySequence<byte> review, INeighbours neighbours, Span<byte> rest, out int length)
     {
-        length = review.Length;
+        review.CopyTo(rest);
+        length = (int)review.Length;
         try
         {
-            var search = new KnownSearch(review, neighbours);
-            search.Run();
-            if (search.Old is not { } old)
+            var search = new KnownSearch(rest[..length], neighbours);
+            if (!search.Run())
                 return None;
             // From the end to the start: each moves what follows it.
-            length = Replace(review, old, "null"u8);
-            if (search.BehindMetadata is not { } same)
-                return new KnownParts(search.Stored, false, false);
-            length = Replace(review[..length], same, "}"u8);
-            if (search.Annotations is { } annotations)
-                length = Replace(review[..length], annotations, "null"u8);
-            return new KnownParts(search.Stored, true, search.Annotations is not null);
+            length = Blank(rest[..length], search.OldPlace);
+            if (search.New is not null)
+                length = Blank(rest[..length], search.NewPlace);
+            var (start, size) = search.NewPlace.GetOffsetAndLength((int)review.Length);
+            return new KnownParts(search.Stored, search.New, review.Slice(start, size));
         }
         catch (Exception failure) when (failure is JsonException or InvalidOperationException)
         {
@@ -41,8 +41,10 @@ internal sealed record KnownParts(StoredResource? Old, bool IsAllButMetadata, bo
         }
     }
 
-    private static int Replace(Span<byte> review, Range part, ReadOnlySpan<byte> token)
+    /// <param name="part">An object with a field at least.</param>
+    private static int Blank(Span<byte> review, Range part)
     {
+        var token = "null"u8;
         token.CopyTo(review[part]);
         var rest = review[part.End..];
         rest.CopyTo(review[(part.Start.Value + token.Length)..]);

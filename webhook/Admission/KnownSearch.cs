@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using System.Text.Json;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -13,92 +12,94 @@ internal ref struct KnownSearch(ReadOnlySpan<byte> review, INeighbours neighbour
     /// <summary>What is stored under the name.</summary>
     public StoredResource? Stored { get; private set; }
 
-    /// <summary>The old object, where it is the stored one.</summary>
-    public Range? Old { get; private set; }
+    /// <summary>The new object; null where <see cref="UpdateReader"/> gave up.</summary>
+    public Resource? New { get; private set; }
 
-    /// <summary>The annotations of the new object, where they are as stored: kubectl keeps a copy of the whole manifest there.</summary>
-    public Range? Annotations { get; private set; }
+    public Range NewPlace { get; private set; }
 
-    /// <summary>All that follows the metadata of the new object, where it is as stored.</summary>
-    public Range? BehindMetadata { get; private set; }
+    public Range OldPlace { get; private set; }
 
-    /// <exception cref="JsonException">The review is no JSON.</exception>
+    /// <returns>Whether the old object is the stored one.</returns>
+    /// <exception cref="JsonException">The review is no JSON, or a value does not fit its type.</exception>
     /// <exception cref="InvalidOperationException">It holds text that is not Unicode.</exception>
-    public void Run()
+    public bool Run()
     {
-        var (isRequest, kind, @namespace, name) = (false, "", "", "");
-        while (_json.Read())
+        if (!_json.EnterObject())
+            return false;
+        var isFound = false;
+        while (_json.ReadName() is { } field)
         {
-            if (!_json.IsProperty || _json.Depth > 2)
-                continue;
-            if (_json.Depth == 1)
-                (isRequest, Old) = (_json.IsNamed("request"u8), null);
-            else if (!isRequest)
-                continue;
-            else if (_json.IsNamed("kind"u8))
-                kind = ReadKind();
-            else if (_json.IsNamed("namespace"u8))
-                @namespace = _json.ReadText() ?? "";
-            else if (_json.IsNamed("name"u8))
-                name = _json.ReadText() ?? "";
-            else if (_json.IsNamed("oldObject"u8))
-                FindOld();
-            else if (_json.IsNamed("object"u8) && !FindNew(kind, @namespace, name))
-                return;
+            if (field != "request")
+                _json.Skip();
+            else if (isFound || !(isFound = _json.EnterObject() && FindNew() && FindOld()))
+                return false;
         }
+
+        return isFound;
+    }
+
+    /// <returns>False when nothing is known under the name.</returns>
+    private bool FindNew()
+    {
+        var (kind, @namespace, name) = ("", "", "");
+        while (_json.ReadName() is { } field)
+        {
+            if (field == "object")
+                return ResourceKinds.Find(kind) is { } known && ResourceKey.TryOf(kind, @namespace, name) is { } key && ReadNew(known, key);
+            if (field == "kind")
+                kind = ReadKind();
+            else if (field == "namespace")
+                @namespace = _json.ReadText();
+            else if (field == "name")
+                name = _json.ReadText();
+            else
+                _json.Skip();
+        }
+
+        return false;
     }
 
     private string ReadKind()
     {
-        if (!_json.Read() || !_json.IsObject)
-            return "";
+        if (!_json.EnterObject())
+            return _json.ReadText();
         var kind = "";
-        while (_json.Read() && _json.Depth > 2)
-        {
-            if (_json.IsProperty && _json.IsNamed("kind"u8))
-                kind = _json.ReadText() ?? "";
-        }
-
+        while (_json.ReadName() is { } field)
+            kind = (field, _json.ReadText()) is ("kind", var text) ? text : kind;
         return kind;
     }
 
-    private void FindOld()
+    private bool ReadNew(ResourceKind kind, ResourceKey key)
     {
-        if (Stored is { Object.Json: var stored })
-            Old = _json.StepOver(JsonMarshal.GetRawUtf8Value(stored), "null"u8);
-    }
-
-    /// <returns>False when nothing is known under the name.</returns>
-    private bool FindNew(string kind, string @namespace, string name)
-    {
-        (Old, Annotations, BehindMetadata) = (null, null, null);
-        Stored = ResourceKinds.Find(kind) is not null && ResourceKey.TryOf(kind, @namespace, name) is { } key ? neighbours.Stored(key) : null;
-        if (Stored is not { Object.Json: var stored })
+        if ((Stored = neighbours.Stored(key)) is null)
             return false;
-        var metadata = stored.GetProperty("metadata");
-        ReadOnlySpan<byte> all = JsonMarshal.GetRawUtf8Value(stored), part = JsonMarshal.GetRawUtf8Value(metadata);
-        all.Overlaps(part, out var start);
-        if (!_json.Rest.StartsWith(all[..start]))
-            return true;
-        while (!_json.IsProperty || !_json.IsNamed("metadata"u8))
-            _json.Read();
-        if (_json.Read() && _json.IsObject)
+        var start = _json;
+        if ((New = UpdateReader.Read(ref _json, kind, Stored)) is null)
         {
-            ReadMetadata(metadata);
-            BehindMetadata = _json.StepOver(all[(start + part.Length)..], "}"u8);
+            _json = start;
+            _json.Skip();
         }
 
+        NewPlace = start.Position.._json.Position;
         return true;
     }
 
-    private void ReadMetadata(JsonElement stored)
+    /// <summary>Of equal fields the last counts: nothing may be said anew behind the objects.</summary>
+    private bool FindOld()
     {
-        while (_json.Read() && _json.IsProperty)
+        if (_json.ReadName() != "oldObject")
+            return false;
+        var start = _json.Position;
+        if (!_json.StepOver(Stored!.Object.Json))
+            return false;
+        OldPlace = start.._json.Position;
+        while (_json.ReadName() is { } field)
         {
-            if (_json.IsNamed("annotations"u8) && stored.TryGetProperty("annotations"u8, out var annotations))
-                Annotations = _json.StepOver(JsonMarshal.GetRawUtf8Value(annotations), "null"u8);
-            if (_json.IsProperty)
-                _json.Skip();
+            if (field is "kind" or "object" or "oldObject")
+                return false;
+            _json.Skip();
         }
+
+        return true;
     }
 }

@@ -18,7 +18,7 @@ internal static class ResourceReader
 
     /// <summary>The resource as it will be, and the violations of its structure: null when they are such that nothing can be read.</summary>
     public static (Resource? Resource, ImmutableArray<Violation> Violations) ReadNew(ResourceKind kind, ReviewRequest request) =>
-        request.Known is { Old.Resource: var stored, IsAllButMetadata: true } ? Relabelled(stored, kind, request) : Read(kind, request, request.Object);
+        request.Known.New is { } read ? (Named(read, kind, request), []) : Read(kind, request, request.Object);
 
     /// <inheritdoc cref="ReadNew"/>
     public static (Resource? Resource, ImmutableArray<Violation> Violations) Read(ResourceKind kind, ReviewRequest request, JsonElement json)
@@ -41,20 +41,6 @@ internal static class ResourceReader
     public static Resource? ReadOld(ResourceKind kind, ReviewRequest request) =>
         request.Known.Old is { Resource: var stored } ? Named(stored, kind, request)
         : request.OldObject.ValueKind == JsonValueKind.Object && ResourceJson.TryRead(kind, request.OldObject, out _) is { } old ? Named(old, kind, request) : null;
-
-    /// <summary>Its structure is what it was. Metadata is the API server's, which nobody checks here.</summary>
-    private static (Resource?, ImmutableArray<Violation>) Relabelled(Resource stored, ResourceKind kind, ReviewRequest request)
-    {
-        try
-        {
-            var metadata = ResourceJson.ReadMetadata(request.Object);
-            return (Named(stored with { Metadata = request.Known.HasSameAnnotations ? metadata with { Annotations = stored.Metadata.Annotations } : metadata }, kind, request), []);
-        }
-        catch (JsonException misfit)
-        {
-            return (null, [Refusal(misfit.Path ?? "", "does not fit the schema of the kind")]);
-        }
-    }
 
     /// <summary>The request says kind and namespace for sure; an object need not.</summary>
     private static Resource Named(Resource resource, ResourceKind kind, ReviewRequest request) => resource with

@@ -46,7 +46,7 @@ internal sealed record ReviewRequest
     /// <summary>By what name the writer owns fields; empty where the request has none.</summary>
     public required string FieldManager { get; init; }
 
-    /// <summary>Undefined where there is none. Holds no more than metadata where the rest is known.</summary>
+    /// <summary>Undefined where there is none, and where it is among the known parts.</summary>
     public required JsonElement Object { get; init; }
 
     /// <summary>Undefined where there is none.</summary>

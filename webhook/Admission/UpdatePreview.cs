@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using System.Text.Json;
@@ -20,14 +21,10 @@ public sealed class UpdatePreview(Func<ObservedState?> observe, ILogger<UpdatePr
     /// <summary>Knows nothing, and tells nothing.</summary>
     public static UpdatePreview None { get; } = new(static () => null, NullLogger<UpdatePreview>.Instance);
 
-    /// <summary>Of the update of a cluster.</summary>
-    internal ImmutableArray<string> Of(ReviewRequest request)
-    {
-        if (request.Known is not { Old.Object: var stored, IsAllButMetadata: true })
-            return Tell(observed => Between(request.Known.Old?.Object ?? Cluster(request.OldObject), Cluster(request.Object), observed));
-        var metadata = request.Object.GetProperty("metadata");
-        return request.Known.HasSameAnnotations || HandApplied.IsSameUnder(metadata, stored) ? [] : Tell(observed => Between(stored, Relabelled(stored, metadata), observed));
-    }
+    /// <summary>Of the update of a cluster. A worker is told nothing: it writes what was planned.</summary>
+    internal ImmutableArray<string> Of(ReviewRequest request) => request.FieldManager == Marks.FieldManager || IsSameDesired(request.Known)
+        ? []
+        : Tell(observed => Between(request.Known.Old?.Object ?? Cluster(request.OldObject), Wanted(request), observed));
 
     /// <summary>Of another number of brokers.</summary>
     internal ImmutableArray<string> OfScale(ResourceKey cluster, int brokers) => Tell(observed =>
@@ -57,12 +54,12 @@ public sealed class UpdatePreview(Func<ObservedState?> observe, ILogger<UpdatePr
     /// <summary>A copy: the request lives no longer than its answer.</summary>
     private static KubeObject Cluster(JsonElement json) => KubeObject.Of(ResourceKinds.Clusters, json.Clone());
 
-    private static KubeObject Relabelled(KubeObject stored, JsonElement metadata)
-    {
-        var json = stored.ToNode();
-        json["metadata"] = JsonObject.Create(metadata)!.DeepClone();
-        return KubeObject.Of(stored.Key.Type, json);
-    }
+    private static KubeObject Wanted(ReviewRequest request) =>
+        request.Known.New is null ? Cluster(request.Object) : KubeObject.Of(ResourceKinds.Clusters, JsonElement.Parse(request.Known.NewJson.ToArray()));
+
+    /// <summary>What <see cref="UpdateReader"/> found unchanged is one object in both.</summary>
+    private static bool IsSameDesired(KnownParts known) =>
+        known is { Old.Resource: KafkaCluster old, New: KafkaCluster wanted } && ReferenceEquals(old.Spec, wanted.Spec) && HandApplied.HaveSameWishes(old.Metadata, wanted.Metadata);
 
     private static KubeObject Scaled(KubeObject live, int brokers)
     {

@@ -38,7 +38,8 @@ public sealed class StoredBytesTests(ModernJudgedServer server)
         {
             var stored = new StoredNeighbours(ObservedState.Unknown with { Objects = caches.Observe() });
             await server.Api.ApplyAsync(Topic(++write), new ApplyOptions("author"), default);
-            return recorder.Last is { } review && KnownParts.LeaveOut(review, stored, out _).IsAllButMetadata;
+            return recorder.Last is { } review && KnownParts.LeaveOut(new(review), stored, new byte[review.Length], out _) is { Old.Resource: KafkaTopic old, New: KafkaTopic read }
+                && ReferenceEquals(old.Spec, read.Spec);
         }, "a review with the object that the watch told of");
 
         (await server.Kubectl.RunAsync(default, "delete", "validatingwebhookconfiguration", "recorder")).MustSucceed();

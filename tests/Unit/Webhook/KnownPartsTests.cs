@@ -21,36 +21,43 @@ public sealed class KnownPartsTests
     private readonly World _world = new World().HasStored(Cluster).IsTakenOn(World.OrdersCluster).HasNodesOf(Cluster);
 
     [Fact]
-    public void Of_new_labels_nothing_else_is_read()
+    public void Both_objects_are_left_out()
     {
-        var review = Encoding.UTF8.GetBytes(Relabelled());
+        var (known, rest) = LeaveOut(Respecified());
 
-        var known = KnownParts.LeaveOut(review, new StoredNeighbours(_world.Observed), out var length);
-
-        Assert.Equal((true, true), (known.IsAllButMetadata, known.HasSameAnnotations));
         Assert.Equal(World.OrdersCluster, known.Old?.Resource.Key);
-        Assert.DoesNotContain("\"spec\":", Encoding.UTF8.GetString(review.AsSpan(0, length)), StringComparison.Ordinal);
+        Assert.Equal("72", Assert.IsType<KafkaCluster>(known.New).Spec.Config["log.retention.hours"].Text);
+        Assert.Contains($"\"object\":{Encoding.UTF8.GetString(known.NewJson)},\"oldObject\"", Respecified(), StringComparison.Ordinal);
+        Assert.EndsWith("\"object\":null,\"oldObject\":null,\"dryRun\":false}}", rest, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Of_a_new_spec_it_is_read_alone()
+    public void New_object_with_a_fault_stays()
     {
-        var review = Encoding.UTF8.GetBytes(Respecified());
+        var (known, rest) = LeaveOut(Update(json => json["spec"]!["borkers"] = 3));
 
-        var known = KnownParts.LeaveOut(review, new StoredNeighbours(_world.Observed), out var length);
-
-        Assert.False(known.IsAllButMetadata);
-        Assert.Equal(World.OrdersCluster, known.Old?.Resource.Key);
-        Assert.EndsWith("\"oldObject\":null,\"dryRun\":false}}", Encoding.UTF8.GetString(review.AsSpan(0, length)), StringComparison.Ordinal);
+        Assert.Null(known.New);
+        Assert.Contains("\"borkers\":3", rest, StringComparison.Ordinal);
+        Assert.EndsWith("\"oldObject\":null,\"dryRun\":false}}", rest, StringComparison.Ordinal);
     }
 
     [Fact]
     public void What_was_stored_meanwhile_is_not_known()
     {
-        var review = Encoding.UTF8.GetBytes(Relabelled());
+        var review = Relabelled();
         _world.Edit(key => key.Type == ResourceKinds.Clusters, json => json["metadata"]!["resourceVersion"] = "4712");
 
-        Assert.Equal((KnownParts.None, review.Length), (KnownParts.LeaveOut(review, new StoredNeighbours(_world.Observed), out var length), length));
+        Assert.Equal((KnownParts.None, review), LeaveOut(review));
+    }
+
+    [Theory]
+    [InlineData("kubectl", true)]
+    [InlineData(Marks.FieldManager, false)]
+    public void All_but_workers_are_told_what_restarts(string fieldManager, bool isTold)
+    {
+        var review = Respecified().Replace("\"dryRun\":false", $"\"options\":{{\"fieldManager\":\"{fieldManager}\"}}", StringComparison.Ordinal);
+
+        Assert.Equal(isTold, Reviews.Answer(review, _world.Observed).Text().Contains("this change will restart", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -58,11 +65,12 @@ public sealed class KnownPartsTests
     {
         // Restarts for a certificate that only an annotation names.
         var certified = Update(json => json["metadata"]!["annotations"]![ClusterCertificates.ClientsSecretAnnotation] = "company-ca");
-        var mutator = new ReviewMutator([Relabelled(), Respecified(), certified, Reviews.Delete(Old.Json.GetRawText(), KafkaCluster.KindName)], seed: 7);
+        var scaled = Update(json => json["spec"]!["brokers"]!["replicas"] = 30);
+        var mutator = new ReviewMutator([Relabelled(), Respecified(), certified, scaled, Reviews.Delete(Old.Json.GetRawText(), KafkaCluster.KindName)], seed: 7);
         var observed = _world.Observed;
         var printedOtherwise = observed with { Objects = observed.Objects.SetItem(Old.Key.Type, observed.OfType(Old.Key.Type).SetItem(Old.Key, Indented(Old))) };
 
-        string[] sound = [Relabelled(), Respecified(), certified, .. Doubled()];
+        string[] sound = [Relabelled(), Respecified(), certified, scaled, .. Doubled()];
         foreach (var review in sound.Select(Encoding.UTF8.GetBytes).Concat(Enumerable.Range(0, Rounds).Select(_ => mutator.Next())))
         {
             var (whole, shortened) = (Reviews.Answer(review, printedOtherwise).Text(), Reviews.Answer(review, observed).Text());
@@ -70,18 +78,14 @@ public sealed class KnownPartsTests
         }
     }
 
-    /// <summary>They are shorter than what would stand for them.</summary>
-    [Fact]
-    public void Stored_object_may_have_no_annotations()
-    {
-        var world = new World().HasStored(Cluster);
-        var old = world.Stored(World.OrdersCluster).Json.GetRawText();
-
-        Assert.Contains("\"annotations\":{}", old, StringComparison.Ordinal);
-        Assert.True(Reviews.Answer(Reviews.Update(old, old, KafkaCluster.KindName), world.Observed).IsAllowed());
-    }
-
     private KubeObject Old => _world.Stored(World.OrdersCluster);
+
+    private (KnownParts Known, string Left) LeaveOut(string review)
+    {
+        var bytes = Encoding.UTF8.GetBytes(review);
+        var rest = new byte[bytes.Length];
+        return (KnownParts.LeaveOut(new(bytes), new StoredNeighbours(_world.Observed), rest, out var length), Encoding.UTF8.GetString(rest, 0, length));
+    }
 
     /// <summary>The same, but not in its bytes.</summary>
     private static KubeObject Indented(KubeObject live)
