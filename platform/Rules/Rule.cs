@@ -41,11 +41,17 @@ internal sealed class Rule
     /// <summary>The same rule, also for a policy, which whoever runs the cluster may leave out or change.</summary>
     public Rule InPolicy(params ImmutableArray<CelConstraint> constraints) => new(Info with { Tier = RuleTier.Policy }, _check) { PolicyConstraints = constraints };
 
-    public IEnumerable<Violation> Judge(RuleInput input)
+    /// <summary>What the rules find, in their order. Nearly all of a hundred find nothing, and then nothing is made.</summary>
+    public static List<Violation> Judge(IEnumerable<Rule> rules, RuleInput input)
     {
-        // Nearly all of a hundred rules find nothing, and then nothing is made.
-        var findings = _check(input).ToArray();
-        return findings.Length == 0 ? [] : findings.Select(finding => new Violation(Info.Id, finding.Severity ?? Info.Severity, finding.Path, finding.Type, finding.Found, finding.Detail));
+        var found = new List<Violation>();
+        foreach (var rule in rules)
+        {
+            foreach (var finding in rule._check(input))
+                found.Add(new Violation(rule.Info.Id, finding.Severity ?? rule.Info.Severity, finding.Path, finding.Type, finding.Found, finding.Detail));
+        }
+
+        return found;
     }
 
     /// <summary>What stands against the step both from what is stored and from what was carried out last.</summary>

@@ -55,13 +55,7 @@ public static class RuleSet
         return found.Count == 0 ? Verdict.Clean : new Verdict(Sort(Soften(found, input)));
     }
 
-    private static List<Violation> Find(IEnumerable<Rule> rules, RuleInput input)
-    {
-        var found = new List<Violation>();
-        foreach (var rule in rules)
-            found.AddRange(rule.Judge(input));
-        return [.. Strictness.Apply(found, input)];
-    }
+    private static List<Violation> Find(IEnumerable<Rule> rules, RuleInput input) => [.. Strictness.Apply(Rule.Judge(rules, input), input)];
 
     /// <summary>The old object is judged as an update that changes nothing.</summary>
     private static IEnumerable<Violation> Soften(List<Violation> found, RuleInput input) =>

@@ -35,14 +35,16 @@ internal sealed class Judge(INeighbours neighbours, UpdatePreview preview, TimeP
             return old is null ? Decision.AllowWith($"{request.Kind} {request.Namespace}/{request.Name} could not be read: the rules for deleting were not applied") : Delete(request, old);
         var (resource, problems) = ResourceReader.ReadNew(kind, request);
         // Nobody is refused for what was there before. Most writes have no fault, and then nobody needs to look.
-        ImmutableArray<Violation> before = problems.IsEmpty || request.Operation == Operation.Create ? [] : ResourceReader.Read(kind, request, request.OldObject).Violations;
-        ImmutableArray<Violation> structure = [.. problems.Except(before)];
+        var structure = problems.IsEmpty ? [] : NewAmong(problems, request, kind);
         if (resource is null)
             return new Decision(structure, []);
         var verdict = JointVerdict.Of(RuleSet.Judge(new RuleInput(IsRestored(request, old, resource) ? resource : old, resource, neighbours) { Time = time.GetUtcNow() }), structure);
         var decision = new Decision([.. verdict.Rules, .. verdict.Structure], []);
         return decision.IsAllowed && old is KafkaCluster ? decision with { Notes = preview.Of(request) } : decision;
     }
+
+    private static ImmutableArray<Violation> NewAmong(ImmutableArray<Violation> problems, ReviewRequest request, ResourceKind kind) =>
+        [.. problems.Except(request.Operation == Operation.Create ? [] : ResourceReader.Read(kind, request, request.OldObject).Violations)];
 
     /// <summary>
     /// A worker takes back what a hand changed past Git. What it stores is in force already, so there is no step that a rule could forbid: a volume that was

@@ -25,11 +25,10 @@ internal static class JudgedEvent
                 [.. decision.Violations.Select(violation => violation.RuleId).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)])
             : null;
 
-    private static ResourceKey? KeyOf(ReviewRequest request)
-    {
-        var text = $"{KindOf(request)?.Type.Kind}/{request.Namespace}/{request.Name}";
-        return text.Length <= LongestName && ResourceKey.TryParse(text, out var key) ? key : null;
-    }
+    private static ResourceKey? KeyOf(ReviewRequest request) =>
+        KindOf(request)?.Type.Kind is { } kind && kind.Length + request.Namespace.Length + request.Name.Length + "//".Length <= LongestName
+            ? ResourceKey.TryOf(kind, request.Namespace, request.Name)
+            : null;
 
     private static ResourceKind? KindOf(ReviewRequest request) => request.SubResource switch
     {

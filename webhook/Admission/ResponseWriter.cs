@@ -94,6 +94,8 @@ internal static class ResponseWriter
 
     private static void WriteWarnings(Utf8JsonWriter json, Decision decision)
     {
+        if (decision is { Violations: [], Notes: [] })
+            return;
         var warnings = WarningList.Fit(decision.Violations.Where(violation => violation.Severity == Severity.Warn).Select(violation => violation.ToString()).Concat(decision.Notes));
         if (warnings.IsEmpty)
             return;
@@ -114,6 +116,8 @@ internal static class ResponseWriter
 
     private static void WriteRules(Utf8JsonWriter json, string name, Decision decision, Severity severity)
     {
+        if (decision.Violations.IsEmpty)
+            return;
         var ids = decision.Violations.Where(violation => violation.Severity == severity).Select(violation => violation.RuleId).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
         if (string.Join(',', ids) is { Length: > 0 } text)
             json.WriteString(name, text);

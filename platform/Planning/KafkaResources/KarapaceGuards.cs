@@ -14,7 +14,7 @@ internal static class KarapaceGuards
 
     public static BlockReason? NotServed(Resource resource, INeighbours neighbours)
     {
-        var broken = KarapaceRules.All.SelectMany(rule => rule.Judge(new RuleInput(null, resource, neighbours))).Select(violation => violation.ToString()).Order(StringComparer.Ordinal).ToList();
+        var broken = Rule.Judge(KarapaceRules.All, new RuleInput(null, resource, neighbours)).Select(violation => violation.ToString()).Order(StringComparer.Ordinal).ToList();
         return broken.Count == 0 ? null : new BlockReason(nameof(NotServed), string.Join("; ", broken));
     }
 

@@ -72,7 +72,7 @@ internal static class ExternalServiceRules
         && (known.AddressFamily == AddressFamily.InterNetwork ? bits <= 32 && known.ToString() == address : bits <= 128);
 
     /// <summary>Of a doubled name only the first counts; KC-035 speaks of the rest.</summary>
-    private static IEnumerable<Finding> KeepsClass(KafkaCluster old, KafkaCluster cluster, RuleInput input) => ReferenceEquals(old.Spec, cluster.Spec) ? [] :
+    private static IEnumerable<Finding> KeepsClass(KafkaCluster old, KafkaCluster cluster, RuleInput input) => ReferenceEquals(old.Spec.Listeners, cluster.Spec.Listeners) ? [] :
         from before in ListenerRules.Of(old).DistinctBy(entry => entry.Listener.Name)
         where before.Listener.Type is ListenerType.LoadBalancer
         from after in ListenerRules.Of(cluster).DistinctBy(entry => entry.Listener.Name)

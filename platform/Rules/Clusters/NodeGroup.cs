@@ -53,11 +53,14 @@ internal sealed record NodeGroup(string Noun, NodeRole Role, FieldPath Path)
     ];
 
     /// <summary>The groups that both have, as they were and as they will be. Of one that is the very same no rule can find a difference.</summary>
-    public static IEnumerable<(NodeGroup Old, NodeGroup New)> Pairs(KafkaCluster old, KafkaCluster cluster) => ReferenceEquals(old.Spec, cluster.Spec) ? [] :
+    public static IEnumerable<(NodeGroup Old, NodeGroup New)> Pairs(KafkaCluster old, KafkaCluster cluster) => HaveSameRoles(old.Spec, cluster.Spec) ? [] :
         from before in Of(old)
         from after in Of(cluster)
         where before.Noun == after.Noun && !ReferenceEquals(before.Role, after.Role)
         select (before, after);
+
+    private static bool HaveSameRoles(KafkaClusterSpec old, KafkaClusterSpec spec) =>
+        ReferenceEquals(old.Brokers, spec.Brokers) && ReferenceEquals(old.Controllers, spec.Controllers) && ReferenceEquals(old.Zookeeper, spec.Zookeeper);
 
     private static NodeGroup? Controllers(KafkaCluster cluster) => cluster.Spec.Controllers is { } role ? new("controller", role, OfControllers) : null;
 
