@@ -49,7 +49,7 @@ internal static class WebhookServices
         // The instruments are made with the endpoint, not with the first review: a certificate may expire before one comes.
         services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddMeter(AdmissionMetrics.MeterName).AddInstrumentation(provider => provider.GetRequiredService<AdmissionMetrics>()).AddPrometheusExporter());
         services.AddReviewLimits();
-        builder.WebHost.UseKestrelHttpsConfiguration();
+        builder.WebHost.UseKestrelHttpsConfiguration().UseSockets(Listening.Configure);
         services.AddSingleton<IMemoryPoolFactory<byte>, ReviewBuffers>();
         services.AddOptions<KestrelServerOptions>().Configure<IOptions<WebhookOptions>, ServingCertificate>((kestrel, webhook, serving) => Listening.Configure(kestrel, webhook.Value, serving));
     }

@@ -7,8 +7,13 @@ namespace GitOpsKafka.Benchmarks;
 /// <summary>Something that answers reviews, in a process of its own.</summary>
 internal sealed class AdmissionServer : IAsyncDisposable
 {
-    /// <summary>That of the webhook, for both; the benchmarks have another, and unlike things would be compared.</summary>
-    private static readonly Dictionary<string, string?> Collector = new(StringComparer.Ordinal) { ["DOTNET_gcServer"] = "0", ["DOTNET_gcConcurrent"] = "0" };
+    /// <summary>Collector and threads of the webhook, for both; the benchmarks have others, and unlike things would be compared.</summary>
+    private static readonly Dictionary<string, string?> Runtime = new(StringComparer.Ordinal)
+    {
+        ["DOTNET_gcServer"] = "0",
+        ["DOTNET_gcConcurrent"] = "0",
+        ["DOTNET_ThreadPool_ForceMinWorkerThreads"] = "2",
+    };
 
     private readonly LoopbackPort _port = LoopbackPort.Reserve();
     private readonly X509Certificate2 _authority;
@@ -20,7 +25,7 @@ internal sealed class AdmissionServer : IAsyncDisposable
         var (certificate, key) = (folder.File($"{name}.crt"), folder.File($"{name}.key"));
         authority.WriteServerCertificate(certificate, key);
         (Name, _authority) = (name, X509Certificate2.CreateFromPem(authority.CertificatePem));
-        _process = ChildProcess.Start(name, "dotnet", arguments(certificate, key, _port), folder.File($"{name}.log"), Collector);
+        _process = ChildProcess.Start(name, "dotnet", arguments(certificate, key, _port), folder.File($"{name}.log"), Runtime);
     }
 
     public string Name { get; }
