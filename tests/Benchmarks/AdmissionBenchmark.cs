@@ -6,8 +6,8 @@ namespace GitOpsKafka.Benchmarks;
 
 /// <summary>
 /// Updates of a KafkaCluster of 20 KiB through all rules, beside the objects of a busy namespace, over TLS; next to an endpoint that reads the same body and answers
-/// a constant. Client and server share the machine. The update of a label is the quickest, for the webhook knows the rest of the object from its watch. Slower ones are
-/// measured apart: a creation is read whole, and a change of the spec waits for a plan as well.
+/// a constant. Client and server share the machine. First the usual write: a worker applies a commit that changes the spec. Others are measured
+/// apart: a creation is read whole, for nothing of it is known from the watch, and who changes the spec by hand waits for a plan as well.
 /// </summary>
 internal sealed class AdmissionBenchmark : Benchmark
 {
@@ -36,8 +36,8 @@ internal sealed class AdmissionBenchmark : Benchmark
         using var folder = new TempFolder("bench-admission");
         using var authority = new CertificateAuthority("admission");
         await using var platform = await StoredPlatform.StartAsync(cancellationToken);
-        var review = Review.OfLabel(platform.Cluster);
-        report.Add("review", review.Length / 1024.0, "KiB", "old and new object of 20 KiB; a label changes");
+        var review = Review.OfCommit(platform.ClusterFromGit, Setting, Hours);
+        report.Add("review", review.Length / 1024.0, "KiB", "old and new object of 20 KiB; a commit changes a setting");
         await using var bare = await AdmissionServer.StartBareAsync(folder, authority, cancellationToken);
         await using var webhook = await AdmissionServer.StartWebhookAsync(folder, authority, platform.Address, cancellationToken);
         using var toBare = ConnectionSet.Open(bare, review, Connections);
@@ -54,22 +54,23 @@ internal sealed class AdmissionBenchmark : Benchmark
             webhookTurns.Add(await SaturateAsync(webhook, toWebhook, Turn, cancellationToken));
         }
 
-        var least = await ReportAsync(report, bare, toBare, bareTurns, cancellationToken);
-        report.AddRatio("throughput, webhook to bare", await ReportAsync(report, webhook, toWebhook, webhookTurns, cancellationToken), least);
+        var least = await ReportServerAsync(report, bare, toBare, bareTurns, cancellationToken);
+        report.AddRatio("throughput, webhook to bare", await ReportServerAsync(report, webhook, toWebhook, webhookTurns, cancellationToken), least);
         Write[] others =
         [
+            new("label", "by hand; the spec stays", Review.OfLabel(platform.Cluster), IsAllowed),
             new("creation", "all of the object is read", Review.OfCreation(platform.Cluster), IsAllowed),
-            new("setting", "nodes restart for it, and the answer names them", Review.OfSetting(platform.Cluster, Setting, Hours), IsForetold),
+            new("setting", "by hand; nodes restart for it, and the answer names them", Review.OfSetting(platform.Cluster, Setting, Hours), IsForetold),
             // Rules for topics look at all others of the cluster.
             new("topic", $"one of {StoredPlatform.Topics}", Review.OfSetting(platform.Topic, "retention.ms", 1_209_600_000), IsAllowed),
         ];
         foreach (var write in others)
-            await ReportAsync(report, webhook, bare, write, cancellationToken);
+            await ReportWriteAsync(report, webhook, bare, write, cancellationToken);
         await ReportLargestAsync(report, webhook, LargeCluster.Fill(platform.Cluster));
     }
 
     /// <summary>Other writes, at saturation.</summary>
-    private static async Task ReportAsync(Report report, AdmissionServer webhook, AdmissionServer bare, Write write, CancellationToken cancellationToken)
+    private static async Task ReportWriteAsync(Report report, AdmissionServer webhook, AdmissionServer bare, Write write, CancellationToken cancellationToken)
     {
         using var toWebhook = ConnectionSet.Open(webhook, write.Body, Connections);
         using var toBare = ConnectionSet.Open(bare, write.Body, Connections);
@@ -108,7 +109,7 @@ internal sealed class AdmissionBenchmark : Benchmark
     }
 
     /// <returns>The row of the throughput.</returns>
-    private static async Task<Row> ReportAsync(Report report, AdmissionServer server, ConnectionSet connections, List<Throughput> turns, CancellationToken cancellationToken)
+    private static async Task<Row> ReportServerAsync(Report report, AdmissionServer server, ConnectionSet connections, List<Throughput> turns, CancellationToken cancellationToken)
     {
         var median = turns.OrderBy(turn => turn.PerSecond).ElementAt(turns.Count / 2);
         var row = report.Add($"{server.Name}: reviews at saturation", median.PerSecond, "1/s", $"{Connections} connections, median of {turns.Count}");

@@ -17,12 +17,24 @@ internal static class LargeCluster
     private static readonly JsonSerializerOptions Json = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>As <c>kubectl apply</c> sends it, which keeps a copy in an annotation: 20 KiB.</summary>
-    public static KubeObject Create()
+    public static KubeObject ByHand(string name) => Grown(peers => Applied(Cluster(name, peers)));
+
+    /// <summary>As a worker applies it from a repository: 20 KiB.</summary>
+    public static KubeObject FromGit(string name) => Grown(peers => Marked(Cluster(name, peers), sequence: 1));
+
+    /// <summary>With the marks of a commit.</summary>
+    public static JsonObject Marked(JsonObject cluster, int sequence)
     {
-        var peers = 1;
-        while (JsonSerializer.SerializeToUtf8Bytes(Applied(peers), Json).Length < Bytes)
-            peers++;
-        return KubeObject.Of(ResourceKinds.Clusters, Applied(peers));
+        var metadata = cluster["metadata"]!;
+        metadata["labels"] = new JsonObject { [Marks.Source] = Workload.Commit.Holder };
+        metadata["annotations"] = new JsonObject
+        {
+            [Marks.Change] = $"{sequence:x32}",
+            [Marks.Commit] = $"{sequence:x40}",
+            [Marks.DesiredHash] = $"{sequence:x64}",
+            [Marks.Sequence] = $"{sequence}",
+        };
+        return cluster;
     }
 
     /// <summary>As large as objects can be, by a container beside Kafka with variables of 128 bytes each. A few are left out to make room for the rest of the object.</summary>
@@ -37,18 +49,20 @@ internal static class LargeCluster
         return KubeObject.Of(cluster.Key.Type, json);
     }
 
-    private static JsonObject Applied(int peers)
+    private static KubeObject Grown(Func<int, JsonObject> withPeers) => KubeObject.Of(
+        ResourceKinds.Clusters, Enumerable.InfiniteSequence(1, 1).Select(withPeers).First(cluster => JsonSerializer.SerializeToUtf8Bytes(cluster, Json).Length >= Bytes));
+
+    private static JsonObject Applied(JsonObject cluster)
     {
-        var cluster = Cluster(peers);
         cluster["metadata"]!["annotations"] = new JsonObject { ["kubectl.kubernetes.io/last-applied-configuration"] = JsonSerializer.Serialize(cluster, Json) };
         return cluster;
     }
 
-    private static JsonObject Cluster(int peers) => new()
+    private static JsonObject Cluster(string name, int peers) => new()
     {
         ["apiVersion"] = ResourceKinds.ApiVersion,
         ["kind"] = KafkaCluster.KindName,
-        ["metadata"] = new JsonObject { ["name"] = "orders", ["namespace"] = Workload.Namespace },
+        ["metadata"] = new JsonObject { ["name"] = name, ["namespace"] = Workload.Namespace },
         ["spec"] = new JsonObject
         {
             ["version"] = "4.2.1",

@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Benchmarks;
 
@@ -12,6 +13,16 @@ internal static class Review
     private static readonly JsonSerializerOptions Json = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     public static byte[] OfCreation(KubeObject wanted) => Of(wanted.Key, null, wanted.ToNode());
+
+    /// <summary>A worker applies a commit that changes a setting.</summary>
+    public static byte[] OfCommit(KubeObject stored, string setting, long value)
+    {
+        var wanted = LargeCluster.Marked(stored.ToNode(), sequence: 2);
+        wanted["spec"]!["config"]![setting] = value;
+        wanted["metadata"]!["generation"] = stored.Generation + 1;
+        wanted["metadata"]!["managedFields"]![0]!["time"] = "2030-01-01T00:00:00Z";
+        return Of(stored.Key, stored.ToNode(), wanted, Marks.FieldManager);
+    }
 
     public static byte[] OfLabel(KubeObject stored) => Of(stored, wanted => wanted["metadata"]!["labels"] = new JsonObject { ["team"] = "payments" });
 
@@ -24,10 +35,10 @@ internal static class Review
         return Of(stored.Key, stored.ToNode(), wanted);
     }
 
-    private static byte[] Of(ObjectKey key, JsonObject? old, JsonObject wanted) => JsonSerializer.SerializeToUtf8Bytes(
-        new JsonObject { ["kind"] = "AdmissionReview", ["apiVersion"] = "admission.k8s.io/v1", ["request"] = Request(key, old, wanted) }, Json);
+    private static byte[] Of(ObjectKey key, JsonObject? old, JsonObject wanted, string fieldManager = "kubectl") => JsonSerializer.SerializeToUtf8Bytes(
+        new JsonObject { ["kind"] = "AdmissionReview", ["apiVersion"] = "admission.k8s.io/v1", ["request"] = Request(key, old, wanted, fieldManager) }, Json);
 
-    private static JsonObject Request(ObjectKey key, JsonObject? old, JsonObject wanted)
+    private static JsonObject Request(ObjectKey key, JsonObject? old, JsonObject wanted, string fieldManager)
     {
         var ((group, version, plural, kind), @namespace, name) = key;
         return new JsonObject
@@ -42,6 +53,7 @@ internal static class Review
             ["object"] = wanted,
             ["oldObject"] = old,
             ["dryRun"] = false,
+            ["options"] = new JsonObject { ["kind"] = old is null ? "CreateOptions" : "UpdateOptions", ["apiVersion"] = "meta.k8s.io/v1", ["fieldManager"] = fieldManager },
         };
     }
 }

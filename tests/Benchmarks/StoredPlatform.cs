@@ -9,7 +9,7 @@ using GitOpsKafka.Simulation.Nodes;
 namespace GitOpsKafka.Benchmarks;
 
 /// <summary>
-/// What a webhook watches, on the simulated API server in this process: clusters, topics and users of one namespace, all applied by hand, and the nodes of one
+/// What a webhook watches, on the simulated API server in this process: clusters, topics and users of one namespace, and the nodes of one
 /// cluster. It does nothing unless it is asked.
 /// </summary>
 internal sealed class StoredPlatform : IAsyncDisposable
@@ -27,13 +27,17 @@ internal sealed class StoredPlatform : IAsyncDisposable
 
     private readonly DemoApiServer _server;
 
-    private StoredPlatform(DemoApiServer server, Uri address, KubeObject cluster, KubeObject topic) => (_server, Address, Cluster, Topic) = (server, address, cluster, topic);
+    private StoredPlatform(DemoApiServer server, Uri address, KubeObject cluster, KubeObject fromGit, KubeObject topic) =>
+        (_server, Address, Cluster, ClusterFromGit, Topic) = (server, address, cluster, fromGit, topic);
 
     /// <summary>Of the API server; plain HTTP.</summary>
     public Uri Address { get; }
 
-    /// <summary>A <see cref="LargeCluster"/>, the one with nodes.</summary>
+    /// <summary>A <see cref="LargeCluster"/> that was applied by hand, the one with nodes.</summary>
     public KubeObject Cluster { get; }
+
+    /// <summary>A <see cref="LargeCluster"/> that a worker applied.</summary>
+    public KubeObject ClusterFromGit { get; }
 
     /// <summary>One of those topics; all are of the cluster.</summary>
     public KubeObject Topic { get; }
@@ -41,20 +45,21 @@ internal sealed class StoredPlatform : IAsyncDisposable
     public static async Task<StoredPlatform> StartAsync(CancellationToken cancellationToken)
     {
         var kubernetes = new SimulatedKubernetes(TimeProvider.System, new Random(1));
-        var cluster = await kubernetes.ApplyAsync(LargeCluster.Create(), ByHand, SimulatedUser.Person, cancellationToken);
+        var cluster = await kubernetes.ApplyAsync(LargeCluster.ByHand("orders"), ByHand, SimulatedUser.Person, cancellationToken);
+        var fromGit = await kubernetes.ApplyAsync(LargeCluster.FromGit("payments"), new ApplyOptions(Marks.FieldManager), cancellationToken);
         await AddNodesAsync(kubernetes, cluster, cancellationToken);
         var neighbours = new List<KubeObject>();
         foreach (var manifest in Manifests())
             neighbours.Add(await kubernetes.ApplyAsync(Workload.Desired("platform.yaml", manifest).Manifest, ByHand, SimulatedUser.Person, cancellationToken));
         var server = new DemoApiServer(kubernetes);
-        return new StoredPlatform(server, new Uri(await server.StartAsync(cancellationToken)), cluster, neighbours.First(known => known.Key.Type == ResourceKinds.Topics));
+        return new StoredPlatform(server, new Uri(await server.StartAsync(cancellationToken)), cluster, fromGit, neighbours.First(known => known.Key.Type == ResourceKinds.Topics));
     }
 
     public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     private static IEnumerable<string> Manifests() =>
     [
-        .. Enumerable.Range(1, Clusters - 1).Select(number => Workload.Cluster($"team-{number:00}")),
+        .. Enumerable.Range(1, Clusters - 2).Select(number => Workload.Cluster($"team-{number:00}")),
         .. Enumerable.Range(0, Topics).Select(number => Workload.Topic($"orders-{number:0000}", 3)),
         .. Enumerable.Range(0, Users).Select(number => Workload.User($"service-{number:000}")),
     ];
