@@ -9,8 +9,9 @@ WORKDIR /source
 COPY . .
 # The command line refers to all processes, and publishes them beside itself. For one runtime: the libraries of others are 70 MB.
 # Native libraries come out of their packages readable for the owner alone, and the image runs as somebody else.
-RUN dotnet publish cli --configuration Release --output /app --use-current-runtime --no-self-contained && chmod -R a+rX /app \
-    && mkdir -p /usr/share/zoneinfo
+# Compiled ahead: a new pod answers sooner, and takes less of the processor until then.
+RUN dotnet publish cli --configuration Release --output /app --use-current-runtime --no-self-contained -p:PublishReadyToRun=true \
+    && chmod -R a+rX /app && mkdir -p /usr/share/zoneinfo
 
 FROM ${RUNTIME}
 COPY --from=build /app /app

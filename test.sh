@@ -11,6 +11,7 @@
 #   --filter X   only tests whose full name contains X
 #   --no-format  leave out the formatting gate
 #
+# With GITOPSKAFKA_PUBLISHED=FOLDER the tests start the programs that are there, published as the Dockerfile does it.
 # Tests whose parts are not to be had are skipped and listed with the reason. With CI=true the restore is locked, and
 # where the shared parts are (../shared, SHARED_DIR) a skipped test is a failure.
 # The last line is always "N passed, N failed, N skipped". Output of the tests is in artifacts/test-results as trx.

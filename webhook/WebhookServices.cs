@@ -43,7 +43,7 @@ internal static class WebhookServices
         services.AddKubernetes(builder.Configuration.GetSection("Kubernetes").Bind).AddKubernetesWatches();
         services.AddSingleton<IHostedService>(CertificateSource);
         services.AddHostedService(provider => provider.GetRequiredService<Drain>());
-        services.AddSingleton(provider => new WarmUp(stop => ActivatorUtilities.CreateInstance<Rehearsal>(provider).Run(stop), provider.GetRequiredService<ILogger<WarmUp>>()));
+        services.AddSingleton(provider => new WarmUp(() => ActivatorUtilities.CreateInstance<Rehearsal>(provider).Run(), provider.GetRequiredService<ILogger<WarmUp>>()));
         services.AddHostedService(provider => provider.GetRequiredService<WarmUp>());
         AddTrail(services, builder.Configuration.GetSection("Bus"));
         // The instruments are made with the endpoint, not with the first review: a certificate may expire before one comes.

@@ -17,12 +17,6 @@ namespace GitOpsKafka.Webhook.Admission;
 /// </summary>
 internal sealed class Rehearsal
 {
-    /// <summary>
-    /// The runtime compiles a method in haste for its first call, and well after 30 more, of which it counts none while much is new.
-    /// Source: https://github.com/dotnet/runtime/blob/main/docs/design/features/tiered-compilation.md.
-    /// </summary>
-    private const int Rounds = 30;
-
     private readonly AdmissionReviewer _reviewer;
     private readonly ImmutableArray<ReadOnlySequence<byte>> _reviews;
 
@@ -38,16 +32,9 @@ internal sealed class Rehearsal
         _reviews = [.. examples.SelectMany(example => new[] { Review("CREATE", example, old: null), Review("UPDATE", example, WithoutSettings(example)) })];
     }
 
-    /// <summary>Judges all of them until the usual code is compiled, or the process is to stop.</summary>
-    public void Run(CancellationToken stop)
-    {
-        for (var round = 0; round < Rounds && !stop.IsCancellationRequested; round++)
-            _ = JudgeOnce();
-    }
-
     /// <summary>As API servers do: they ask for defaults first, and then for the verdict.</summary>
     /// <returns>Both answers for each review.</returns>
-    internal ImmutableArray<AdmissionAnswer> JudgeOnce() => [.. _reviews.SelectMany(review => new[] { AdmissionReviewer.AnswerWithDefaults(review), _reviewer.Answer(review) })];
+    public ImmutableArray<AdmissionAnswer> Run() => [.. _reviews.SelectMany(review => new[] { AdmissionReviewer.AnswerWithDefaults(review), _reviewer.Answer(review) })];
 
     private static KubeObject Example(ResourceKind kind) =>
         ManifestParser.Parse($"{kind.Type.Kind}.yaml", Encoding.UTF8.GetBytes(KindExamples.Of(kind)), ManifestLimits.Default).Resources[0].Manifest;

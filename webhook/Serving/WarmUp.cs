@@ -4,7 +4,7 @@ namespace GitOpsKafka.Webhook.Serving;
 /// Has the rules compiled before the first review comes: that one would wait for it for hundreds of milliseconds, and somebody with it. Thread-safe.
 /// </summary>
 /// <param name="rehearse">Runs what is to be compiled. Called once.</param>
-internal sealed class WarmUp(Action<CancellationToken> rehearse, ILogger<WarmUp> logger) : BackgroundService
+internal sealed class WarmUp(Action rehearse, ILogger<WarmUp> logger) : BackgroundService
 {
     private volatile bool _isOver;
 
@@ -19,7 +19,7 @@ internal sealed class WarmUp(Action<CancellationToken> rehearse, ILogger<WarmUp>
     {
         try
         {
-            rehearse(stoppingToken);
+            rehearse();
         }
         catch (Exception failure)
         {

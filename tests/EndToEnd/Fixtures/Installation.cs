@@ -61,11 +61,13 @@ internal sealed class Installation(NodeCluster cluster, string repository, strin
         deletion.MustSucceed();
     }
 
-    private async Task MakeImageAsync()
+    private async Task MakeImageAsync() => await cluster.AddProductAsync(Version, Checkout.Published ?? await PublishAsync(), None);
+
+    private async Task<string> PublishAsync()
     {
         var build = new DirectoryInfo(AppContext.BaseDirectory);
         (await ToolRun.StartAsync("dotnet", ["publish", "cli", "--configuration", build.Parent!.Name, "--no-build", "--output", _folder.File("published"), "-nodeReuse:false"], None, folder: Checkout.Root)).MustSucceed();
-        await cluster.AddProductAsync(Version, _folder.File("published"), None);
+        return _folder.File("published");
     }
 
     private async Task WriteOverlayAsync()

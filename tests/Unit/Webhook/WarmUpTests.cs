@@ -12,7 +12,7 @@ public sealed class WarmUpTests
     public async Task Failure_is_logged_and_does_not_keep_the_webhook_from_being_ready()
     {
         var log = new MemoryLog<WarmUp>();
-        using var warmUp = new WarmUp(_ => throw new InvalidOperationException("a bug"), log);
+        using var warmUp = new WarmUp(() => throw new InvalidOperationException("a bug"), log);
 
         await warmUp.StartAsync(CancellationToken.None);
         await warmUp.ExecuteTask!;
@@ -27,7 +27,7 @@ public sealed class WarmUpTests
     {
         var log = new MemoryLog<UpdatePreview>();
 
-        var verdicts = new Rehearsal(new FakeTimeProvider(), log).JudgeOnce().Select(answer => answer.Facts!).Where(facts => !facts.IsDefaulting);
+        var verdicts = new Rehearsal(new FakeTimeProvider(), log).Run().Select(answer => answer.Facts!).Where(facts => !facts.IsDefaulting);
 
         Assert.Equal(
             ResourceKinds.All.SelectMany(kind => new[] { $"Create {kind.Type.Kind} True", $"Update {kind.Type.Kind} True" }),

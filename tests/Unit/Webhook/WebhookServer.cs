@@ -42,13 +42,13 @@ internal sealed class WebhookServer : IAsyncDisposable
 
     public static async Task<WebhookServer> StartAsync(IEventPublisher trail, params string[] args)
     {
-        var server = await StartAsync(trail, static _ => { }, args);
+        var server = await StartAsync(trail, static () => { }, args);
         await server.Services.GetRequiredService<WarmUp>().ExecuteTask!;
         return server;
     }
 
     /// <param name="rehearse">Takes the place of the reviews that are judged before the server is ready; it may not be over yet.</param>
-    public static async Task<WebhookServer> StartAsync(IEventPublisher trail, Action<CancellationToken> rehearse, params string[] args)
+    public static async Task<WebhookServer> StartAsync(IEventPublisher trail, Action rehearse, params string[] args)
     {
         var files = new PemFiles();
         var time = new FakeTimeProvider(DateTimeOffset.UtcNow);
