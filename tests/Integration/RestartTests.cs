@@ -28,14 +28,16 @@ public abstract class RestartTests(LivePlatform platform, ITestOutputHelper outp
             await AddAsync(site, service, replicas);
             await site.UntilWrittenAsync();
             await using var load = new WriteLoad(site.WriteAsync, WritesPerSecond);
-            var begun = Stopwatch.GetTimestamp();
+            var (begun, ending) = (Stopwatch.GetTimestamp(), Task.CompletedTask);
 
             for (var replaced = 0; replaced < 2 * Restarts; replaced++)
             {
-                await AddAsync(site, service, replicas);
-                await EndAsync(service, replicas.Dequeue());
+                // A Deployment does not wait for a pod that ends before it starts the next.
+                await Task.WhenAll(AddAsync(site, service, replicas), ending);
+                ending = EndAsync(service, replicas.Dequeue());
             }
 
+            await ending;
             var time = Stopwatch.GetElapsedTime(begun).TotalSeconds;
             var written = await load.StopAsync();
             Output.WriteLine($"{Restarts} rolling restarts in {time:0} s: none of {written} writes refused, {written / time:0} reviews a second");
@@ -50,7 +52,8 @@ public abstract class RestartTests(LivePlatform platform, ITestOutputHelper outp
 
     private static async Task AddAsync(ReplicaSite site, ServiceAddress service, Queue<WebhookReplica> replicas)
     {
-        var replica = await site.StartAsync(LoopbackPort.Reserve());
+        // While it starts it leaves the processors to the API server and to those that answer, or the load would fall whenever it matters.
+        var replica = await site.StartAsync(LoopbackPort.Reserve(), Niceness.Most);
         replicas.Enqueue(replica);
         service.Add(replica.Port);
     }

@@ -110,7 +110,7 @@ public sealed class ControlPlane : IAsyncDisposable
         }
 
         var arguments = ControlPlaneArguments.ApiServer(folder, etcdPort, apiPort, hasNodes);
-        apiServer = ChildProcess.Start("kube-apiserver", parts.KubeApiServer!, arguments, folder.File("kube-apiserver.log"));
+        apiServer = ChildProcess.Start("kube-apiserver", parts.KubeApiServer!, arguments, folder.File("kube-apiserver.log"), ControlPlaneArguments.ApiServerEnvironment);
         await apiServer.UntilAsync(IsReadyAsync, StartTimeout, cancellationToken);
     }
 

@@ -16,6 +16,9 @@ internal static class ControlPlaneArguments
     private static readonly string[] WithNodes =
         ["--controllers=*,-nodeipam,-route,-service,-cloud-node-lifecycle,-csrsigning,-csrapproving,-csrcleaner", "--node-monitor-grace-period=16s", "--node-monitor-period=1s"];
 
+    /// <summary>Memory for processors: it collects garbage a quarter as often. Source: https://go.dev/doc/gc-guide#GOGC.</summary>
+    public static IReadOnlyDictionary<string, string?> ApiServerEnvironment { get; } = new Dictionary<string, string?>(StringComparer.Ordinal) { ["GOGC"] = "400" };
+
     public static string[] Etcd(TempFolder folder, LoopbackPort etcdPort, LoopbackPort etcdPeerPort, bool takesNoFsync) =>
     [
         $"--data-dir={folder.File("etcd")}",

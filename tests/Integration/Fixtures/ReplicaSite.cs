@@ -28,8 +28,9 @@ internal sealed class ReplicaSite : IAsyncDisposable
         return site;
     }
 
-    public Task<WebhookReplica> StartAsync(LoopbackPort port) => WebhookReplica.StartAsync(
-        _folder.File($"replica-{++_started}.log"), port, _platform.Kubeconfig,
+    /// <inheritdoc cref="WebhookReplica.StartAsync"/>
+    public Task<WebhookReplica> StartAsync(LoopbackPort port, int niceness = Niceness.Usual) => WebhookReplica.StartAsync(
+        _folder.File($"replica-{++_started}.log"), port, _platform.Kubeconfig, niceness,
         "--namespace", _name, "--authority-secret", _name, "--registration", _name, "--certificate-interval", "00:00:01", "--grace-period", "00:00:02");
 
     /// <summary>The API server hears of the first authority a moment after the replicas.</summary>

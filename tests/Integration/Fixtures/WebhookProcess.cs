@@ -24,7 +24,7 @@ internal sealed class WebhookProcess(string folder, CertificateAuthority authori
     public async Task StartAsync(Kubectl kubectl, string registration, CancellationToken cancellationToken)
     {
         _replica = await WebhookReplica.StartAsync(
-            Path.Combine(folder, "webhook.log"), _address.Port, kubectl.KubeconfigPath, "--certificate-file", _address.CertificateFile, "--key-file", _address.KeyFile);
+            Path.Combine(folder, "webhook.log"), _address.Port, kubectl.KubeconfigPath, Niceness.Usual, "--certificate-file", _address.CertificateFile, "--key-file", _address.KeyFile);
         (await kubectl.ApplyAsync(_address.Here(registration), cancellationToken)).MustSucceed();
     }
 

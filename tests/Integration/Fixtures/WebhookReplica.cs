@@ -35,12 +35,15 @@ internal sealed class WebhookReplica : IAsyncDisposable
 
     /// <summary>Starts one and waits until it says that it is ready.</summary>
     /// <param name="port">Given back when the replica is disposed of.</param>
-    public static async Task<WebhookReplica> StartAsync(string logFile, LoopbackPort port, string kubeconfig, params string[] arguments)
+    /// <param name="niceness">Its <see cref="Niceness"/> until then.</param>
+    public static async Task<WebhookReplica> StartAsync(string logFile, LoopbackPort port, string kubeconfig, int niceness, params string[] arguments)
     {
         var replica = new WebhookReplica(logFile, port, kubeconfig, arguments);
         try
         {
+            await Niceness.SetAsync(replica._process, niceness);
             await replica._process.UntilAsync(replica.IsReadyAsync, TimeSpan.FromSeconds(60), CancellationToken.None);
+            await Niceness.SetAsync(replica._process, Niceness.Usual);
             return replica;
         }
         catch
