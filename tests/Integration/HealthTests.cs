@@ -22,6 +22,8 @@ public sealed class HealthTests(ITestOutputHelper output)
         Skip.If(Parts.Current.WhyNoKafkaVersion(version) is not null, Parts.Current.WhyNoKafkaVersion(version));
         await using var brokers = await KafkaBrokers.StartAsync(3, default, Parts.Current.Kafka(version));
         using var admin = new KafkaAdmin(brokers.BootstrapServers, TimeSpan.FromSeconds(15), NullLogger<KafkaAdmin>.Instance);
+        // The first request of a client may fail as it gives up the connection that it began with.
+        await UntilAsync(admin, view => view.LogDirs.Count == 3);
         await admin.CreateTopicAsync("orders.v1", 3, 3, new Dictionary<string, string> { ["min.insync.replicas"] = "3" }, default);
         await admin.CreateTopicAsync("audit.v1", 1, 3, ImmutableDictionary<string, string>.Empty, default);
 
