@@ -15,6 +15,8 @@ internal static class GeneralCases
         Denies("GEN-01", Create(Prod.Named(new string('a', 41))),
             $"metadata.name: Invalid value: \"{new string('a', 41)}\": must be a DNS-1035 label of at most 40 characters",
             Create(Prod.Named("a"))),
+        Denies("GEN-01", Create(Prod.Named("prod-")), "metadata.name: Invalid value: \"prod-\": must be a DNS-1035 label of at most 40 characters", Create(Prod.Named("prod-0"))),
+        Denies("GEN-01", Create(Prod.Named("1prod")), "metadata.name: Invalid value: \"1prod\": must be a DNS-1035 label of at most 40 characters", Create(Prod.Named("zone"))),
         Denies("GEN-02", Update(Orders, Orders.In("staging")), "spec.clusterRef.name: Forbidden: is immutable; delete and recreate", Update(Orders, Orders)),
         Warns("GEN-03", Create(Orders.In("prood"), Prod),
             "spec.clusterRef.name: Not found: \"prood\": no KafkaCluster \"prood\" in namespace \"streaming\"; it waits until there is one",
