@@ -42,7 +42,7 @@ public sealed class VolumeTests(RealPlatform platform, ITestOutputHelper output)
         Assert.Equal(["data-0-library-brokers-0: 2Gi of 2Gi", "data-0-library-controllers-0: 2Gi of 2Gi"], await ClaimsAsync());
         Assert.Equal(pods, await _nodes.UidsAsync());
         Assert.Equal(0, await _nodes.RestartsAsync(Broker) + await _nodes.RestartsAsync("library-controllers-0"));
-        Assert.Equal(written, await client.ReadAsync());
+        Assert.Equal(written, await client.ReadAsync(written.Count));
         await commit.AssertCameTrueAsync(output);
         await AssertTornDownAsync();
     }

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Confluent.Kafka;
 using GitOpsKafka.TestCluster;
 
@@ -13,13 +14,25 @@ internal sealed class Kcat(ClientConfig client, string topic, NodeCluster? insid
     /// </summary>
     private static readonly string[] Producer = ["-P", "-E", "-X", "acks=all", "-X", "enable.idempotence=true", "-X", "enable.sparse.connections=false"];
 
+    /// <summary>How long a leader that has just taken over may keep records back.</summary>
+    private static readonly TimeSpan Lag = TimeSpan.FromSeconds(20);
+
+    /// <summary>
+    /// Waits until the leaders of a new topic's three partitions, and so all brokers, know it. Before librdkafka 2.10 a client that meets one that does not after one
+    /// that does takes the topic for deleted, and drops what it has to send: https://github.com/confluentinc/librdkafka/issues/4904.
+    /// </summary>
+    public Task UntilTopicIsKnownAsync() => Eventually.TrueAsync(
+        async () => await ToolAsync([Parts.WithNodes.Kcat!, "-Q", .. Enumerable.Range(0, 3).SelectMany(partition => new[] { "-t", $"{topic}:{partition}:-1" }), .. Settings()]) is { ExitCode: 0 },
+        $"all brokers to know {topic}");
+
     /// <summary>Writes with acks=all, reads all of it back, and compares.</summary>
     public async Task ThroughAsync(int count)
     {
         var sent = Enumerable.Range(0, count).Select(number => $"kcat {number}").ToList();
+        await UntilTopicIsKnownAsync();
         await WriteAsync(sent);
 
-        Assert.Equal(sent.Order(StringComparer.Ordinal), (await ReadAsync()).Order(StringComparer.Ordinal));
+        Assert.Equal(sent.Order(StringComparer.Ordinal), (await ReadAsync(count)).Order(StringComparer.Ordinal));
     }
 
     /// <summary>Writes records, each acknowledged by all in-sync replicas and stored once.</summary>
@@ -51,16 +64,34 @@ internal sealed class Kcat(ClientConfig client, string topic, NodeCluster? insid
         return await File.ReadAllLinesAsync(folder.File("written"));
     }
 
-    /// <summary>All records, from the first to the last there is.</summary>
-    public async Task<IReadOnlyList<string>> ReadAsync() => (await RunAsync("-C", "-q", "-e")).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    /// <summary>
+    /// All records, from the first to the last there is. The high watermark of a new leader lags behind what the one before it has acknowledged (KIP-207), and kcat
+    /// ends there: so it reads again while there are too few. What is late comes then, and what is lost does not.
+    /// </summary>
+    /// <param name="expected">How many there should be.</param>
+    public async Task<IReadOnlyList<string>> ReadAsync(int expected)
+    {
+        var begun = Stopwatch.GetTimestamp();
+        while (true)
+        {
+            var isLast = Stopwatch.GetElapsedTime(begun) > Lag;
+            var records = (await RunAsync("-C", "-q", "-e")).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+            if (records.Length >= expected || isLast)
+                return records;
+        }
+    }
 
     private Task<string> RunAsync(params string[] arguments) => StartAsync(CommandLine(arguments));
 
-    private string[] CommandLine(params string[] arguments) => [Parts.WithNodes.Kcat!, .. arguments, "-t", topic, .. client.SelectMany(setting => new[] { "-X", $"{setting.Key}={setting.Value}" })];
+    private string[] CommandLine(params string[] arguments) => [Parts.WithNodes.Kcat!, .. arguments, "-t", topic, .. Settings()];
 
-    private async Task<string> StartAsync(string[] commandLine)
+    private IEnumerable<string> Settings() => client.SelectMany(setting => new[] { "-X", $"{setting.Key}={setting.Value}" });
+
+    private async Task<string> StartAsync(string[] commandLine) => (await ToolAsync(commandLine)).MustSucceed().Output;
+
+    private Task<ToolRun> ToolAsync(string[] commandLine)
     {
         var there = inside?.Inside(commandLine) ?? commandLine;
-        return (await ToolRun.StartAsync(there[0], there.Skip(1), CancellationToken.None)).MustSucceed().Output;
+        return ToolRun.StartAsync(there[0], there.Skip(1), CancellationToken.None);
     }
 }

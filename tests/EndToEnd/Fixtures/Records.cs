@@ -14,6 +14,7 @@ internal sealed class Records(RealPlatform platform, string topic)
         await platform.PushAsync($"{topic}.yaml", OrdersManifests.Topic(topic));
         await platform.UntilConditionAsync($"kafkatopic/{topic}", "True");
         var records = new Records(platform, topic);
+        await records._client.UntilTopicIsKnownAsync();
         await records.ProduceAsync(1000);
         return records;
     }
@@ -30,5 +31,5 @@ internal sealed class Records(RealPlatform platform, string topic)
     public async Task ProduceWhileAsync(Func<Task> harm) => _produced.AddRange(await _client.WriteWhileAsync(harm));
 
     /// <summary>Reads the topic from its beginning: every record is there, and each once.</summary>
-    public async Task AssertAllAreThereAsync() => Assert.Equal(_produced.Order(StringComparer.Ordinal), (await _client.ReadAsync()).Order(StringComparer.Ordinal));
+    public async Task AssertAllAreThereAsync() => Assert.Equal(_produced.Order(StringComparer.Ordinal), (await _client.ReadAsync(_produced.Count)).Order(StringComparer.Ordinal));
 }
