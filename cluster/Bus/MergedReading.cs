@@ -15,6 +15,7 @@ internal sealed class MergedReading(BusClients clients, int most, CancellationTo
 
     /// <param name="first">One of the consumers; the others are made as they are needed.</param>
     /// <param name="ends">By partition, the offset after the last record that is wanted.</param>
+    /// <exception cref="KafkaException">A partition does not reach its end.</exception>
     public IEnumerable<TrailRecord> Read(IConsumer<string, byte[]> first, List<TopicPartitionOffset> partitions, Dictionary<int, long> ends)
     {
         List<IConsumer<string, byte[]>> consumers = [first];
@@ -35,26 +36,30 @@ internal sealed class MergedReading(BusClients clients, int most, CancellationTo
         }
     }
 
-    private IEnumerable<TrailRecord> Read(IConsumer<string, byte[]> consumer, TopicPartitionOffset start, long end)
+    private IEnumerable<TrailRecord> Read(IConsumer<string, byte[]> consumer, TopicPartitionOffset start, long endOffset)
     {
-        var next = start.Offset.Value;
-        while (next < end)
+        var (next, end) = (start.Offset.Value, new PartitionEnd(endOffset, clients.Options.RequestTimeout));
+        while (!end.IsReached)
         {
             if (consumer.Assignment is not [var assigned] || assigned != start.TopicPartition)
                 consumer.Assign(new TopicPartitionOffset(start.TopicPartition, next));
             var records = new List<TrailRecord>();
-            while (next < end && records.Count < Turn)
+            while (!end.IsReached && records.Count < Turn)
             {
                 stop.ThrowIfCancellationRequested();
-                if (consumer.Consume(TrailReadThread.Patience) is not { } consumed || consumed.Partition != start.Partition)
-                    continue;
-                if (!consumed.IsPartitionEOF && consumed.Offset.Value < end)
+                if (consumer.Consume(TrailReadThread.Patience) is not { } consumed)
+                {
+                    end.Waited(TrailReadThread.Patience);
+                }
+                else if (consumed.Partition == start.Partition && end.Take(consumed))
+                {
                     records.Add(TrailReadThread.Record(consumed));
-                next = consumed.IsPartitionEOF ? end : consumed.Offset.Value + 1;
+                    next = consumed.Offset.Value + 1;
+                }
             }
 
             // It would go on asking for what comes after the end.
-            if (next >= end)
+            if (end.IsReached)
                 consumer.Unassign();
             foreach (var record in records)
                 yield return record;

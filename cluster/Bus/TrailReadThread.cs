@@ -106,37 +106,14 @@ internal sealed class TrailReadThread : IDisposable
         var ends = partitions.ToDictionary(partition => partition.Partition.Value, partition => consumer.QueryWatermarkOffsets(partition, timeout).High.Value);
         var positions = Positions(consumer, partitions, ends, start);
         positions.RemoveAll(position => !_follow && position.Offset.Value >= ends[position.Partition.Value]);
-        if (_consumers == 1)
-            ReadTogether(consumer, positions, ends);
-        else
-            ReadMerged(consumer, positions, ends);
-    }
-
-    private void ReadMerged(IConsumer<string, byte[]> consumer, List<TopicPartitionOffset> positions, Dictionary<int, long> ends)
-    {
-        foreach (var record in new MergedReading(_clients, _consumers, _stop).Read(consumer, positions, ends))
-            Write(record);
-    }
-
-    private void ReadTogether(IConsumer<string, byte[]> consumer, List<TopicPartitionOffset> positions, Dictionary<int, long> ends)
-    {
-        var open = positions.Select(position => position.Partition.Value).ToHashSet();
-        consumer.Assign(positions);
-        while (open.Count > 0)
+        var records = (_follow, _consumers) switch
         {
-            _stop.ThrowIfCancellationRequested();
-            if (consumer.Consume(Patience) is { } consumed)
-                Take(consumed, ends[consumed.Partition.Value], open);
-        }
-    }
-
-    private void Take(ConsumeResult<string, byte[]> consumed, long end, HashSet<int> open)
-    {
-        var partition = consumed.Partition.Value;
-        if (!consumed.IsPartitionEOF && (_follow || consumed.Offset.Value < end) && open.Contains(partition))
-            Write(Record(consumed));
-        if (!_follow && (consumed.IsPartitionEOF || consumed.Offset.Value + 1 >= end))
-            open.Remove(partition);
+            (true, _) => new PlainReading(_clients.Options, _stop).Follow(consumer, positions),
+            (false, 1) => new PlainReading(_clients.Options, _stop).Read(consumer, positions, ends),
+            _ => new MergedReading(_clients, _consumers, _stop).Read(consumer, positions, ends),
+        };
+        foreach (var record in records)
+            Write(record);
     }
 
     private void Write(TrailRecord record)
