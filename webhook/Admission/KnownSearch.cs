@@ -24,18 +24,23 @@ internal ref struct KnownSearch(ReadOnlySpan<byte> review, INeighbours neighbour
     /// <exception cref="InvalidOperationException">It holds text that is not Unicode.</exception>
     public bool Run()
     {
-        if (!_json.EnterObject())
+        if (!_json.EnterObject() || !SkipToRequest() || !_json.EnterObject() || !FindNew() || !FindOld())
             return false;
-        var isFound = false;
+        // Of two requests the last would count.
+        return !SkipToRequest();
+    }
+
+    /// <returns>False when the review has ended without one.</returns>
+    private bool SkipToRequest()
+    {
         while (_json.ReadName() is { } field)
         {
-            if (field != "request")
-                _json.Skip();
-            else if (isFound || !(isFound = _json.EnterObject() && FindNew() && FindOld()))
-                return false;
+            if (field == "request")
+                return true;
+            _json.Skip();
         }
 
-        return isFound;
+        return false;
     }
 
     /// <returns>False when nothing is known under the name.</returns>
