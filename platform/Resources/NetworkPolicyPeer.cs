@@ -22,8 +22,15 @@ public sealed record NetworkPolicyPeer
 public sealed record IpBlock
 {
     [Required, MinLength(1), MaxLength(64), Description("The network, for example 10.0.0.0/8.")]
-    public string Cidr { get; init; } = "";
+    public string Cidr
+    {
+        get;
+        init => (field, IsNetwork) = (value, NetworkText.IsLegal(value));
+    } = "";
 
     [MaxLength(64), Description("Smaller networks within it that may not connect.")]
     public IReadOnlyList<string> Except { get; init; } = [];
+
+    /// <summary>Whether <see cref="Cidr"/> is one. Found out when that is read: a cluster has up to a thousand, and is judged far more often than they change.</summary>
+    internal bool IsNetwork { get; private init; }
 }

@@ -47,7 +47,10 @@ internal sealed class Rule
         var found = new List<Violation>();
         foreach (var rule in rules)
         {
-            foreach (var finding in rule._check(input))
+            var findings = rule._check(input);
+            if (IsNone(findings))
+                continue;
+            foreach (var finding in findings)
                 found.Add(new Violation(rule.Info.Id, finding.Severity ?? rule.Info.Severity, finding.Path, finding.Type, finding.Found, finding.Detail));
         }
 
@@ -58,12 +61,20 @@ internal sealed class Rule
     private static IEnumerable<Finding> Step<T>(Func<T, T, RuleInput, IEnumerable<Finding>> check, T old, T subject, RuleInput input)
         where T : Resource
     {
-        var findings = check(old, subject, input).ToArray();
-        if (findings.Length == 0 || TakenOn.Of(old) is not T then)
-            return findings;
-        var places = check(then, subject, input).Select(finding => finding.Path).ToHashSet();
+        var findings = check(old, subject, input);
+        if (IsNone(findings) || !findings.Any())
+            return [];
+        return TakenOn.Of(old) is T then ? AtPlacesOf(check(then, subject, input), findings) : findings;
+    }
+
+    private static IEnumerable<Finding> AtPlacesOf(IEnumerable<Finding> others, IEnumerable<Finding> findings)
+    {
+        var places = others.Select(finding => finding.Path).ToHashSet();
         return findings.Where(finding => places.Contains(finding.Path));
     }
+
+    /// <summary>Whether it is plain without going through them: a query over an empty array is an empty array.</summary>
+    private static bool IsNone(IEnumerable<Finding> findings) => ReferenceEquals(findings, Array.Empty<Finding>());
 
     private static RuleInfo Describe<T>(string id, Severity severity, RuleMoment moment, string title, string why) => new(id, severity, [typeof(T).Name], moment, title, why);
 }

@@ -18,9 +18,11 @@ internal static partial class AddressRules
     private static IEnumerable<Finding> Stay(KafkaCluster old, KafkaCluster cluster, RuleInput input)
     {
         const string Remedy = "clients would lose the address that they know; add a listener of another name and take this one away when they have moved, or allow it in spec.exceptions";
-        foreach (var (_, before) in ListenerRules.Of(old).Where(entry => IsServed(old, entry.Listener)))
+        if (ReferenceEquals(old.Spec.Listeners, cluster.Spec.Listeners))
+            yield break;
+        foreach (var (_, before) in ListenerRules.Of(old, listener => IsServed(old, listener)))
         {
-            foreach (var after in ListenerRules.Of(cluster).Where(entry => entry.Listener.Name == before.Name))
+            foreach (var after in ListenerRules.Of(cluster, listener => listener.Name == before.Name))
             {
                 if (before.Type != after.Listener.Type)
                     yield return Finding.Forbidden(after.Path.Field("type"), Remedy);
@@ -52,7 +54,7 @@ internal static partial class AddressRules
 
     private static IEnumerable<(FieldPath Path, string Host, bool IsIngress)> Hosts(KafkaCluster cluster)
     {
-        foreach (var entry in ListenerRules.Of(cluster))
+        foreach (var entry in ListenerRules.WithOptions(cluster))
         {
             if (entry.Listener.External?.BootstrapHost is { Length: > 0 } bootstrap)
                 yield return (entry.Path.Field("external").Field("bootstrapHost"), bootstrap, entry.Listener.Type == ListenerType.Ingress);

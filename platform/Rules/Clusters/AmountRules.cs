@@ -20,30 +20,37 @@ internal static class AmountRules
     [
         Rule.State<KafkaCluster>("KC-026", Severity.Deny, "Volumes have at least 1Gi, heaps 32Mi, and a throttle 1Ki",
             "A claim without a size is refused, and one that holds less than a segment fills at once. 512m is half a byte: no node starts with such a heap, and no replica arrives with such a throttle.",
-            (cluster, _) => HaveSize(cluster).Concat(NodeGroup.Of(cluster).SelectMany(nodes => HasHeap(nodes.Path, nodes.Role.Jvm))).Concat(LetsThrough(cluster.Spec.Rebalance.ThrottleBytesPerSecond)))
+            (cluster, _) => HaveSize(cluster)
+                .Concat(NodeGroup.Of(cluster, role => IsTooSmall(role.Jvm)).SelectMany(nodes => HasHeap(nodes.Path, nodes.Role.Jvm)))
+                .Concat(LetsThrough(cluster.Spec.Rebalance.ThrottleBytesPerSecond)))
             .InSchema([.. NodeGroup.Places.SelectMany(place => OfNodes(place.Path)), OfThrottle]),
         Rule.State<KafkaConnect>("CN-13", Severity.Deny, "Heaps have at least 32Mi",
             "512m is half a byte: no worker starts with such a heap.", (connect, _) => HasHeap(FieldPath.Spec, connect.Spec.Jvm))
             .InSchema(OfHeap("spec")),
     ];
 
-    private static IEnumerable<Finding> HaveSize(KafkaCluster cluster) => NodeGroup.Of(cluster).Where(group => group.Role.Storage is not null)
-        .SelectMany(group => group.Volumes.Length > 0 ? group.Volumes.SelectMany(entry => HasSize(group, entry)) : [Finding.Required(group.VolumesPath, "at least one volume")]);
-
-    private static IEnumerable<Finding> HasSize(NodeGroup group, (int Index, Volume Volume) entry)
+    private static IEnumerable<Finding> HaveSize(KafkaCluster cluster)
     {
-        var path = group.VolumesPath.Index(entry.Index).Field("size");
-        if (entry.Volume.Size == Quantity.Zero)
-            yield return Finding.Required(path);
-        else if (entry.Volume.Size < LeastVolume)
-            yield return Finding.Invalid(path, Print.Value($"{entry.Volume.Size}"), VolumeDetail);
+        foreach (var group in NodeGroup.Of(cluster))
+        {
+            if (group is { Role.Storage: not null, Volumes: [] })
+                yield return Finding.Required(group.VolumesPath, "at least one volume");
+            foreach (var (index, volume) in group.Volumes)
+            {
+                if (volume.Size == Quantity.Zero)
+                    yield return Finding.Required(SizePath(group, index));
+                else if (volume.Size < LeastVolume)
+                    yield return Finding.Invalid(SizePath(group, index), Print.Value($"{volume.Size}"), VolumeDetail);
+            }
+        }
     }
 
-    private static IEnumerable<Finding> HasHeap(FieldPath pods, JvmOptions? jvm)
-    {
-        if (jvm?.Heap is { } heap && heap < LeastHeap)
-            yield return Finding.Invalid(pods.Field("jvm").Field("heap"), Print.Value($"{heap}"), HeapDetail);
-    }
+    private static FieldPath SizePath(NodeGroup group, int volume) => group.VolumesPath.Index(volume).Field("size");
+
+    private static IEnumerable<Finding> HasHeap(FieldPath pods, JvmOptions? jvm) =>
+        IsTooSmall(jvm) ? [Finding.Invalid(pods.Field("jvm").Field("heap"), Print.Value($"{jvm!.Heap}"), HeapDetail)] : [];
+
+    private static bool IsTooSmall(JvmOptions? jvm) => jvm?.Heap is { } heap && heap < LeastHeap;
 
     private static IEnumerable<Finding> LetsThrough(Quantity throttle) => throttle == Quantity.Zero || throttle >= LeastThrottle
         ? []

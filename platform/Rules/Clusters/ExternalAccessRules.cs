@@ -37,27 +37,26 @@ internal static class ExternalAccessRules
 
     /// <summary>Those behind an ingress are refused without TLS; see KC-044.</summary>
     private static IEnumerable<Finding> OutsideNeedsTls(KafkaCluster cluster, RuleInput input) =>
-        from entry in ListenerRules.Of(cluster)
-        where entry.Listener is { Tls: false, Type: ListenerType.NodePort or ListenerType.LoadBalancer }
+        from entry in ListenerRules.Of(cluster, listener => listener is { Tls: false, Type: ListenerType.NodePort or ListenerType.LoadBalancer })
         select Finding.FieldRemark(entry.Path, $"{(entry.Listener.Authentication is null ? "records" : "credentials and records")} would cross the network in clear text; set tls: true");
 
     private static IEnumerable<Finding> OwnCertificatesFit(KafkaCluster cluster, RuleInput input)
     {
-        var isTrustSeen = cluster.Spec.InternalTls || ListenerRules.Of(cluster).Any(entry => entry.Listener is { Tls: true, External: null or { CertificateAndKey: null } });
-        foreach (var entry in ListenerRules.Of(cluster))
+        foreach (var entry in ListenerRules.Of(cluster, listener => listener.External?.CertificateAndKey is not null))
         {
-            if (entry.Listener.External?.CertificateAndKey is null)
-                continue;
             var certificate = entry.Path.Field("external").Field("certificateAndKey");
             if (!entry.Listener.Tls)
                 yield return Finding.Forbidden(certificate, "requires tls: true");
-            else if (!isTrustSeen && entry.Listener.Authentication?.Type is ListenerAuthenticationType.Mtls)
+            else if (!IsTrustSeen(cluster) && entry.Listener.Authentication?.Type is ListenerAuthenticationType.Mtls)
                 yield return Finding.Forbidden(certificate, "with type \"mtls\" requires internalTls: true, or another listener with tls: true and without certificateAndKey");
         }
     }
 
+    private static bool IsTrustSeen(KafkaCluster cluster) =>
+        cluster.Spec.InternalTls || ListenerRules.Of(cluster, listener => listener is { Tls: true, External: null or { CertificateAndKey: null } }).Length > 0;
+
     private static IEnumerable<Finding> IngressNeedsHosts(KafkaCluster cluster) =>
-        ListenerRules.Of(cluster).Where(entry => entry.Listener.Type is ListenerType.Ingress).SelectMany(entry => Ingress(entry.Path, entry.Listener));
+        ListenerRules.Of(cluster, listener => listener.Type is ListenerType.Ingress).SelectMany(entry => Ingress(entry.Path, entry.Listener));
 
     private static IEnumerable<Finding> Ingress(FieldPath path, Listener listener)
     {
@@ -71,7 +70,7 @@ internal static class ExternalAccessRules
     }
 
     private static IEnumerable<Finding> BrokersNeedAddresses(KafkaCluster cluster) =>
-        from entry in ListenerRules.Of(cluster)
+        from entry in ListenerRules.WithOptions(cluster)
         let host = entry.Listener.External?.BrokerHost ?? ""
         where cluster.Spec.Brokers.Replicas > 1 && host.Length > 0 && HasOnePort(entry.Listener) && !host.Contains(ExternalAccess.IdPlaceholder, StringComparison.Ordinal)
         select Finding.Invalid(entry.Path.Field("external").Field("brokerHost"), Print.Value(host),
@@ -82,9 +81,8 @@ internal static class ExternalAccessRules
         listener.Type is ListenerType.Ingress or ListenerType.LoadBalancer || (listener.Type is ListenerType.NodePort && listener.External?.AdvertisedPort is not null);
 
     private static IEnumerable<Finding> OptionsFit(KafkaCluster cluster, RuleInput input) =>
-        from entry in ListenerRules.Of(cluster)
-        where entry.Listener.External is not null
+        from entry in ListenerRules.WithOptions(cluster)
         from option in Options
-        where option.IsSet(entry.Listener.External) && !option.Types.Contains(entry.Listener.Type)
+        where option.IsSet(entry.Listener.External!) && !option.Types.Contains(entry.Listener.Type)
         select Finding.Forbidden(entry.Path.Field("external").Field(option.Field), $"only for type {string.Join(", ", option.Types.Select(type => type.ToString().ToLowerInvariant()))}");
 }

@@ -27,8 +27,7 @@ internal static class ExternalServiceRules
     ];
 
     private static IEnumerable<Finding> AreGiven(KafkaCluster cluster, RuleInput input) =>
-        from entry in ListenerRules.Of(cluster)
-        where entry.Listener.External is not null
+        from entry in ListenerRules.WithOptions(cluster)
         from ports in Pinned(entry.Listener.External, Brokers(cluster))
         where ports.First < LowestNodePort || ports.First > ports.Highest
         select Finding.Invalid(
@@ -38,7 +37,7 @@ internal static class ExternalServiceRules
         [("nodePort", external?.NodePort, HighestNodePort), ("brokerNodePort", external?.BrokerNodePort, HighestNodePort + 1 - brokers)];
 
     private static IEnumerable<Finding> AreNetworks(KafkaCluster cluster, RuleInput input) =>
-        from entry in ListenerRules.Of(cluster)
+        from entry in ListenerRules.WithOptions(cluster)
         from range in (entry.Listener.External?.SourceRanges ?? []).Index()
         where !IsNetwork(range.Item)
         select Finding.Invalid(entry.Path.Field("external").Field("sourceRanges").Index(range.Index), Print.Value(range.Item ?? ""), "must be a network such as 10.0.0.0/8 or 2001:db8::/32");
@@ -47,11 +46,9 @@ internal static class ExternalServiceRules
     {
         var seen = new HashSet<int>();
         var brokers = Brokers(cluster);
-        foreach (var entry in ListenerRules.Of(cluster))
+        foreach (var entry in ListenerRules.WithOptions(cluster))
         {
-            if (entry.Listener.External is not { } external)
-                continue;
-            var path = entry.Path.Field("external");
+            var (external, path) = (entry.Listener.External!, entry.Path.Field("external"));
             if (external.NodePort is { } port && !seen.Add(port))
                 yield return Finding.Duplicate(path.Field("nodePort"), Print.Value(port));
             if (external.BrokerNodePort is not { } first)

@@ -78,10 +78,26 @@ internal static class ListenerRules
     private static bool HasMetrics(KafkaCluster cluster) => cluster.Spec.Metrics is { JmxExporter: true };
 
     private static IEnumerable<Finding> MtlsNeedsTls(KafkaCluster cluster, RuleInput input) =>
-        from entry in Of(cluster)
-        where entry.Listener is { Tls: false, Authentication.Type: ListenerAuthenticationType.Mtls }
+        from entry in Of(cluster, listener => listener is { Tls: false, Authentication.Type: ListenerAuthenticationType.Mtls })
         select Finding.Forbidden(entry.Path.Field("authentication"), NeedsTls);
 
     /// <summary>The listeners that are there, with their place.</summary>
     public static ListenerEntry[] Of(KafkaCluster cluster) => Present.Of(cluster.Spec.Listeners, static (index, listener) => new ListenerEntry(index, listener));
+
+    /// <summary>Those that a rule is about. Mostly there are none, and then nothing is made, here or by a query over them.</summary>
+    public static ListenerEntry[] Of(KafkaCluster cluster, Func<Listener, bool> isWanted)
+    {
+        var listeners = cluster.Spec.Listeners ?? [];
+        List<ListenerEntry>? wanted = null;
+        for (var index = 0; index < listeners.Count; index++)
+        {
+            if (listeners[index] is { } listener && isWanted(listener))
+                (wanted ??= []).Add(new ListenerEntry(index, listener));
+        }
+
+        return wanted?.ToArray() ?? [];
+    }
+
+    /// <summary>Those that have options in <c>external</c>.</summary>
+    public static ListenerEntry[] WithOptions(KafkaCluster cluster) => Of(cluster, listener => listener.External is not null);
 }

@@ -19,33 +19,31 @@ internal static class MemoryRules
     ];
 
     private static IEnumerable<Finding> LeavesRoom(KafkaCluster cluster, RuleInput input) => TakesDefault(cluster).Concat(
-        from sized in Sized(cluster)
-        where sized.Heap.Value > sized.Limit.Value * MostOfLimit
-        select Finding.Invalid(HeapPath(sized.Group), Print.Value(sized.Heap.ToString()), $"must leave ≥ 25% of limits.memory {sized.Limit} for direct memory and page cache"));
+        from node in NodeGroup.Of(cluster, role => Sizes(role) is var (heap, limit) && heap.Value > limit.Value * MostOfLimit)
+        let sizes = Sizes(node.Role)!.Value
+        select Finding.Invalid(HeapPath(node), Print.Value(sizes.Heap.ToString()), $"must leave ≥ 25% of limits.memory {sizes.Limit} for direct memory and page cache"));
 
     /// <summary>A node without a heap of its own takes what Kafka's scripts give it: kafka-server-start.sh and zookeeper-server-start.sh.</summary>
     private static IEnumerable<Finding> TakesDefault(KafkaCluster cluster) =>
-        from node in NodeGroup.Of(cluster)
-        where node.Role is { Jvm: null or { Heap: null }, Resources.Limits.Memory: not null }
+        from node in NodeGroup.Of(cluster, role => role is { Jvm: null or { Heap: null }, Resources.Limits.Memory: not null })
         let heap = ReferenceEquals(node.Role, cluster.Spec.Zookeeper) ? HeapOfZooKeeper : HeapOfKafka
         let limit = node.Role.Resources!.Limits!.Memory!
         where heap.Value > limit.Value * MostOfLimit
         select Finding.Required(HeapPath(node), $"the node would take {heap}, which must leave ≥ 25% of limits.memory {limit} for direct memory and page cache");
 
     private static IEnumerable<Finding> LeavesCache(KafkaCluster cluster, RuleInput input) => Unreserved(cluster).Concat(
-        from sized in Sized(cluster)
         // Compared before they are divided: of some amounts no decimal holds the quotient.
-        where sized.Heap.Value > sized.Limit.Value / 2 && sized.Heap.Value <= sized.Limit.Value * MostOfLimit
-        let percent = sized.Heap.Value / sized.Limit.Value * 100
-        select Finding.Remark(HeapPath(sized.Group), $"heap {sized.Heap} is {decimal.Round(percent):0}% of limits.memory {sized.Limit}: little page cache is left"));
+        from node in NodeGroup.Of(cluster, role => Sizes(role) is var (heap, limit) && heap.Value > limit.Value / 2 && heap.Value <= limit.Value * MostOfLimit)
+        let sizes = Sizes(node.Role)!.Value
+        let percent = sizes.Heap.Value / sizes.Limit.Value * 100
+        select Finding.Remark(HeapPath(node), $"heap {sizes.Heap} is {decimal.Round(percent):0}% of limits.memory {sizes.Limit}: little page cache is left"));
 
-    private static IEnumerable<Finding> Unreserved(KafkaCluster cluster) => NodeGroup.Of(cluster)
-        .Where(group => group.Role.Resources is not ({ Requests.Memory: not null } or { Limits.Memory: not null }))
-        .Select(group => Finding.Remark(group.Path.Field("resources"), $"{group.Noun}s reserve no memory: set resources.requests.memory and limits.memory"));
+    private static IEnumerable<Finding> Unreserved(KafkaCluster cluster) =>
+        from node in NodeGroup.Of(cluster, role => role.Resources is not ({ Requests.Memory: not null } or { Limits.Memory: not null }))
+        select Finding.Remark(node.Path.Field("resources"), $"{node.Noun}s reserve no memory: set resources.requests.memory and limits.memory");
 
-    private static IEnumerable<(NodeGroup Group, Quantity Heap, Quantity Limit)> Sized(KafkaCluster cluster) => NodeGroup.Of(cluster)
-        .Where(group => group.Role is { Jvm.Heap: not null, Resources.Limits.Memory: not null })
-        .Select(group => (group, group.Role.Jvm!.Heap!, group.Role.Resources!.Limits!.Memory!));
+    /// <summary>Null unless both are given.</summary>
+    private static (Quantity Heap, Quantity Limit)? Sizes(NodeRole role) => role is { Jvm.Heap: { } heap, Resources.Limits.Memory: { } limit } ? (heap, limit) : null;
 
     private static FieldPath HeapPath(NodeGroup group) => group.Path.Field("jvm").Field("heap");
 }

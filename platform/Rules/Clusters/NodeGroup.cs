@@ -37,6 +37,12 @@ internal sealed record NodeGroup(string Noun, NodeRole Role, FieldPath Path)
         ({ } controllers, { } ensemble) => [Brokers(cluster), controllers, ensemble],
     };
 
+    /// <summary>Those that a rule is about. Mostly there are none, and then nothing is made, here or by a query over them.</summary>
+    public static NodeGroup[] Of(KafkaCluster cluster, Func<NodeRole, bool> isWanted) =>
+        isWanted(cluster.Spec.Brokers) || (cluster.Spec.Controllers is { } controllers && isWanted(controllers)) || (cluster.Spec.Zookeeper is { } ensemble && isWanted(ensemble))
+            ? [.. Of(cluster).Where(group => isWanted(group.Role))]
+            : [];
+
     public static NodeGroup Brokers(KafkaCluster cluster) => new("broker", cluster.Spec.Brokers, OfBrokers);
 
     /// <summary>The nodes that vote on the metadata: the controllers or ZooKeeper servers, or with combined nodes the brokers.</summary>

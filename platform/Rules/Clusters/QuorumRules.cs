@@ -57,14 +57,12 @@ internal static class QuorumRules
         yield return count == 2 ? finding : finding.AsWarning();
     }
 
-    private static IEnumerable<Finding> NotSingle(KafkaCluster cluster, RuleInput input) => NodeGroup.Of(cluster)
-        .Where(group => group.Role is { Replicas: 1, Storage: not null })
+    private static IEnumerable<Finding> NotSingle(KafkaCluster cluster, RuleInput input) => NodeGroup.Of(cluster, role => role is { Replicas: 1, Storage: not null })
         .Select(group => Finding.Remark(group.Path.Field("replicas"), group.Noun == "broker"
             ? "one broker: losing its volume loses every record"
             : $"one {group.Noun}: losing its volume loses the cluster metadata"));
 
-    private static IEnumerable<Finding> NotNone(KafkaCluster cluster, RuleInput input) => NodeGroup.Of(cluster)
-        .Where(group => group.Role.Replicas < 1)
+    private static IEnumerable<Finding> NotNone(KafkaCluster cluster, RuleInput input) => NodeGroup.Of(cluster, role => role.Replicas < 1)
         .Select(group => Finding.Required(group.Path.Field("replicas"), AtLeastOne(group.Noun)));
 
     private static string AtLeastOne(string noun) => $"at least one {noun}";

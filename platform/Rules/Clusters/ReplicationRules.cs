@@ -18,7 +18,7 @@ internal static class ReplicationRules
         Rule.State<KafkaCluster>("KC-011", Severity.Deny, "default.replication.factor does not exceed the brokers",
             "Topics that take the default could not be created.", (cluster, _) => AtMostBrokers(cluster, Factor)),
         Rule.State<KafkaCluster>("KC-012", Severity.Deny, "Replication factors of internal topics do not exceed the brokers",
-            "Consumer groups and transactions would fail, because their topics cannot be created.", (cluster, _) => InternalFactors.SelectMany(name => AtMostBrokers(cluster, name).Concat(DefaultFits(cluster, name)))),
+            "Consumer groups and transactions would fail, because their topics cannot be created.", InternalFactorsFit),
         Rule.State<KafkaCluster>("KC-013", Severity.Deny, "min.insync.replicas does not exceed the replicas there are",
             "Kafka then waits for every replica there is: any restart stops producers that use acks=all.", MinIsrWithin),
         Rule.State<KafkaCluster>("KC-014", Severity.Warn, "min.insync.replicas is below the replication factor",
@@ -29,20 +29,22 @@ internal static class ReplicationRules
             "Kafka's defaults keep one copy of each record: one lost broker loses data.", Copies),
     ];
 
-    private static IEnumerable<Finding> AtMostBrokers(KafkaCluster cluster, string name)
+    private static IEnumerable<Finding> AtMostBrokers(KafkaCluster cluster, string name) => cluster.Settings().Number(name) is { } value && value > cluster.Spec.Brokers.Replicas
+        ? [Invalid(name, value, $"must be at most {cluster.Spec.Brokers.Replicas}, the number of brokers")]
+        : [];
+
+    private static IEnumerable<Finding> InternalFactorsFit(KafkaCluster cluster, RuleInput input)
     {
-        var brokers = cluster.Spec.Brokers.Replicas;
-        if (cluster.Settings().Number(name) is { } value && value > brokers)
-            yield return Invalid(name, value, $"must be at most {brokers}, the number of brokers");
+        var found = new List<Finding>();
+        foreach (var name in InternalFactors)
+            found.AddRange(cluster.Settings().IsSet(name) ? AtMostBrokers(cluster, name) : DefaultFits(cluster, name));
+        return found;
     }
 
     /// <summary>Small clusters are made to try something out, and nobody thinks of Kafka's default there.</summary>
-    private static IEnumerable<Finding> DefaultFits(KafkaCluster cluster, string name)
-    {
-        var brokers = cluster.Spec.Brokers.Replicas;
-        if (brokers > 0 && !cluster.Settings().IsSet(name) && cluster.Effective(name) is { } factor && factor > brokers)
-            yield return Finding.Remark(Settings.Path(name), $"{name} defaults to {factor}: with {Print.Count(brokers, "broker")} Kafka cannot create the topic; set {brokers}").AsWarning();
-    }
+    private static IEnumerable<Finding> DefaultFits(KafkaCluster cluster, string name) => cluster.Spec.Brokers.Replicas is > 0 and var brokers && cluster.Effective(name) is { } factor && factor > brokers
+        ? [Finding.Remark(Settings.Path(name), $"{name} defaults to {factor}: with {Print.Count(brokers, "broker")} Kafka cannot create the topic; set {brokers}").AsWarning()]
+        : [];
 
     private static IEnumerable<Finding> MinIsrWithin(KafkaCluster cluster, RuleInput input)
     {

@@ -33,18 +33,26 @@ internal static class SettingRules
             "A line break would smuggle further settings into server.properties.", (cluster, _) => Of(cluster, SettingClass.Broken)
                 .Select(setting => Finding.InvalidUnseen(setting.Path, setting.Name.Concat(setting.Text).Any(c => c is '\n' or '\r') ? "contains a line break" : "contains a control character"))),
         Rule.State<KafkaCluster>("KC-132", Severity.Deny, "Secrets are referred to, not written down",
-            "Manifests, events and the settings of nodes are read by many.", (cluster, _) => Of(cluster)
-                .Where(setting => setting.Class is SettingClass.Known or SettingClass.Unknown && SecretSettings.Holds(setting.Name, setting.Fact, setting.Text))
+            "Manifests, events and the settings of nodes are read by many.", (cluster, _) => Of(cluster, IsSecret)
                 .Select(setting => Finding.InvalidUnseen(setting.Path, "is a secret; refer to it, such as ${env:NAME}, and name the provider in config.providers"))),
     ];
 
-    private static IEnumerable<ClassifiedSetting> Of(KafkaCluster cluster, SettingClass wanted) => Of(cluster).Where(setting => setting.Class == wanted);
+    private static ClassifiedSetting[] Of(KafkaCluster cluster, SettingClass wanted) => Of(cluster, setting => setting.Class == wanted);
 
-    private static IEnumerable<ClassifiedSetting> Of(KafkaCluster cluster)
+    /// <returns>An array: a query over an empty one costs nothing.</returns>
+    private static ClassifiedSetting[] Of(KafkaCluster cluster, Func<ClassifiedSetting, bool> isWanted)
     {
-        var version = cluster.VersionOrNewest();
-        return cluster.Spec.Config.Where(entry => entry.Value is not null).Select(entry => ClassifiedSetting.Of(version, entry.Key, entry.Value.Text));
+        var (version, wanted) = (cluster.VersionOrNewest(), new List<ClassifiedSetting>());
+        foreach (var (name, value) in cluster.Spec.Config)
+        {
+            if (value is not null && ClassifiedSetting.Of(version, name, value.Text) is var setting && isWanted(setting))
+                wanted.Add(setting);
+        }
+
+        return [.. wanted];
     }
+
+    private static bool IsSecret(ClassifiedSetting setting) => setting.Class is SettingClass.Known or SettingClass.Unknown && SecretSettings.Holds(setting.Name, setting.Fact, setting.Text);
 
     /// <summary>Elsewhere 0 often stands for no limit. Source: <c>KafkaConfig.validateValues</c>, which looks at the finest unit that is set.</summary>
     private static IEnumerable<Finding> KeepsRecords(KafkaCluster cluster) => cluster.RetentionMs() != 0 ? [] : Retentions

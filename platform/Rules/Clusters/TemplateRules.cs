@@ -16,9 +16,8 @@ internal static class TemplateRules
     ];
 
     private static IEnumerable<(FieldPath Path, PodTemplate Template)> Templates(KafkaCluster cluster) =>
-        from nodes in NodeGroup.Of(cluster)
-        where nodes.Role?.Template is not null
-        select (nodes.Path.Field("template"), nodes.Role.Template);
+        from nodes in NodeGroup.Of(cluster, role => role?.Template is not null)
+        select (nodes.Path.Field("template"), nodes.Role.Template!);
 
     private static IEnumerable<Finding> Collisions(FieldPath path, PodTemplate template) =>
     [

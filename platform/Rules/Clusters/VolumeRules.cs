@@ -64,11 +64,10 @@ internal static class VolumeRules
             var seen = new HashSet<int>();
             foreach (var (index, volume) in group.Volumes)
             {
-                var path = group.VolumesPath.Index(index).Field("id");
                 if (volume.Id < 0)
-                    yield return Finding.Invalid(path, volume.Id, NotNegative);
+                    yield return Finding.Invalid(group.VolumesPath.Index(index).Field("id"), volume.Id, NotNegative);
                 if (!seen.Add(volume.Id))
-                    yield return Finding.Duplicate(path, Print.Value(volume.Id), OwnId);
+                    yield return Finding.Duplicate(group.VolumesPath.Index(index).Field("id"), Print.Value(volume.Id), OwnId);
             }
         }
     }
@@ -87,7 +86,7 @@ internal static class VolumeRules
         select Finding.Forbidden(pair.New.VolumesPath, $"volume {gone} still hosts replicas; leave it in: the volumes of a running cluster can only grow");
 
     private static IEnumerable<Finding> SelectorsAreLegal(KafkaCluster cluster, RuleInput input) =>
-        from nodes in NodeGroup.Of(cluster)
+        from nodes in NodeGroup.Of(cluster, role => role.Storage?.Volumes?.Any(volume => volume?.Selector is not null) == true)
         from entry in nodes.Volumes
         where entry.Volume.Selector is not null
         from finding in Legal(entry.Volume.Selector, nodes.VolumesPath.Index(entry.Index).Field("selector"))

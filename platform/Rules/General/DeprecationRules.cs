@@ -18,7 +18,15 @@ internal static class DeprecationRules
     /// <summary>With ZooKeeper there is no upgrade to a version without them.</summary>
     private static IEnumerable<Finding> Leaving(KafkaCluster? cluster, SettingScope scope, IEnumerable<string> names) =>
         cluster is { Spec.Zookeeper: null } && KafkaVersions.Find(cluster.Spec.Version) is { } version
-            ? names.Select(name => SettingTable.Find(scope, version, name)).OfType<SettingFact>().Where(fact => fact is { RemovedIn: not null, IsManaged: false })
-                .Select(fact => Finding.FieldRemark(Settings.Path(fact.Name), $"is removed in Kafka {fact.RemovedIn}; take it out before the upgrade"))
+            ? Leaving(version, scope, names)
             : [];
+
+    private static IEnumerable<Finding> Leaving(KafkaVersion version, SettingScope scope, IEnumerable<string> names)
+    {
+        foreach (var name in names)
+        {
+            if (SettingTable.Find(scope, version, name) is { RemovedIn: { } release, IsManaged: false })
+                yield return Finding.FieldRemark(Settings.Path(name), $"is removed in Kafka {release}; take it out before the upgrade");
+        }
+    }
 }

@@ -10,9 +10,9 @@ internal sealed record PodGroup(FieldPath Path, ComputeResources? Resources, Pod
     /// <summary>The kinds that have pods.</summary>
     public static ImmutableArray<string> Kinds { get; } = [KafkaCluster.KindName, KafkaConnect.KindName, SchemaRegistry.KindName, RestProxy.KindName];
 
-    public static IEnumerable<PodGroup> Of(Resource resource) => resource switch
+    public static PodGroup[] Of(Resource resource) => resource switch
     {
-        KafkaCluster cluster => NodeGroup.Of(cluster).Select(nodes => new PodGroup(nodes.Path, nodes.Role.Resources, nodes.Role.Template)),
+        KafkaCluster cluster => Array.ConvertAll(NodeGroup.Of(cluster), nodes => new PodGroup(nodes.Path, nodes.Role.Resources, nodes.Role.Template)),
         KafkaConnect connect => [Of(connect.Spec)],
         SchemaRegistry registry => [Of(registry.Spec)],
         RestProxy proxy => [Of(proxy.Spec)],

@@ -47,7 +47,8 @@ public static class PodSecurityRules
     /// <summary>Whether the rule has nothing against the resource but what it has against the old one, too.</summary>
     public static bool AreKeptBy(Resource resource, Resource old) => !Judge(resource).Except(Judge(old)).Any();
 
-    private static IEnumerable<Finding> Judge(Resource resource) => PodGroup.Of(resource).SelectMany(pods => Judge(pods.Path.Field("template"), pods.Template));
+    private static IEnumerable<Finding> Judge(Resource resource) =>
+        Array.FindAll(PodGroup.Of(resource), pods => pods.Template is not null).SelectMany(pods => Judge(pods.Path.Field("template"), pods.Template));
 
     private static IEnumerable<Finding> Judge(FieldPath path, PodTemplate? template) => template is null ? [] :
     [

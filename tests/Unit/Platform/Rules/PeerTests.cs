@@ -38,4 +38,12 @@ public sealed class PeerTests
 
         Assert.Equal(isOne, RuleSet.Judge(Create(Prod with { Spec = Prod.Spec with { Listeners = [listener] } })).Violations.All(violation => violation.RuleId != "KC-130"));
     }
+
+    [Fact]
+    public void Copy_with_another_network_is_judged_by_that()
+    {
+        var block = new IpBlock { Cidr = "10.0.0.0/8" };
+
+        Assert.Equal([true, false, true, false], [block.IsNetwork, (block with { Cidr = "10/8" }).IsNetwork, (block with { Except = [] }).IsNetwork, new IpBlock().IsNetwork]);
+    }
 }
