@@ -57,8 +57,9 @@ internal static class WebhookServices
     public static void MapWebhook(this WebApplication application)
     {
         application.UseRateLimiter();
-        application.MapPost("/validate", static (HttpContext context, ReviewEndpoint endpoint) => endpoint.ValidateAsync(context)).RequireRateLimiting(ReviewLimits.Policy);
-        application.MapPost("/default", static (HttpContext context, ReviewEndpoint endpoint) => endpoint.AddDefaultsAsync(context)).RequireRateLimiting(ReviewLimits.Policy);
+        var reviews = application.Services.GetRequiredService<ReviewEndpoint>();
+        application.MapPost("/validate", reviews.ValidateAsync).RequireRateLimiting(ReviewLimits.Policy);
+        application.MapPost("/default", reviews.AddDefaultsAsync).RequireRateLimiting(ReviewLimits.Policy);
         application.MapGet("/healthz", static () => Results.Text("ok"));
         application.MapGet("/readyz", static (Drain drain, ServingCertificate certificate, KnownCluster cluster, WarmUp warmUp) =>
             (drain.HasBegun ? "stopping" : certificate.WhyNotReady ?? cluster.WhyNotReady ?? warmUp.WhyNotReady) is { } reason ? Results.Text(reason, statusCode: 503) : Results.Text("ok"));

@@ -15,18 +15,18 @@ internal static class ReviewParser
     {
         if (review.ValueKind != JsonValueKind.Object)
             return Malformed("it is no object");
-        var apiVersion = Text(review, "apiVersion");
-        if (apiVersion != ApiVersion || Text(review, "kind") != "AdmissionReview")
-            return (null, $"unsupported {Show(apiVersion)} {Show(Text(review, "kind"))}: supported is \"{ApiVersion}\" \"AdmissionReview\"");
-        var request = Child(review, "request");
+        var apiVersion = Text(review, "apiVersion"u8);
+        if (apiVersion != ApiVersion || Text(review, "kind"u8) != "AdmissionReview")
+            return (null, $"unsupported {Show(apiVersion)} {Show(Text(review, "kind"u8))}: supported is \"{ApiVersion}\" \"AdmissionReview\"");
+        var request = Child(review, "request"u8);
         if (request.ValueKind != JsonValueKind.Object)
             return Malformed("request is missing");
-        if (Text(request, "uid") is not { Length: > 0 and <= 256 } uid)
+        if (Text(request, "uid"u8) is not { Length: > 0 and <= 256 } uid)
             return Malformed("request.uid is missing or too long");
-        if (!Enum.TryParse<Operation>(Text(request, "operation"), ignoreCase: true, out var operation) || !Enum.IsDefined(operation))
+        if (!Enum.TryParse<Operation>(Text(request, "operation"u8), ignoreCase: true, out var operation) || !Enum.IsDefined(operation))
             return Malformed("request.operation is not CREATE, UPDATE, DELETE or CONNECT");
-        var kind = Child(request, "kind");
-        return Text(kind, "kind") is { Length: > 0 } kindName
+        var kind = Child(request, "kind"u8);
+        return Text(kind, "kind"u8) is { Length: > 0 } kindName
             ? (Read(request, uid, operation, kind, kindName, known), null)
             : Malformed("request.kind.kind is missing");
     }
@@ -61,24 +61,24 @@ internal static class ReviewParser
 
     private static ReviewRequest Read(JsonElement request, string uid, Operation operation, JsonElement kind, string kindName, KnownParts known)
     {
-        var (resource, user, @object, oldObject) = (Child(request, "resource"), Child(request, "userInfo"), Child(request, "object"), Child(request, "oldObject"));
+        var (resource, user, @object, oldObject) = (Child(request, "resource"u8), Child(request, "userInfo"u8), Child(request, "object"u8), Child(request, "oldObject"u8));
         return new ReviewRequest
         {
             Uid = uid,
             Operation = operation,
-            Group = Text(kind, "group") ?? "",
+            Group = Text(kind, "group"u8) ?? "",
             Kind = kindName,
-            Resource = Text(resource, "resource") ?? "",
-            SubResource = Text(request, "subResource") ?? "",
-            Namespace = Text(request, "namespace") ?? "",
-            Name = Text(request, "name") is { Length: > 0 } name ? name : Text(Child(@object, "metadata"), "name") ?? Text(Child(oldObject, "metadata"), "name") ?? "",
-            User = Text(user, "username") ?? "",
-            Groups = Child(user, "groups") is { ValueKind: JsonValueKind.Array } groups
+            Resource = Text(resource, "resource"u8) ?? "",
+            SubResource = Text(request, "subResource"u8) ?? "",
+            Namespace = Text(request, "namespace"u8) ?? "",
+            Name = Text(request, "name"u8) is { Length: > 0 } name ? name : Text(Child(@object, "metadata"u8), "name"u8) ?? Text(Child(oldObject, "metadata"u8), "name"u8) ?? "",
+            User = Text(user, "username"u8) ?? "",
+            Groups = Child(user, "groups"u8) is { ValueKind: JsonValueKind.Array } groups
                 ? [.. groups.EnumerateArray().Where(group => group.ValueKind == JsonValueKind.String).Select(group => group.GetString()!)]
                 : [],
-            IsDryRun = Child(request, "dryRun").ValueKind == JsonValueKind.True,
-            IsForeground = Text(Child(request, "options"), "propagationPolicy") == "Foreground",
-            FieldManager = Text(Child(request, "options"), "fieldManager") ?? "",
+            IsDryRun = Child(request, "dryRun"u8).ValueKind == JsonValueKind.True,
+            IsForeground = Text(Child(request, "options"u8), "propagationPolicy"u8) == "Foreground",
+            FieldManager = Text(Child(request, "options"u8), "fieldManager"u8) ?? "",
             Object = @object,
             OldObject = known.Old?.Object.Json ?? oldObject,
             Known = known,
@@ -90,8 +90,8 @@ internal static class ReviewParser
     /// <summary>Part of a line, whatever is in it.</summary>
     private static string Show(string? text) => text is null ? "nothing" : $"\"{string.Concat(text.Take(100).Select(c => char.IsControl(c) ? ' ' : c))}\"";
 
-    private static JsonElement Child(JsonElement parent, string name) =>
+    private static JsonElement Child(JsonElement parent, ReadOnlySpan<byte> name) =>
         parent.ValueKind == JsonValueKind.Object && parent.TryGetProperty(name, out var child) && child.ValueKind != JsonValueKind.Null ? child : default;
 
-    private static string? Text(JsonElement parent, string name) => Child(parent, name) is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
+    private static string? Text(JsonElement parent, ReadOnlySpan<byte> name) => Child(parent, name) is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
 }
