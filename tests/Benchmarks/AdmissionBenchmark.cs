@@ -13,6 +13,7 @@ internal sealed class AdmissionBenchmark : Benchmark
 {
     private const int Connections = 16;
     private const int Largest = 20;
+    private const int TurnsOfRun = 10;
 
     private const string Setting = "log.retention.hours";
     private const long Hours = 168;
@@ -24,7 +25,7 @@ internal sealed class AdmissionBenchmark : Benchmark
 
     /// <summary>Until the runtime has compiled well what runs often.</summary>
     private static readonly TimeSpan Warm = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan Turn = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Turn = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan Pace = TimeSpan.FromSeconds(20);
 
     public override string Name => "admission";
@@ -44,16 +45,9 @@ internal sealed class AdmissionBenchmark : Benchmark
         using var toWebhook = ConnectionSet.Open(webhook, review, Connections);
         Check(toWebhook.All[0], IsAllowed);
 
-        // In turns: what else the machine does meets both.
-        var (bareTurns, webhookTurns) = (new List<Throughput>(), new List<Throughput>());
         await SaturateAsync(bare, toBare, Warm, cancellationToken);
         await SaturateAsync(webhook, toWebhook, Warm, cancellationToken);
-        for (var run = 0; run < options.Runs; run++)
-        {
-            bareTurns.Add(await SaturateAsync(bare, toBare, Turn, cancellationToken));
-            webhookTurns.Add(await SaturateAsync(webhook, toWebhook, Turn, cancellationToken));
-        }
-
+        var (bareTurns, webhookTurns) = await InTurnsAsync((bare, toBare), (webhook, toWebhook), options.Runs, cancellationToken);
         var least = await ReportServerAsync(report, bare, toBare, bareTurns, cancellationToken);
         report.AddRatio("throughput, webhook to bare", await ReportServerAsync(report, webhook, toWebhook, webhookTurns, cancellationToken), least);
         Write[] others =
@@ -76,7 +70,8 @@ internal sealed class AdmissionBenchmark : Benchmark
         using var toBare = ConnectionSet.Open(bare, write.Body, Connections);
         Check(toWebhook.All[0], write.Expected);
         await SaturateAsync(webhook, toWebhook, Warm, cancellationToken);
-        var (turn, least) = (await SaturateAsync(webhook, toWebhook, Turn, cancellationToken), await SaturateAsync(bare, toBare, Turn, cancellationToken));
+        var (bareTurns, webhookTurns) = await InTurnsAsync((bare, toBare), (webhook, toWebhook), runs: 1, cancellationToken);
+        var (turn, least) = (Median(webhookTurns), Median(bareTurns));
         var row = report.Add($"{write.Name}: reviews at saturation", turn.PerSecond, "1/s", write.Note);
         report.Add($"{write.Name}: processor for a review", turn.ProcessorMs, "ms", "of the server alone");
         report.AddRatio($"{write.Name}: throughput, webhook to bare", row, report.Add($"{write.Name}: bare", least.PerSecond, "1/s", "the same body"));
@@ -101,6 +96,22 @@ internal sealed class AdmissionBenchmark : Benchmark
             throw new InvalidOperationException(answer);
     }
 
+    /// <summary>Many and short, so that both meet the same machine: the speed of a shared one changes by a third within seconds.</summary>
+    private static async Task<(List<Throughput> Bare, List<Throughput> Webhook)> InTurnsAsync(
+        (AdmissionServer Server, ConnectionSet Connections) bare, (AdmissionServer Server, ConnectionSet Connections) webhook, int runs, CancellationToken cancellationToken)
+    {
+        var turns = (Bare: new List<Throughput>(), Webhook: new List<Throughput>());
+        for (var turn = 0; turn < runs * TurnsOfRun; turn++)
+        {
+            turns.Bare.Add(await SaturateAsync(bare.Server, bare.Connections, Turn, cancellationToken));
+            turns.Webhook.Add(await SaturateAsync(webhook.Server, webhook.Connections, Turn, cancellationToken));
+        }
+
+        return turns;
+    }
+
+    private static Throughput Median(List<Throughput> turns) => turns.OrderBy(turn => turn.PerSecond).ElementAt(turns.Count / 2);
+
     private static async Task<Throughput> SaturateAsync(AdmissionServer server, ConnectionSet connections, TimeSpan time, CancellationToken cancellationToken)
     {
         var used = server.ProcessorTime;
@@ -111,7 +122,7 @@ internal sealed class AdmissionBenchmark : Benchmark
     /// <returns>The row of the throughput.</returns>
     private static async Task<Row> ReportServerAsync(Report report, AdmissionServer server, ConnectionSet connections, List<Throughput> turns, CancellationToken cancellationToken)
     {
-        var median = turns.OrderBy(turn => turn.PerSecond).ElementAt(turns.Count / 2);
+        var median = Median(turns);
         var row = report.Add($"{server.Name}: reviews at saturation", median.PerSecond, "1/s", $"{Connections} connections, median of {turns.Count}");
         report.Add($"{server.Name}: processor for a review", median.ProcessorMs, "ms", "of the server alone");
         var paced = await ReviewLoad.PaceAsync(connections.All, median.PerSecond / 2, Pace, cancellationToken);
