@@ -79,11 +79,12 @@ public sealed class Bakery(RealPlatform platform) : IAsyncLifetime
         return Stopwatch.GetElapsedTime(begun);
     }
 
-    /// <summary>Spread over all brokers.</summary>
+    /// <summary>Spread over all brokers, and known to each.</summary>
     public async Task CreateTopicAsync(string name)
     {
         using var admin = await AdminAsync();
         await admin.CreateTopicsAsync([new TopicSpecification { Name = name, NumPartitions = 3, ReplicationFactor = 3 }]);
+        await new Kcat(await ClientAsync("open"), name).UntilTopicIsKnownAsync();
     }
 
     /// <summary>A client of every listener that is reached from outside.</summary>

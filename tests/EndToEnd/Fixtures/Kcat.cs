@@ -29,7 +29,6 @@ internal sealed class Kcat(ClientConfig client, string topic, NodeCluster? insid
     public async Task ThroughAsync(int count)
     {
         var sent = Enumerable.Range(0, count).Select(number => $"kcat {number}").ToList();
-        await UntilTopicIsKnownAsync();
         await WriteAsync(sent);
 
         Assert.Equal(sent.Order(StringComparer.Ordinal), (await ReadAsync(count)).Order(StringComparer.Ordinal));
