@@ -49,7 +49,7 @@ public sealed class WebhookOptions
     /// <value>Default 15 seconds, 0 to 5 minutes.</value>
     public TimeSpan GracePeriod { get; set; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>Reviews judged at once, but only two of those over 1 MiB; twice as many wait, and more are answered with 503. Eight times as many connections are taken.</summary>
+    /// <summary>Reviews judged at once, but only two of those over 1 MiB; twice as many wait, and more are answered with 503.</summary>
     /// <value>Default 64, 1 to 10,000.</value>
     public int MaximumConcurrency { get; set; } = 64;
 

@@ -9,15 +9,10 @@ namespace GitOpsKafka.Webhook.Serving;
 /// <summary>Where the webhook listens: for reviews over TLS alone, and for health and metrics without.</summary>
 internal static class Listening
 {
-    /// <summary>For each review that is judged at once. <see cref="ReviewLimits"/> lets five be there; the others are idle, and each holds its buffers.</summary>
-    private const int ConnectionsPerReview = 8;
-
     public static void Configure(KestrelServerOptions kestrel, WebhookOptions options, ServingCertificate serving)
     {
         kestrel.AddServerHeader = false;
         kestrel.Limits.RequestHeadersTimeout = TimeSpan.FromSeconds(5);
-        // Counted for each port by itself: probes get through when that of reviews is full.
-        kestrel.Limits.MaxConcurrentConnections = options.MaximumConcurrency * ConnectionsPerReview;
         // ReviewEndpoint counts for itself: Kestrel's own limit would hide the uid that a refusal must carry.
         kestrel.Limits.MaxRequestBodySize = null;
         Bind(kestrel, options.EndPoint, listen =>

@@ -123,22 +123,6 @@ public sealed class ServingTests
     }
 
     [Fact]
-    public async Task Connections_are_limited_in_number_and_probes_get_through_beside_them()
-    {
-        await using var server = await WebhookServer.StartAsync("--maximum-concurrency", "1");
-        var clients = Enumerable.Range(0, 9).Select(_ => server.Client()).ToList();
-        var review = Reviews.Create(Reviews.Orders);
-        foreach (var client in clients[..8])
-            await server.PostAsync(client, review);
-
-        await Assert.ThrowsAsync<HttpRequestException>(() => server.PostAsync(clients[8], review));
-
-        Assert.Equal(HttpStatusCode.OK, (await server.PostAsync(clients[0], review)).Status);
-        Assert.Equal(HttpStatusCode.OK, (await clients[8].GetAsync(new Uri(server.Http, "/healthz"))).StatusCode);
-        clients.ForEach(client => client.Dispose());
-    }
-
-    [Fact]
     public async Task Renewed_certificate_is_served_without_a_restart()
     {
         await using var server = await WebhookServer.StartAsync();
