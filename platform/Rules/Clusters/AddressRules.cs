@@ -18,17 +18,14 @@ internal static partial class AddressRules
     private static IEnumerable<Finding> Stay(KafkaCluster old, KafkaCluster cluster, RuleInput input)
     {
         const string Remedy = "clients would lose the address that they know; add a listener of another name and take this one away when they have moved, or allow it in spec.exceptions";
-        if (ReferenceEquals(old.Spec.Listeners, cluster.Spec.Listeners))
-            yield break;
-        foreach (var (_, before) in ListenerRules.Of(old, listener => IsServed(old, listener)))
+        foreach (var (before, after) in ListenerRules.Pairs(old, cluster))
         {
-            foreach (var after in ListenerRules.Of(cluster, listener => listener.Name == before.Name))
-            {
-                if (before.Type != after.Listener.Type)
-                    yield return Finding.Forbidden(after.Path.Field("type"), Remedy);
-                else if (before.Port != after.Listener.Port && after.Listener.Type != ListenerType.Ingress)
-                    yield return Finding.Forbidden(after.Path.Field("port"), Remedy);
-            }
+            if (!IsServed(old, before))
+                continue;
+            if (before.Type != after.Listener.Type)
+                yield return Finding.Forbidden(after.Path.Field("type"), Remedy);
+            else if (before.Port != after.Listener.Port && after.Listener.Type != ListenerType.Ingress)
+                yield return Finding.Forbidden(after.Path.Field("port"), Remedy);
         }
     }
 

@@ -68,12 +68,9 @@ internal static class ExternalServiceRules
         text?.Split('/') is [var address, var length] && IPAddress.TryParse(address, out var known) && byte.TryParse(length, NumberStyles.None, CultureInfo.InvariantCulture, out var bits)
         && (known.AddressFamily == AddressFamily.InterNetwork ? bits <= 32 && known.ToString() == address : bits <= 128);
 
-    /// <summary>Of a doubled name only the first counts; KC-035 speaks of the rest.</summary>
-    private static IEnumerable<Finding> KeepsClass(KafkaCluster old, KafkaCluster cluster, RuleInput input) => ReferenceEquals(old.Spec.Listeners, cluster.Spec.Listeners) ? [] :
-        from before in ListenerRules.Of(old).DistinctBy(entry => entry.Listener.Name)
-        where before.Listener.Type is ListenerType.LoadBalancer
-        from after in ListenerRules.Of(cluster).DistinctBy(entry => entry.Listener.Name)
-        where after.Listener.Name == before.Listener.Name && after.Listener.Type is ListenerType.LoadBalancer
-        where before.Listener.External?.Class != after.Listener.External?.Class
-        select Finding.Forbidden(after.Path.Field("external").Field("class"), "is immutable; add a listener of another name, and take this one away when clients have moved");
+    private static IEnumerable<Finding> KeepsClass(KafkaCluster old, KafkaCluster cluster, RuleInput input) =>
+        from pair in ListenerRules.Pairs(old, cluster)
+        where pair is (Old: { Type: ListenerType.LoadBalancer }, New: { Listener.Type: ListenerType.LoadBalancer })
+        where pair.Old.External?.Class != pair.New.Listener.External?.Class
+        select Finding.Forbidden(pair.New.Path.Field("external").Field("class"), "is immutable; add a listener of another name, and take this one away when clients have moved");
 }

@@ -98,6 +98,13 @@ internal static class ListenerRules
         return wanted?.ToArray() ?? [];
     }
 
+    /// <summary>The listeners that both have, as they were and as they will be; none where the list is the very same. Of a doubled name only the first counts: KC-035 speaks of the rest.</summary>
+    public static IEnumerable<(Listener Old, ListenerEntry New)> Pairs(KafkaCluster old, KafkaCluster cluster) => ReferenceEquals(old.Spec.Listeners, cluster.Spec.Listeners) ? [] :
+        from before in Of(old).DistinctBy(entry => entry.Listener.Name)
+        from after in Of(cluster).DistinctBy(entry => entry.Listener.Name)
+        where before.Listener.Name == after.Listener.Name
+        select (before.Listener, after);
+
     /// <summary>Those that have options in <c>external</c>.</summary>
     public static ListenerEntry[] WithOptions(KafkaCluster cluster) => Of(cluster, listener => listener.External is not null);
 }
