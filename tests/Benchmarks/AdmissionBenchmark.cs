@@ -6,7 +6,7 @@ namespace GitOpsKafka.Benchmarks;
 
 /// <summary>
 /// Updates of a KafkaCluster of 20 KiB through all rules, beside the objects of a busy namespace, over TLS; next to an endpoint that reads the same body and answers
-/// a constant. Client and server share the machine. First the usual write: a worker applies a commit that changes the spec. Others are measured
+/// a constant. The server has one processor, the clients the rest. First the usual write: a worker applies a commit that changes the spec. Others are measured
 /// apart: a creation is read whole, for nothing of it is known from the watch, and who changes the spec by hand waits for a plan as well.
 /// </summary>
 internal sealed class AdmissionBenchmark : Benchmark
@@ -26,7 +26,7 @@ internal sealed class AdmissionBenchmark : Benchmark
     /// <summary>Until the runtime has compiled well what runs often.</summary>
     private static readonly TimeSpan Warm = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Turn = TimeSpan.FromSeconds(0.5);
-    private static readonly TimeSpan Pace = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan PacedTurn = TimeSpan.FromSeconds(1);
 
     public override string Name => "admission";
 
@@ -41,15 +41,20 @@ internal sealed class AdmissionBenchmark : Benchmark
         report.Add("review", review.Length / 1024.0, "KiB", "old and new object of 20 KiB; a commit changes a setting");
         await using var bare = await AdmissionServer.StartBareAsync(folder, authority, cancellationToken);
         await using var webhook = await AdmissionServer.StartWebhookAsync(folder, authority, platform.Address, cancellationToken);
+        using var divided = await Processors.DivideAsync([bare.ProcessId, webhook.ProcessId], cancellationToken);
+        report.Add("processors of a server", divided is null ? Environment.ProcessorCount : 1, "", divided is null ? "shared with the clients" : "the clients have the others; none sleeps");
         using var toBare = ConnectionSet.Open(bare, review, Connections);
         using var toWebhook = ConnectionSet.Open(webhook, review, Connections);
         Check(toWebhook.All[0], IsAllowed);
 
         await SaturateAsync(bare, toBare, Warm, cancellationToken);
         await SaturateAsync(webhook, toWebhook, Warm, cancellationToken);
-        var (bareTurns, webhookTurns) = await InTurnsAsync((bare, toBare), (webhook, toWebhook), options.Runs, cancellationToken);
-        var least = await ReportServerAsync(report, bare, toBare, bareTurns, cancellationToken);
-        report.AddRatio("throughput, webhook to bare", await ReportServerAsync(report, webhook, toWebhook, webhookTurns, cancellationToken), least);
+        var (bareTurns, webhookTurns) = await InTurnsAsync(
+            options.Runs, () => SaturateAsync(bare, toBare, Turn, cancellationToken), () => SaturateAsync(webhook, toWebhook, Turn, cancellationToken));
+        var (barePaced, webhookPaced) = await InTurnsAsync(
+            options.Runs, () => PaceAsync(toBare, Median(bareTurns), cancellationToken), () => PaceAsync(toWebhook, Median(webhookTurns), cancellationToken));
+        var least = ReportServer(report, bare, bareTurns, barePaced);
+        report.AddRatio("throughput, webhook to bare", ReportServer(report, webhook, webhookTurns, webhookPaced), least);
         Write[] others =
         [
             new("label", "by hand; the spec stays", Review.OfLabel(platform.Cluster), IsAllowed),
@@ -70,7 +75,8 @@ internal sealed class AdmissionBenchmark : Benchmark
         using var toBare = ConnectionSet.Open(bare, write.Body, Connections);
         Check(toWebhook.All[0], write.Expected);
         await SaturateAsync(webhook, toWebhook, Warm, cancellationToken);
-        var (bareTurns, webhookTurns) = await InTurnsAsync((bare, toBare), (webhook, toWebhook), runs: 1, cancellationToken);
+        var (bareTurns, webhookTurns) = await InTurnsAsync(
+            runs: 1, () => SaturateAsync(bare, toBare, Turn, cancellationToken), () => SaturateAsync(webhook, toWebhook, Turn, cancellationToken));
         var (turn, least) = (Median(webhookTurns), Median(bareTurns));
         var row = report.Add($"{write.Name}: reviews at saturation", turn.PerSecond, "1/s", write.Note);
         report.Add($"{write.Name}: processor for a review", turn.ProcessorMs, "ms", "of the server alone");
@@ -97,14 +103,13 @@ internal sealed class AdmissionBenchmark : Benchmark
     }
 
     /// <summary>Many and short, so that both meet the same machine: the speed of a shared one changes by a third within seconds.</summary>
-    private static async Task<(List<Throughput> Bare, List<Throughput> Webhook)> InTurnsAsync(
-        (AdmissionServer Server, ConnectionSet Connections) bare, (AdmissionServer Server, ConnectionSet Connections) webhook, int runs, CancellationToken cancellationToken)
+    private static async Task<(List<T> Bare, List<T> Webhook)> InTurnsAsync<T>(int runs, Func<Task<T>> bare, Func<Task<T>> webhook)
     {
-        var turns = (Bare: new List<Throughput>(), Webhook: new List<Throughput>());
+        var turns = (Bare: new List<T>(), Webhook: new List<T>());
         for (var turn = 0; turn < runs * TurnsOfRun; turn++)
         {
-            turns.Bare.Add(await SaturateAsync(bare.Server, bare.Connections, Turn, cancellationToken));
-            turns.Webhook.Add(await SaturateAsync(webhook.Server, webhook.Connections, Turn, cancellationToken));
+            turns.Bare.Add(await bare());
+            turns.Webhook.Add(await webhook());
         }
 
         return turns;
@@ -119,15 +124,24 @@ internal sealed class AdmissionBenchmark : Benchmark
         return new Throughput(count / time.TotalSeconds, (server.ProcessorTime - used).TotalMilliseconds / count);
     }
 
+    /// <summary>At half of what the server can do.</summary>
+    private static async Task<Paced> PaceAsync(ConnectionSet connections, Throughput saturated, CancellationToken cancellationToken)
+    {
+        var stolen = StolenTime.SoFar();
+        var answers = await ReviewLoad.PaceAsync(connections.All, saturated.PerSecond / 2, PacedTurn, cancellationToken);
+        return new Paced(answers, StolenTime.SoFar() - stolen);
+    }
+
     /// <returns>The row of the throughput.</returns>
-    private static async Task<Row> ReportServerAsync(Report report, AdmissionServer server, ConnectionSet connections, List<Throughput> turns, CancellationToken cancellationToken)
+    private static Row ReportServer(Report report, AdmissionServer server, List<Throughput> turns, List<Paced> pacedTurns)
     {
         var median = Median(turns);
         var row = report.Add($"{server.Name}: reviews at saturation", median.PerSecond, "1/s", $"{Connections} connections, median of {turns.Count}");
         report.Add($"{server.Name}: processor for a review", median.ProcessorMs, "ms", "of the server alone");
-        var paced = await ReviewLoad.PaceAsync(connections.All, median.PerSecond / 2, Pace, cancellationToken);
+        var paced = new Samples([.. pacedTurns.SelectMany(turn => turn.Answers.Times).Order()], 0, 0);
         report.Add($"{server.Name}: answer at half of that, median", paced.MedianMs, "ms", $"{paced.Times.Length} reviews");
-        report.Add($"{server.Name}: answer at half of that, 99 %", paced.P99Ms, "ms", "API servers count up to 5 ms in their first bucket");
+        report.Add($"{server.Name}: answer at half of that, 99 %", paced.P99Ms, "ms", "of all; API servers count up to 5 ms in their first bucket");
+        report.Add($"{server.Name}: stolen by the host meanwhile", pacedTurns.Sum(turn => turn.Stolen.TotalMilliseconds), "ms", $"in {pacedTurns.Count} turns of a second; answers wait for that too");
         report.Add($"{server.Name}: resident memory", server.ResidentMiB, "MiB", "after the load");
         return row;
     }
@@ -136,4 +150,6 @@ internal sealed class AdmissionBenchmark : Benchmark
     private sealed record Write(string Name, string Note, byte[] Body, string Expected);
 
     private sealed record Throughput(double PerSecond, double ProcessorMs);
+
+    private sealed record Paced(Samples Answers, TimeSpan Stolen);
 }

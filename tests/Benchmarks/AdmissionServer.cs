@@ -30,6 +30,8 @@ internal sealed class AdmissionServer : IAsyncDisposable
 
     public string Name { get; }
 
+    public int ProcessId => _process.Id;
+
     /// <summary>Since the start.</summary>
     public TimeSpan ProcessorTime => Of(process => process.TotalProcessorTime);
 
@@ -81,7 +83,7 @@ internal sealed class AdmissionServer : IAsyncDisposable
 
     private T Of<T>(Func<Process, T> measure)
     {
-        using var process = Process.GetProcessById(_process.Id);
+        using var process = Process.GetProcessById(ProcessId);
         return measure(process);
     }
 }
