@@ -6,7 +6,7 @@ namespace GitOpsKafka.Benchmarks;
 
 /// <summary>
 /// Updates of a KafkaCluster of 20 KiB through all rules, beside the objects of a busy namespace, over TLS; next to an endpoint that reads the same body and answers
-/// a constant. The server has one processor, the clients the rest. First the usual write: a worker applies a commit that changes the spec. Others are measured
+/// a constant. Under load the server has one processor, the clients the rest. First the usual write: a worker applies a commit that changes the spec. Others are measured
 /// apart: a creation is read whole, for nothing of it is known from the watch, and who changes the spec by hand waits for a plan as well.
 /// </summary>
 internal sealed class AdmissionBenchmark : Benchmark
@@ -37,11 +37,17 @@ internal sealed class AdmissionBenchmark : Benchmark
         using var folder = new TempFolder("bench-admission");
         using var authority = new CertificateAuthority("admission");
         await using var platform = await StoredPlatform.StartAsync(cancellationToken);
-        var review = Review.OfCommit(platform.ClusterFromGit, Setting, Hours);
-        report.Add("review", review.Length / 1024.0, "KiB", "old and new object of 20 KiB; a commit changes a setting");
         await using var bare = await AdmissionServer.StartBareAsync(folder, authority, cancellationToken);
         await using var webhook = await AdmissionServer.StartWebhookAsync(folder, authority, platform.Address, cancellationToken);
-        using var divided = await Processors.DivideAsync([bare.ProcessId, webhook.ProcessId], cancellationToken);
+        await ReportLoadAsync(options, report, platform, webhook, bare, cancellationToken);
+        await ReportLargestAsync(report, webhook, LargeCluster.Fill(platform.Cluster));
+    }
+
+    private static async Task ReportLoadAsync(BenchmarkOptions options, Report report, StoredPlatform platform, AdmissionServer webhook, AdmissionServer bare, CancellationToken cancellationToken)
+    {
+        var review = Review.OfCommit(platform.ClusterFromGit, Setting, Hours);
+        report.Add("review", review.Length / 1024.0, "KiB", "old and new object of 20 KiB; a commit changes a setting");
+        await using var divided = await Processors.DivideAsync([bare.ProcessId, webhook.ProcessId], cancellationToken);
         report.Add("processors of a server", divided is null ? Environment.ProcessorCount : 1, "", divided is null ? "shared with the clients" : "the clients have the others; none sleeps");
         using var toBare = ConnectionSet.Open(bare, review, Connections);
         using var toWebhook = ConnectionSet.Open(webhook, review, Connections);
@@ -65,7 +71,6 @@ internal sealed class AdmissionBenchmark : Benchmark
         ];
         foreach (var write in others)
             await ReportWriteAsync(report, webhook, bare, write, cancellationToken);
-        await ReportLargestAsync(report, webhook, LargeCluster.Fill(platform.Cluster));
     }
 
     /// <summary>Other writes, at saturation.</summary>
@@ -83,7 +88,7 @@ internal sealed class AdmissionBenchmark : Benchmark
         report.AddRatio($"{write.Name}: throughput, webhook to bare", row, report.Add($"{write.Name}: bare", least.PerSecond, "1/s", "the same body"));
     }
 
-    /// <summary>One after the other: an API server sends such a review once in a while.</summary>
+    /// <summary>One after the other, with all processors: an API server sends such a review once in a while.</summary>
     private static async Task ReportLargestAsync(Report report, AdmissionServer webhook, KubeObject cluster)
     {
         var review = Review.OfSetting(cluster, Setting, Hours);

@@ -8,19 +8,21 @@ namespace GitOpsKafka.Benchmarks;
 /// The machine made fit for measuring the slowest answers of a server; without this they tell of the scheduler, whatever the server does. The load is kept off the
 /// server's processor, as an API server and a webhook's pod are apart. And no processor falls asleep, for the host of a virtual machine takes milliseconds to wake one.
 /// </summary>
-internal sealed class Processors : IDisposable
+internal sealed class Processors : IAsyncDisposable
 {
     /// <summary>Ends by itself with this process.</summary>
     private const string Spin = "while kill -0 $PPID 2> /dev/null; do :; done";
 
     private readonly List<Process> _spinners;
+    private readonly int[] _divided;
+    private readonly ulong _all;
 
-    private Processors(List<Process> spinners) => _spinners = spinners;
+    private Processors(List<Process> spinners, int[] divided, ulong all) => (_spinners, _divided, _all) = (spinners, divided, all);
 
-    /// <summary>From now on the servers have one processor, which they use in turns, and this process has all others. They stay awake until the result is disposed.</summary>
+    /// <summary>Until the result is disposed the servers have one processor, which they use in turns, and this process has all others.</summary>
     /// <param name="servers">Ids of processes.</param>
     /// <returns>Null when nothing was done: it needs Linux and two processors.</returns>
-    public static async Task<Processors?> DivideAsync(IEnumerable<int> servers, CancellationToken cancellationToken)
+    public static async Task<Processors?> DivideAsync(IReadOnlyList<int> servers, CancellationToken cancellationToken)
     {
         if (!OperatingSystem.IsLinux())
             return null;
@@ -33,16 +35,19 @@ internal sealed class Processors : IDisposable
             await PinAsync(server, last, cancellationToken);
         await PinAsync(self.Id, all - last, cancellationToken);
         var each = Enumerable.Range(0, 64).Select(number => 1UL << number).Where(processor => (all & processor) != 0);
-        return new Processors([.. each.Select(KeepAwake)]);
+        return new Processors([.. each.Select(KeepAwake)], [self.Id, .. servers], all);
     }
 
-    public void Dispose()
+    public async ValueTask DisposeAsync()
     {
         foreach (var spinner in _spinners)
         {
             spinner.Kill();
             spinner.Dispose();
         }
+
+        foreach (var process in _divided)
+            await PinAsync(process, _all, CancellationToken.None);
     }
 
     /// <summary><see cref="Process.ProcessorAffinity"/> would move the first thread alone.</summary>
