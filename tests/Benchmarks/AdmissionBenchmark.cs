@@ -56,11 +56,9 @@ internal sealed class AdmissionBenchmark : Benchmark
         await SaturateAsync(bare, toBare, Warm, cancellationToken);
         await SaturateAsync(webhook, toWebhook, Warm, cancellationToken);
         var (bareTurns, webhookTurns) = await InTurnsAsync(
-            options.Runs, () => SaturateAsync(bare, toBare, Turn, cancellationToken), () => SaturateAsync(webhook, toWebhook, Turn, cancellationToken));
-        var (barePaced, webhookPaced) = await InTurnsAsync(
-            options.Runs, () => PaceAsync(toBare, Median(bareTurns), cancellationToken), () => PaceAsync(toWebhook, Median(webhookTurns), cancellationToken));
-        var least = ReportServer(report, bare, bareTurns, barePaced);
-        report.AddRatio("throughput, webhook to bare", ReportServer(report, webhook, webhookTurns, webhookPaced), least);
+            options.Runs, () => MeasureAsync(bare, toBare, cancellationToken), () => MeasureAsync(webhook, toWebhook, cancellationToken));
+        var least = ReportServer(report, bare, bareTurns);
+        report.AddRatio("throughput, webhook to bare", ReportServer(report, webhook, webhookTurns), least);
         Write[] others =
         [
             new("label", "by hand; the spec stays", Review.OfLabel(platform.Cluster), IsAllowed),
@@ -129,24 +127,25 @@ internal sealed class AdmissionBenchmark : Benchmark
         return new Throughput(count / time.TotalSeconds, (server.ProcessorTime - used).TotalMilliseconds / count);
     }
 
-    /// <summary>At half of what the server can do.</summary>
-    private static async Task<Paced> PaceAsync(ConnectionSet connections, Throughput saturated, CancellationToken cancellationToken)
+    /// <summary>At saturation, then at half of what it could do just now: half of what it could a minute ago may be all that it can.</summary>
+    private static async Task<Measured> MeasureAsync(AdmissionServer server, ConnectionSet connections, CancellationToken cancellationToken)
     {
+        var saturated = await SaturateAsync(server, connections, Turn, cancellationToken);
         var stolen = StolenTime.SoFar();
         var answers = await ReviewLoad.PaceAsync(connections.All, saturated.PerSecond / 2, PacedTurn, cancellationToken);
-        return new Paced(answers, StolenTime.SoFar() - stolen);
+        return new Measured(saturated, answers, StolenTime.SoFar() - stolen);
     }
 
     /// <returns>The row of the throughput.</returns>
-    private static Row ReportServer(Report report, AdmissionServer server, List<Throughput> turns, List<Paced> pacedTurns)
+    private static Row ReportServer(Report report, AdmissionServer server, List<Measured> turns)
     {
-        var median = Median(turns);
+        var median = Median(turns.ConvertAll(turn => turn.Saturated));
         var row = report.Add($"{server.Name}: reviews at saturation", median.PerSecond, "1/s", $"{Connections} connections, median of {turns.Count}");
         report.Add($"{server.Name}: processor for a review", median.ProcessorMs, "ms", "of the server alone");
-        var paced = new Samples([.. pacedTurns.SelectMany(turn => turn.Answers.Times).Order()], 0, 0);
+        var paced = new Samples([.. turns.SelectMany(turn => turn.Answers.Times).Order()], 0, 0);
         report.Add($"{server.Name}: answer at half of that, median", paced.MedianMs, "ms", $"{paced.Times.Length} reviews");
         report.Add($"{server.Name}: answer at half of that, 99 %", paced.P99Ms, "ms", "of all; API servers count up to 5 ms in their first bucket");
-        report.Add($"{server.Name}: stolen by the host meanwhile", pacedTurns.Sum(turn => turn.Stolen.TotalMilliseconds), "ms", $"in {pacedTurns.Count} turns of a second; answers wait for that too");
+        report.Add($"{server.Name}: stolen by the host meanwhile", turns.Sum(turn => turn.Stolen.TotalMilliseconds), "ms", $"in {turns.Count} turns of a second; answers wait for that too");
         report.Add($"{server.Name}: resident memory", server.ResidentMiB, "MiB", "after the load");
         return row;
     }
@@ -156,5 +155,5 @@ internal sealed class AdmissionBenchmark : Benchmark
 
     private sealed record Throughput(double PerSecond, double ProcessorMs);
 
-    private sealed record Paced(Samples Answers, TimeSpan Stolen);
+    private sealed record Measured(Throughput Saturated, Samples Answers, TimeSpan Stolen);
 }
