@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 
 namespace GitOpsKafka.Webhook.Certificates;
 
@@ -9,15 +10,20 @@ internal static class CertificateFiles
     // A chain of a dozen certificates has 30 KiB.
     private const long LargestFile = 1 << 20;
 
-    public static CertificateReading Read(string certificateFile, string keyFile, DateTimeOffset now)
+    /// <param name="current">Given back while it is valid and the files hold what it was read from: to parse them and build the chain takes milliseconds.</param>
+    public static CertificateReading Read(string certificateFile, string keyFile, DateTimeOffset now, CertificateReading.Usable? current = null)
     {
         if (Text(certificateFile, "certificate-file", out var certificates) is { } noCertificate)
             return noCertificate;
         if (Text(keyFile, "key-file", out var key) is { } noKey)
             return noKey;
+        var digest = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(certificates + key)));
+        if (current?.Digest == digest && now < current.NotAfter)
+            return current;
         try
         {
-            return Check(X509Certificate2.CreateFromPem(certificates, key), certificates, certificateFile, now);
+            var reading = Check(X509Certificate2.CreateFromPem(certificates, key), certificates, certificateFile, now);
+            return reading is CertificateReading.Usable usable ? usable with { Digest = digest } : reading;
         }
         catch (Exception failure) when (failure is CryptographicException or ArgumentException)
         {

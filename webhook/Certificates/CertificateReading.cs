@@ -13,6 +13,9 @@ internal abstract record CertificateReading
     /// <param name="Context">Built once for each certificate: building one for each handshake would cost milliseconds.</param>
     public sealed record Usable(X509Certificate2 Certificate, SslStreamCertificateContext Context) : CertificateReading
     {
+        /// <summary>Of the files that it was read from; null when there are none.</summary>
+        public string? Digest { get; init; }
+
         public DateTimeOffset NotAfter => new(Certificate.NotAfter.ToUniversalTime());
 
         /// <param name="certificate">With its key.</param>

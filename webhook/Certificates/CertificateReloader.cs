@@ -24,12 +24,12 @@ internal sealed class CertificateReloader(IOptions<WebhookOptions> options, Serv
             Reload();
     }
 
-    /// <summary>Reads the files and takes them into use if they are another usable pair.</summary>
+    /// <summary>Reads the files and takes them into use if they have changed and are usable.</summary>
     internal void Reload()
     {
-        switch (CertificateFiles.Read(options.Value.CertificateFile, options.Value.KeyFile, time.GetUtcNow()))
+        switch (CertificateFiles.Read(options.Value.CertificateFile, options.Value.KeyFile, time.GetUtcNow(), serving.Current))
         {
-            case CertificateReading.Usable usable when usable.Certificate.Thumbprint != serving.Current?.Certificate.Thumbprint:
+            case CertificateReading.Usable usable when usable.Digest != serving.Current?.Digest:
                 serving.Replace(usable);
                 logger.CertificateLoaded(usable.Certificate.Subject, usable.Certificate.Thumbprint, usable.NotAfter);
                 break;

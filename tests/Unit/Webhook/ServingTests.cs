@@ -139,6 +139,33 @@ public sealed class ServingTests
     }
 
     [Fact]
+    public async Task New_chain_of_the_same_certificate_is_taken_into_use()
+    {
+        await using var server = await WebhookServer.StartAsync();
+        var serving = server.Services.GetRequiredService<ServingCertificate>();
+        var before = serving.Current!;
+        var (leaf, key) = (await File.ReadAllTextAsync(server.Files.Certificate), await File.ReadAllTextAsync(server.Files.Key));
+        server.Files.Renew(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(30));
+
+        await File.WriteAllTextAsync(server.Files.Certificate, $"{leaf}\n{await File.ReadAllTextAsync(server.Files.Certificate)}");
+        await File.WriteAllTextAsync(server.Files.Key, key);
+        server.Services.GetServices<IHostedService>().OfType<CertificateReloader>().Single().Reload();
+
+        Assert.NotSame(before.Context, serving.Current!.Context);
+        Assert.Equal(before.Certificate.Thumbprint, serving.Current.Certificate.Thumbprint);
+    }
+
+    [Fact]
+    public async Task Unchanged_files_are_not_parsed_again_until_the_certificate_expires()
+    {
+        await using var server = await WebhookServer.StartAsync();
+        var current = server.Services.GetRequiredService<ServingCertificate>().Current!;
+
+        Assert.Same(current, CertificateFiles.Read(server.Files.Certificate, server.Files.Key, current.NotAfter.AddSeconds(-1), current));
+        Assert.IsType<CertificateReading.Unusable>(CertificateFiles.Read(server.Files.Certificate, server.Files.Key, current.NotAfter, current));
+    }
+
+    [Fact]
     public async Task Unusable_new_certificate_leaves_the_old_one_in_use()
     {
         await using var server = await WebhookServer.StartAsync();
