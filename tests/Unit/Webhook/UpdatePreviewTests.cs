@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Text;
+using System.Text.Json;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -48,6 +49,21 @@ public sealed class UpdatePreviewTests
         var observed = _world.Observed;
 
         Assert.Contains("the cluster is too large to tell beforehand what restarts and moves", Reviews.Answer(Update(), observed).Warnings());
+    }
+
+    [Fact]
+    public void Very_large_cluster_is_not_copied_for_the_preview()
+    {
+        const int Notes = 1 << 20;
+        _world.Edit(key => key.Type == ResourceKinds.Clusters, json => json["metadata"]!["annotations"]!["example.com/notes"] = new string('x', Notes));
+        var observed = _world.Observed;
+        using var review = JsonDocument.Parse(Update());
+        var request = ReviewParser.Read(review.RootElement, KnownParts.None).Request!;
+        var before = GC.GetAllocatedBytesForCurrentThread();
+
+        Assert.Single(new UpdatePreview(() => observed, NullLogger<UpdatePreview>.Instance).Of(request));
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, Notes / 2);
     }
 
     [Fact]
