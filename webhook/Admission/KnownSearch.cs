@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -7,6 +8,10 @@ namespace GitOpsKafka.Webhook.Admission;
 /// <summary>One walk over a review in search of what is known. API servers name an object before they send it, and the new one before the old one.</summary>
 internal ref struct KnownSearch(ReadOnlySpan<byte> review, INeighbours neighbours)
 {
+    /// <summary>In bytes, of what follows the old object: the options of the write take a tenth of it.</summary>
+    private const int LongestEnd = 4096;
+
+    private readonly ReadOnlySpan<byte> _review = review;
     private JsonStepper _json = new(review);
 
     /// <summary>What is stored under the name.</summary>
@@ -76,7 +81,7 @@ internal ref struct KnownSearch(ReadOnlySpan<byte> review, INeighbours neighbour
 
     private bool ReadNew(ResourceKind kind, ResourceKey key)
     {
-        if ((Stored = neighbours.Stored(key)) is null)
+        if ((Stored = neighbours.Stored(key)) is null || !IsNearEnd(Stored.Object.Json))
             return false;
         var start = _json;
         if ((New = UpdateReader.Read(ref _json, kind, Stored)) is null)
@@ -87,6 +92,13 @@ internal ref struct KnownSearch(ReadOnlySpan<byte> review, INeighbours neighbour
 
         NewPlace = start.Position.._json.Position;
         return true;
+    }
+
+    /// <summary>A look ahead. When the watch lags the old object is another, and the new one would have been read for nothing.</summary>
+    private readonly bool IsNearEnd(JsonElement stored)
+    {
+        var text = JsonMarshal.GetRawUtf8Value(stored);
+        return _review[Math.Max(0, _review.Length - text.Length - LongestEnd)..].LastIndexOf(text) >= 0;
     }
 
     /// <summary>Of equal fields the last counts: nothing may be said anew behind the objects.</summary>
