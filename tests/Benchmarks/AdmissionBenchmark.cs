@@ -25,8 +25,6 @@ internal sealed class AdmissionBenchmark : Benchmark
 
     /// <summary>Until the runtime has compiled well what runs often.</summary>
     private static readonly TimeSpan Warm = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan Turn = TimeSpan.FromSeconds(0.5);
-    private static readonly TimeSpan PacedTurn = TimeSpan.FromSeconds(1);
 
     public override string Name => "admission";
 
@@ -47,16 +45,18 @@ internal sealed class AdmissionBenchmark : Benchmark
     {
         var review = Review.OfCommit(platform.ClusterFromGit, Setting, Hours);
         report.Add("review", review.Length / 1024.0, "KiB", "old and new object of 20 KiB; a commit changes a setting");
-        await using var divided = await Processors.DivideAsync([bare.ProcessId, webhook.ProcessId], cancellationToken);
-        report.Add("processors of a server", divided is null ? Environment.ProcessorCount : 1, "", divided is null ? "shared with the clients" : "the clients have the others; none sleeps");
+        await using var processors = await Processors.DivideAsync([bare.ProcessId, webhook.ProcessId], cancellationToken);
+        report.Add("processors of a server", processors.OfServer, "", $"of {Environment.ProcessorCount}, which {(processors.StayAwake ? "stay awake" : "may sleep")}");
         using var toBare = ConnectionSet.Open(bare, review, Connections);
         using var toWebhook = ConnectionSet.Open(webhook, review, Connections);
         Check(toWebhook.All[0], IsAllowed);
 
-        await SaturateAsync(bare, toBare, Warm, cancellationToken);
-        await SaturateAsync(webhook, toWebhook, Warm, cancellationToken);
-        var (bareTurns, webhookTurns) = await InTurnsAsync(
-            options.Runs, () => MeasureAsync(bare, toBare, cancellationToken), () => MeasureAsync(webhook, toWebhook, cancellationToken));
+        Task<(List<Turn>, List<Turn>)> RunsAsync(int runs) =>
+            Turn.AlternateAsync(runs * TurnsOfRun, () => Turn.TakeAsync(toBare, cancellationToken), () => Turn.TakeAsync(toWebhook, cancellationToken));
+
+        // One run to warm up. Saturation alone would not do: it leaves the compiler no time on the server's one processor.
+        await RunsAsync(1);
+        var (bareTurns, webhookTurns) = await RunsAsync(options.Runs);
         var least = ReportServer(report, bare, bareTurns);
         report.AddRatio("throughput, webhook to bare", ReportServer(report, webhook, webhookTurns), least);
         Write[] others =
@@ -77,10 +77,10 @@ internal sealed class AdmissionBenchmark : Benchmark
         using var toWebhook = ConnectionSet.Open(webhook, write.Body, Connections);
         using var toBare = ConnectionSet.Open(bare, write.Body, Connections);
         Check(toWebhook.All[0], write.Expected);
-        await SaturateAsync(webhook, toWebhook, Warm, cancellationToken);
-        var (bareTurns, webhookTurns) = await InTurnsAsync(
-            runs: 1, () => SaturateAsync(bare, toBare, Turn, cancellationToken), () => SaturateAsync(webhook, toWebhook, Turn, cancellationToken));
-        var (turn, least) = (Median(webhookTurns), Median(bareTurns));
+        await ReviewLoad.SaturateAsync(toWebhook.All, Warm, cancellationToken);
+        var (bareTurns, webhookTurns) = await Turn.AlternateAsync(
+            TurnsOfRun, () => Throughput.MeasureAsync(toBare, Turn.SaturatedTime, cancellationToken), () => Throughput.MeasureAsync(toWebhook, Turn.SaturatedTime, cancellationToken));
+        var (turn, least) = (Throughput.Median(webhookTurns), Throughput.Median(bareTurns));
         var row = report.Add($"{write.Name}: reviews at saturation", turn.PerSecond, "1/s", write.Note);
         report.Add($"{write.Name}: processor for a review", turn.ProcessorMs, "ms", "of the server alone");
         report.AddRatio($"{write.Name}: throughput, webhook to bare", row, report.Add($"{write.Name}: bare", least.PerSecond, "1/s", "the same body"));
@@ -105,44 +105,13 @@ internal sealed class AdmissionBenchmark : Benchmark
             throw new InvalidOperationException(answer);
     }
 
-    /// <summary>Many and short, so that both meet the same machine: the speed of a shared one changes by a third within seconds.</summary>
-    private static async Task<(List<T> Bare, List<T> Webhook)> InTurnsAsync<T>(int runs, Func<Task<T>> bare, Func<Task<T>> webhook)
-    {
-        var turns = (Bare: new List<T>(), Webhook: new List<T>());
-        for (var turn = 0; turn < runs * TurnsOfRun; turn++)
-        {
-            turns.Bare.Add(await bare());
-            turns.Webhook.Add(await webhook());
-        }
-
-        return turns;
-    }
-
-    private static Throughput Median(List<Throughput> turns) => turns.OrderBy(turn => turn.PerSecond).ElementAt(turns.Count / 2);
-
-    private static async Task<Throughput> SaturateAsync(AdmissionServer server, ConnectionSet connections, TimeSpan time, CancellationToken cancellationToken)
-    {
-        var used = server.ProcessorTime;
-        var count = await ReviewLoad.SaturateAsync(connections.All, time, cancellationToken);
-        return new Throughput(count / time.TotalSeconds, (server.ProcessorTime - used).TotalMilliseconds / count);
-    }
-
-    /// <summary>At saturation, then at half of what it could do just now: half of what it could a minute ago may be all that it can.</summary>
-    private static async Task<Measured> MeasureAsync(AdmissionServer server, ConnectionSet connections, CancellationToken cancellationToken)
-    {
-        var saturated = await SaturateAsync(server, connections, Turn, cancellationToken);
-        var stolen = StolenTime.SoFar();
-        var answers = await ReviewLoad.PaceAsync(connections.All, saturated.PerSecond / 2, PacedTurn, cancellationToken);
-        return new Measured(saturated, answers, StolenTime.SoFar() - stolen);
-    }
-
     /// <returns>The row of the throughput.</returns>
-    private static Row ReportServer(Report report, AdmissionServer server, List<Measured> turns)
+    private static Row ReportServer(Report report, AdmissionServer server, List<Turn> turns)
     {
-        var median = Median(turns.ConvertAll(turn => turn.Saturated));
+        var median = Throughput.Median(turns.ConvertAll(turn => turn.Saturated));
         var row = report.Add($"{server.Name}: reviews at saturation", median.PerSecond, "1/s", $"{Connections} connections, median of {turns.Count}");
         report.Add($"{server.Name}: processor for a review", median.ProcessorMs, "ms", "of the server alone");
-        var paced = new Samples([.. turns.SelectMany(turn => turn.Answers.Times).Order()], 0, 0);
+        var paced = Samples.Of(turns.SelectMany(turn => turn.Answers.Times));
         report.Add($"{server.Name}: answer at half of that, median", paced.MedianMs, "ms", $"{paced.Times.Length} reviews");
         report.Add($"{server.Name}: answer at half of that, 99 %", paced.P99Ms, "ms", "of all; API servers count up to 5 ms in their first bucket");
         report.Add($"{server.Name}: stolen by the host meanwhile", turns.Sum(turn => turn.Stolen.TotalMilliseconds), "ms", $"in {turns.Count} turns of a second; answers wait for that too");
@@ -152,8 +121,4 @@ internal sealed class AdmissionBenchmark : Benchmark
 
     /// <param name="Expected">What every answer holds: also that the webhook still hears of Kubernetes.</param>
     private sealed record Write(string Name, string Note, byte[] Body, string Expected);
-
-    private sealed record Throughput(double PerSecond, double ProcessorMs);
-
-    private sealed record Measured(Throughput Saturated, Samples Answers, TimeSpan Stolen);
 }

@@ -28,7 +28,7 @@ internal static class ReviewLoad
     {
         var interval = TimeSpan.FromSeconds(connections.Count / rate);
         var times = await OnEachAsync(connections, (connection, number) => Pace(connection, interval * number / connections.Count, interval, time, cancellationToken));
-        return new Samples([.. times.SelectMany(each => each).Order()], 0, 0);
+        return Samples.Of(times.SelectMany(each => each));
     }
 
     private static List<TimeSpan> Pace(ReviewConnection connection, TimeSpan first, TimeSpan interval, TimeSpan time, CancellationToken cancellationToken)

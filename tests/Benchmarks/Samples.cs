@@ -11,6 +11,9 @@ internal sealed record Samples(TimeSpan[] Times, double AllocatedBytes, double P
 
     public double P99Ms => Percentile(0.99);
 
+    /// <summary>Times that were taken elsewhere, in any order; memory and processor count as 0.</summary>
+    public static Samples Of(IEnumerable<TimeSpan> times) => new([.. times.Order()], 0, 0);
+
     /// <summary>Each time begins when the one before has ended.</summary>
     public static async Task<Samples> TakeAsync(int count, Func<Task> once)
     {
