@@ -17,6 +17,9 @@ public abstract class RotationTests(LivePlatform platform, ITestOutputHelper out
     /// <summary>Both replicas judge each write.</summary>
     private static int WritesPerSecond => Campaign.IsSoak ? 500 : 25;
 
+    /// <summary>New replicas compile their code, and on a small machine the load would fall short meanwhile.</summary>
+    private static TimeSpan WarmUp => TimeSpan.FromSeconds(Campaign.IsSoak ? 30 : 0);
+
     [SkippableFact]
     public Task Rotations_refuse_no_request() => OnPlatformAsync(async () =>
     {
@@ -25,6 +28,7 @@ public abstract class RotationTests(LivePlatform platform, ITestOutputHelper out
         await using var first = await site.StartAsync(one);
         await using var second = await site.StartAsync(other);
         await site.UntilWrittenAsync();
+        var before = await WarmUpAsync(site);
         await using var load = new WriteLoad(site.WriteAsync, WritesPerSecond);
         var begun = Stopwatch.GetTimestamp();
 
@@ -35,7 +39,16 @@ public abstract class RotationTests(LivePlatform platform, ITestOutputHelper out
         var written = await load.StopAsync();
         Output.WriteLine($"{Rotations} rotations in {time:0} s: none of {written} writes refused, {written / time:0} a second, each judged by both replicas");
         Assert.True(written > 10 * Rotations, $"{written} writes");
+        await Eventually.TrueAsync(async () => Math.Min(await first.ReviewsAsync(), await second.ReviewsAsync()) >= before + written, "both replicas to have counted each write");
     });
+
+    /// <returns>How many writes there were.</returns>
+    private static async Task<int> WarmUpAsync(ReplicaSite site)
+    {
+        await using var load = new WriteLoad(site.WriteAsync, WritesPerSecond);
+        await Task.Delay(WarmUp);
+        return await load.StopAsync();
+    }
 
     /// <summary>Done when one authority is left, and it is another.</summary>
     private async Task RotateAsync(ReplicaSite site, string request)

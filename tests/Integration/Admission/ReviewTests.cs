@@ -20,16 +20,16 @@ public abstract class ReviewTests(JudgedServer server, bool isSparing, ITestOutp
     {
         Skip.If(server.WhySkipped is not null, server.WhySkipped);
         await server.Api.ApplyAsync(Topic(), new ApplyOptions("author"), default);
-        var before = await ReviewsAsync();
+        var before = await server.Webhook.ReviewsAsync();
 
         for (var write = 0; write < Writes; write++)
             await server.Api.ApplyAsync(Topic("finalizers", new JsonArray($"example.com/{write}")), new ApplyOptions("controller"), default);
         await server.Api.ApplyAsync(Topic("labels", new JsonObject { ["team"] = "payments" }), new ApplyOptions("author"), default);
 
         var expected = before + 1 + (isSparing ? 0 : Writes);
-        await Eventually.TrueAsync(async () => await ReviewsAsync() >= expected, "the last write to be counted");
+        await Eventually.TrueAsync(async () => await server.Webhook.ReviewsAsync() >= expected, "the last write to be counted");
         // A server whose cache is behind its own last write does the next one again, and asks again.
-        Assert.InRange(await ReviewsAsync(), expected, expected + (Writes / 4));
+        Assert.InRange(await server.Webhook.ReviewsAsync(), expected, expected + (Writes / 4));
         output.WriteLine($"{expected - before} reviews of {Writes + 1} writes");
     }
 
@@ -73,14 +73,6 @@ public abstract class ReviewTests(JudgedServer server, bool isSparing, ITestOutp
         if (field is not null)
             json["metadata"]![field] = value;
         return KubeObject.Of(ResourceKinds.Topics, json);
-    }
-
-    /// <summary>So far.</summary>
-    private async Task<double> ReviewsAsync()
-    {
-        using var http = new HttpClient();
-        var metrics = PrometheusText.Parse(await http.GetStringAsync(new Uri(server.Webhook.Health, "metrics")));
-        return metrics.Families.TryGetValue("gitopskafka_webhook_requests_total", out var requests) ? requests.Samples.Sum(sample => sample.Value) : 0;
     }
 }
 

@@ -45,8 +45,10 @@ internal sealed class ReplicaSite : IAsyncDisposable
         _folder.Dispose();
     }
 
+    /// <summary>The platform's own webhook is not asked of it: that would take processors from the load, and prove nothing.</summary>
     private KubeObject Topic => KubeObject.Of(ResourceKinds.Topics, JsonNode.Parse($$$"""
-        {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaTopic", "metadata": {"name": "orders.v1", "namespace": "{{{_name}}}", "labels": {"judged-by": "{{{_name}}}"}},
+        {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaTopic",
+         "metadata": {"name": "orders.v1", "namespace": "{{{_name}}}", "labels": {"judged-by": "{{{_name}}}", "{{{WebhookAddress.PastLabel}}}": "yes"}},
          "spec": {"clusterRef": {"name": "orders"}, "partitions": 3, "replicationFactor": 1}}
         """)!);
 

@@ -28,6 +28,9 @@ internal sealed class WebhookProcess(string folder, CertificateAuthority authori
         (await kubectl.ApplyAsync(_address.Here(registration), cancellationToken)).MustSucceed();
     }
 
+    /// <inheritdoc cref="WebhookReplica.ReviewsAsync"/>
+    public Task<double> ReviewsAsync() => _replica!.ReviewsAsync();
+
     public async ValueTask DisposeAsync()
     {
         if (_replica is not null)

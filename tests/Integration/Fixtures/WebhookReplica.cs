@@ -53,6 +53,13 @@ internal sealed class WebhookReplica : IAsyncDisposable
         }
     }
 
+    /// <summary>How many it has answered, as its metrics say; they may be a moment old.</summary>
+    public async Task<double> ReviewsAsync()
+    {
+        var metrics = PrometheusText.Parse(await _http.GetStringAsync(new Uri(Health, "metrics")));
+        return metrics.Families.TryGetValue("gitopskafka_webhook_requests_total", out var requests) ? requests.Samples.Sum(sample => sample.Value) : 0;
+    }
+
     /// <summary>SIGTERM.</summary>
     /// <returns>Whether it ended by itself within 20 seconds.</returns>
     public Task<bool> StopAsync() => _process.StopAsync(TimeSpan.FromSeconds(20), CancellationToken.None);
