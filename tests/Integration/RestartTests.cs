@@ -34,6 +34,7 @@ public abstract class RestartTests(LivePlatform platform, ITestOutputHelper outp
             {
                 // A Deployment does not wait for a pod that ends before it starts the next.
                 await Task.WhenAll(AddAsync(site, service, replicas), ending);
+                await load.ThrowIfFailedAsync();
                 ending = EndAsync(service, replicas.Dequeue());
             }
 

@@ -33,7 +33,10 @@ public abstract class RotationTests(LivePlatform platform, ITestOutputHelper out
         var begun = Stopwatch.GetTimestamp();
 
         for (var rotation = 1; rotation <= Rotations; rotation++)
+        {
             await RotateAsync(site, $"{rotation}");
+            await load.ThrowIfFailedAsync();
+        }
 
         var time = Stopwatch.GetElapsedTime(begun).TotalSeconds;
         var written = await load.StopAsync();

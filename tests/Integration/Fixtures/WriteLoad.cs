@@ -13,6 +13,10 @@ internal sealed class WriteLoad : IAsyncDisposable
     /// <param name="perSecond">On average: writes that a slow answer held up are made up for. A machine that is busy throughout manages fewer.</param>
     public WriteLoad(Func<Task> write, int perSecond) => _writers = [.. Enumerable.Range(0, perSecond / PerWriter).Select(_ => Task.Run(() => WriteAsync(write)))];
 
+    /// <summary>So that a long test ends where it failed.</summary>
+    /// <exception cref="Exception">That of a write that failed.</exception>
+    public Task ThrowIfFailedAsync() => Task.WhenAll(_writers.Where(writer => writer.IsCompleted));
+
     /// <returns>How many there were.</returns>
     /// <exception cref="Exception">That of the first write that failed.</exception>
     public async Task<int> StopAsync()
