@@ -50,6 +50,17 @@ public sealed class KnownPartsTests
         Assert.Equal((KnownParts.None, review), LeaveOut(review));
     }
 
+    [Fact]
+    public void New_object_is_not_read_while_the_watch_lags()
+    {
+        var review = Encoding.UTF8.GetBytes(Respecified());
+        _world.Edit(key => key.Type == ResourceKinds.Clusters, json => json["metadata"]!["resourceVersion"] = "4712");
+        var search = new KnownSearch(review, new StoredNeighbours(_world.Observed));
+
+        Assert.False(search.Run());
+        Assert.Null(search.New);
+    }
+
     [Theory]
     [InlineData("kubectl", true)]
     [InlineData(Marks.FieldManager, false)]
