@@ -18,17 +18,23 @@ public sealed class UpdatePreview(Func<ObservedState?> observe, ILogger<UpdatePr
     /// <summary>In bytes of JSON, ten times what a large cluster has. Of a larger one the write would wait too long for the plan.</summary>
     private const int LargestCluster = 256 << 10;
 
+    private static readonly ImmutableArray<string> TooLarge = ["the cluster is too large to tell beforehand what restarts and moves"];
+
     /// <summary>Knows nothing, and tells nothing.</summary>
     public static UpdatePreview None { get; } = new(static () => null, NullLogger<UpdatePreview>.Instance);
 
     /// <summary>Of the update of a cluster. A worker is told nothing: it writes what was planned.</summary>
     internal ImmutableArray<string> Of(ReviewRequest request) => request.FieldManager == Marks.FieldManager || IsSameDesired(request.Known)
         ? []
-        : Tell(observed => Between(Size(request), () => (request.Known.Old?.Object ?? Cluster(request.OldObject), Wanted(request)), observed));
+        : Tell(observed => Size(request) > LargestCluster ? TooLarge : Between(Stored(request), Wanted(request), observed));
 
     /// <summary>Of another number of brokers.</summary>
-    internal ImmutableArray<string> OfScale(ResourceKey cluster, int brokers) => Tell(observed =>
-        observed.Find(ResourceKinds.ObjectOf(cluster)) is { } live ? Between(Size(live.Json), () => (live, Scaled(live, brokers)), observed) : []);
+    internal ImmutableArray<string> OfScale(ResourceKey cluster, int brokers) => Tell(observed => observed.Find(ResourceKinds.ObjectOf(cluster)) switch
+    {
+        null => [],
+        var live when Size(live.Json) > LargestCluster => TooLarge,
+        var live => Between(live, Scaled(live, brokers), observed),
+    });
 
     /// <summary>A preview that fails must refuse nobody.</summary>
     private ImmutableArray<string> Tell(Func<ObservedState, ImmutableArray<string>> preview)
@@ -44,22 +50,17 @@ public sealed class UpdatePreview(Func<ObservedState?> observe, ILogger<UpdatePr
         }
     }
 
-    /// <param name="size">In bytes, of the larger of the two.</param>
-    /// <param name="copy">Not called for a cluster that is too large: megabytes would be copied only to be collected.</param>
-    private static ImmutableArray<string> Between(long size, Func<(KubeObject Old, KubeObject Wanted)> copy, ObservedState observed)
-    {
-        if (size > LargestCluster)
-            return ["the cluster is too large to tell beforehand what restarts and moves"];
-        var (old, wanted) = copy();
-        return PreviewText.Of(UpdateForecast.Of(old, wanted, observed));
-    }
+    private static ImmutableArray<string> Between(KubeObject old, KubeObject wanted, ObservedState observed) => PreviewText.Of(UpdateForecast.Of(old, wanted, observed));
 
+    /// <summary>In bytes, of the larger of the two objects; known before either is copied.</summary>
     private static long Size(ReviewRequest request) => Math.Max(Size(request.OldObject), request.Known.New is null ? Size(request.Object) : request.Known.NewJson.Length);
 
     private static int Size(JsonElement cluster) => JsonMarshal.GetRawUtf8Value(cluster).Length;
 
     /// <summary>A copy: the request lives no longer than its answer.</summary>
     private static KubeObject Cluster(JsonElement json) => KubeObject.Of(ResourceKinds.Clusters, json.Clone());
+
+    private static KubeObject Stored(ReviewRequest request) => request.Known.Old?.Object ?? Cluster(request.OldObject);
 
     private static KubeObject Wanted(ReviewRequest request) =>
         request.Known.New is null ? Cluster(request.Object) : KubeObject.Of(ResourceKinds.Clusters, JsonElement.Parse(request.Known.NewJson.ToArray()));

@@ -22,8 +22,12 @@ internal static class CertificateFiles
             return current;
         try
         {
-            var reading = Check(X509Certificate2.CreateFromPem(certificates, key), certificates, certificateFile, now);
-            return reading is CertificateReading.Usable usable ? usable with { Digest = digest } : reading;
+            var certificate = X509Certificate2.CreateFromPem(certificates, key);
+            if (OutOfTime(certificate, certificateFile, now) is { } invalid)
+                return invalid;
+            var chain = new X509Certificate2Collection();
+            chain.ImportFromPem(certificates);
+            return CertificateReading.Usable.Of(certificate, chain) with { Digest = digest };
         }
         catch (Exception failure) when (failure is CryptographicException or ArgumentException)
         {
@@ -31,15 +35,13 @@ internal static class CertificateFiles
         }
     }
 
-    private static CertificateReading Check(X509Certificate2 certificate, string certificates, string file, DateTimeOffset now)
+    private static CertificateReading.Unusable? OutOfTime(X509Certificate2 certificate, string file, DateTimeOffset now)
     {
         if (certificate.NotAfter.ToUniversalTime() <= now.UtcDateTime)
             return new CertificateReading.Unusable($"certificate-file: {file} expired at {certificate.NotAfter.ToUniversalTime():u}");
         if (certificate.NotBefore.ToUniversalTime() > now.UtcDateTime)
             return new CertificateReading.Unusable($"certificate-file: {file} is not valid before {certificate.NotBefore.ToUniversalTime():u}");
-        var chain = new X509Certificate2Collection();
-        chain.ImportFromPem(certificates);
-        return CertificateReading.Usable.Of(certificate, chain);
+        return null;
     }
 
     private static CertificateReading.Unusable? Text(string file, string option, out string text)
