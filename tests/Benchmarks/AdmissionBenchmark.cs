@@ -23,9 +23,6 @@ internal sealed class AdmissionBenchmark : Benchmark
     /// <summary>Only told of what is allowed.</summary>
     private const string IsForetold = "this change will restart";
 
-    /// <summary>Until the runtime has compiled well what runs often.</summary>
-    private static readonly TimeSpan Warm = TimeSpan.FromSeconds(15);
-
     public override string Name => "admission";
 
     public override string Purpose => "reviews of a large KafkaCluster over TLS, against an endpoint that does nothing";
@@ -50,13 +47,9 @@ internal sealed class AdmissionBenchmark : Benchmark
         using var toBare = ConnectionSet.Open(bare, review, Connections);
         using var toWebhook = ConnectionSet.Open(webhook, review, Connections);
         Check(toWebhook.All[0], IsAllowed);
-
-        Task<(List<Turn>, List<Turn>)> RunsAsync(int runs) =>
-            Turn.AlternateAsync(runs * TurnsOfRun, () => Turn.TakeAsync(toBare, cancellationToken), () => Turn.TakeAsync(toWebhook, cancellationToken));
-
-        // One run to warm up. Saturation alone would not do: it leaves the compiler no time on the server's one processor.
-        await RunsAsync(1);
-        var (bareTurns, webhookTurns) = await RunsAsync(options.Runs);
+        await WarmUpAsync(toBare, cancellationToken);
+        await WarmUpAsync(toWebhook, cancellationToken);
+        var (bareTurns, webhookTurns) = await Alternation.MeasureAsync(options.Runs * TurnsOfRun, toBare, toWebhook, each => Turn.TakeAsync(each, cancellationToken));
         var least = ReportServer(report, bare, bareTurns);
         report.AddRatio("throughput, webhook to bare", ReportServer(report, webhook, webhookTurns), least);
         Write[] others =
@@ -77,13 +70,19 @@ internal sealed class AdmissionBenchmark : Benchmark
         using var toWebhook = ConnectionSet.Open(webhook, write.Body, Connections);
         using var toBare = ConnectionSet.Open(bare, write.Body, Connections);
         Check(toWebhook.All[0], write.Expected);
-        await ReviewLoad.SaturateAsync(toWebhook.All, Warm, cancellationToken);
-        var (bareTurns, webhookTurns) = await Turn.AlternateAsync(
-            TurnsOfRun, () => Throughput.MeasureAsync(toBare, Turn.SaturatedTime, cancellationToken), () => Throughput.MeasureAsync(toWebhook, Turn.SaturatedTime, cancellationToken));
+        await WarmUpAsync(toWebhook, cancellationToken);
+        var (bareTurns, webhookTurns) = await Alternation.MeasureAsync(TurnsOfRun, toBare, toWebhook, each => Throughput.MeasureAsync(each, Turn.SaturatedTime, cancellationToken));
         var (turn, least) = (Throughput.Median(webhookTurns), Throughput.Median(bareTurns));
         var row = report.Add($"{write.Name}: reviews at saturation", turn.PerSecond, "1/s", write.Note);
         report.Add($"{write.Name}: processor for a review", turn.ProcessorMs, "ms", "of the server alone");
         report.AddRatio($"{write.Name}: throughput, webhook to bare", row, report.Add($"{write.Name}: bare", least.PerSecond, "1/s", "the same body"));
+    }
+
+    /// <summary>Until the runtime has compiled well what runs often. Saturation alone would not do: it leaves the compiler no time on the server's one processor.</summary>
+    private static async Task WarmUpAsync(ConnectionSet connections, CancellationToken cancellationToken)
+    {
+        for (var turn = 0; turn < TurnsOfRun; turn++)
+            await Turn.TakeAsync(connections, cancellationToken);
     }
 
     /// <summary>One after the other, with all processors: an API server sends such a review once in a while.</summary>

@@ -31,19 +31,23 @@ internal static class ReviewLoad
         return Samples.Of(times.SelectMany(each => each));
     }
 
+    /// <returns>
+    /// From when each was due to its answer, for a client whose timer is exact. To wait for the answer before counts, for others would have waited as well; to have
+    /// overslept does not, for no server causes that.
+    /// </returns>
     private static List<TimeSpan> Pace(ReviewConnection connection, TimeSpan first, TimeSpan interval, TimeSpan time, CancellationToken cancellationToken)
     {
-        var (started, times) = (Stopwatch.GetTimestamp(), new List<TimeSpan>());
+        var (started, answered, times) = (Stopwatch.GetTimestamp(), TimeSpan.Zero, new List<TimeSpan>());
         for (var due = first; due < time; due += interval)
         {
             cancellationToken.ThrowIfCancellationRequested();
             var early = due - Stopwatch.GetElapsedTime(started);
             if (early > TimeSpan.Zero)
                 Thread.Sleep(early);
-            // Late by the answer before counts, for others would have waited as well; late by the timer does not.
-            var begun = early > TimeSpan.Zero ? Stopwatch.GetElapsedTime(started) : due;
+            var asked = Stopwatch.GetTimestamp();
             connection.Ask();
-            times.Add(Stopwatch.GetElapsedTime(started) - begun);
+            answered = (answered > due ? answered : due) + Stopwatch.GetElapsedTime(asked);
+            times.Add(answered - due);
         }
 
         return times;

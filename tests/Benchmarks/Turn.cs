@@ -17,17 +17,4 @@ internal sealed record Turn(Throughput Saturated, Samples Answers, TimeSpan Stol
         var answers = await ReviewLoad.PaceAsync(connections.All, saturated.PerSecond / 2, PacedTime, cancellationToken);
         return new Turn(saturated, answers, StolenTime.SoFar() - stolen);
     }
-
-    /// <summary>Many short turns of each, so that both meet the same machine: the speed of a shared one changes by a third within seconds.</summary>
-    public static async Task<(List<T> First, List<T> Second)> AlternateAsync<T>(int count, Func<Task<T>> first, Func<Task<T>> second)
-    {
-        var turns = (First: new List<T>(), Second: new List<T>());
-        while (turns.Second.Count < count)
-        {
-            turns.First.Add(await first());
-            turns.Second.Add(await second());
-        }
-
-        return turns;
-    }
 }
