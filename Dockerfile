@@ -1,7 +1,7 @@
-# One image for all processes: dotnet /app/GitOpsKafka.{Reconciler,Worker,Webhook}.dll, and the command line /app/gitopskafka.dll.
-# The base images may be replaced, for a mirror or for a base of one's own: --build-arg SDK=… --build-arg RUNTIME=…
+# One image for all processes: dotnet /app/GitOpsKafka.{Reconciler,Worker,Webhook}.dll, and the CLI /app/gitopskafka.dll.
+# To use a mirror or your own base images, pass: --build-arg SDK=… --build-arg RUNTIME=…
 ARG SDK=mcr.microsoft.com/dotnet/sdk:10.0
-# Neither shell nor package manager.
+# The runtime image has no shell and no package manager.
 ARG RUNTIME=mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled
 # The reconciler renders with these two static binaries. A replacement image must have the binary at the same path.
 ARG KUSTOMIZE=registry.k8s.io/kustomize/kustomize:v5.8.1
@@ -13,9 +13,9 @@ FROM ${HELM} AS helm
 FROM ${SDK} AS build
 WORKDIR /source
 COPY . .
-# The command line refers to all processes, and publishes them beside itself. For one runtime: the libraries of others are 70 MB.
-# Native libraries come out of their packages readable for the owner alone, and the image runs as somebody else.
-# Compiled ahead: a new pod answers sooner, and takes less of the processor until then.
+# The CLI references all processes, so publishing it publishes them too. Targeting one runtime saves 70 MB of libraries.
+# NuGet extracts native libraries as readable only by their owner, and the image runs as another user.
+# ReadyToRun compilation lets a new pod start faster and use less CPU during startup.
 RUN dotnet publish cli --configuration Release --output /app --use-current-runtime --no-self-contained -p:PublishReadyToRun=true \
     && chmod -R a+rX /app && mkdir -p /usr/share/zoneinfo
 
@@ -24,9 +24,9 @@ COPY --from=kustomize /app/kustomize /usr/local/bin/kustomize
 COPY --from=helm /usr/bin/helm /usr/local/bin/helm
 ENV PATH=/usr/local/bin:$PATH
 COPY --from=build /app /app
-# Maintenance windows have time zones, of which the base image knows none.
+# Maintenance windows need time zone data, which the base image lacks.
 COPY --from=build /usr/share/zoneinfo /usr/share/zoneinfo
-# Root file system may be read-only: spools, the local copy of the repository and /tmp, where rendering happens, are volumes.
+# The root file system can be read-only: the spools, the local Git copy and /tmp (used for rendering) are volumes.
 ENV DOTNET_EnableDiagnostics=0
 USER 65532:65532
 ENTRYPOINT ["dotnet"]

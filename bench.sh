@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# bench.sh NAME [ARGUMENT…]: runs one benchmark of tests/Benchmarks with the real parts.
-# bench.sh --help: lists the names.
+# bench.sh NAME [ARGUMENT…]: runs one benchmark from tests/Benchmarks against real servers.
+# bench.sh --help: lists the benchmarks.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 dotnet=${DOTNET:-dotnet}

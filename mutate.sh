@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# mutate.sh [ARGUMENT…]: changes platform/Rules in many small ways, one at a time, and tells which of them the unit tests do not notice.
-# Fails when they notice less than 85 %. Takes long; arguments go to Stryker.NET:
+# mutate.sh [ARGUMENT…]: runs mutation tests on the validation rules, and lists the mutants that the unit tests miss.
+# It fails if the mutation score is below 85%. A run takes a long time. Arguments are passed to Stryker.NET:
 #
-#   ./mutate.sh --mutate '**/Rules/Topics/*.cs'   only these files
-#   ./mutate.sh --mutation-level Standard         texts, queries and lists as well
-#   ./mutate.sh --log-to-file                     artifacts/mutation/logs tells why a test process died
+#   ./mutate.sh --mutate '**/Rules/Topics/*.cs'   mutate only these files
+#   ./mutate.sh --mutation-level Standard         also mutate strings, LINQ queries and collections
+#   ./mutate.sh --log-to-file                     log to artifacts/mutation/logs, to diagnose a crashed test process
 #
 # The report is artifacts/mutation/reports/mutation-report.html.
 set -euo pipefail
@@ -15,7 +15,7 @@ case ${1:-} in
   --help | -h) sed -n '2,/^set /s/^# \{0,1\}//p' "$0"; exit 0 ;;
 esac
 "$dotnet" tool restore
-cd tests/Mutation # whose project says which tests are asked, and stryker-config.json what is changed
-"$dotnet" restore --verbosity quiet -clp:NoSummary # it is not in the solution
+cd tests/Mutation # The project selects the tests, and stryker-config.json selects the code to mutate.
+"$dotnet" restore --verbosity quiet -clp:NoSummary # The project is not in the solution.
 export TESTINGPLATFORM_TELEMETRY_OPTOUT=1
 exec "$dotnet" stryker --output "$output" --skip-version-check "$@"

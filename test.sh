@@ -1,20 +1,21 @@
 #!/usr/bin/env bash
 # test.sh [TIER] [--filter NAME] [--no-format]: builds everything and runs the tests.
 #
-#   unit         architecture, unit and simulation tests, and the formatting gate
+#   unit         architecture, unit and simulation tests, and the formatting check
 #   integration  against a real control plane, real Kafka and real Git servers on loopback
-#   e2e          on a real cluster with real pods: three nodes on this machine (tests/cluster/nodes; root on Debian 12), or
-#                the cluster of the kubeconfig that GITOPSKAFKA_E2E_KUBECONFIG names
+#   e2e          on a real cluster with real pods: three nodes on this machine (tests/cluster/nodes; requires root on
+#                Debian 12), or the cluster of the kubeconfig in GITOPSKAFKA_E2E_KUBECONFIG
 #   all          all of these (default)
-#   soak         all, with the long variants (GITOPSKAFKA_SOAK=1) and the tests of category Soak, which else run only by name
+#   soak         all tiers, plus the long variants (GITOPSKAFKA_SOAK=1) and the Soak category, which otherwise
+#                runs only with --filter
 #
-#   --filter X   only tests whose full name contains X
-#   --no-format  leave out the formatting gate
+#   --filter X   run only tests whose full name contains X
+#   --no-format  skip the formatting check
 #
-# With GITOPSKAFKA_PUBLISHED=FOLDER the tests start the programs that are there, published as the Dockerfile does it.
-# Tests whose parts are not to be had are skipped and listed with the reason. With CI=true the restore is locked, and
-# where the shared parts are (../shared, SHARED_DIR) a skipped test is a failure.
-# The last line is always "N passed, N failed, N skipped". Output of the tests is in artifacts/test-results as trx.
+# With GITOPSKAFKA_PUBLISHED=FOLDER the tests run the programs in that folder, published as in the Dockerfile.
+# Tests whose dependencies are unavailable are skipped and listed with the reason. With CI=true, the restore is locked,
+# and a skipped test is a failure if the shared assets exist (../shared or SHARED_DIR).
+# The last line is always "N passed, N failed, N skipped". Test results are written to artifacts/test-results as TRX.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 solution=GitOpsKafka.sln
@@ -43,10 +44,10 @@ done
 tier=${tier:-all}
 
 passed=0 failed=0 skipped=0
-# shellcheck disable=SC2317 # reached by the trap
-closing() { # whatever happened before, the counts come last; the exit code tells whether all is well
+# shellcheck disable=SC2317 # called by the trap
+closing() { # Always prints the counts last, and preserves the exit code.
   local code=$?
-  if [ -n "${parts:-}" ]; then cat <&"$parts" > /dev/null; fi # what is being obtained tells of it until it ends
+  if [ -n "${parts:-}" ]; then cat <&"$parts" > /dev/null; fi # Wait for downloads, which print progress.
   echo "$passed passed, $failed failed, $skipped skipped"
   exit "$code"
 }
@@ -60,13 +61,13 @@ case $tier in
   soak) folders=("${unit[@]}" "${integration[@]}" "${e2e[@]}" "$simulation"); export GITOPSKAFKA_SOAK=1 ;;
 esac
 
-if ! command -v "$dotnet" > /dev/null; then echo "test.sh: the .NET 10 SDK is needed (dotnet is not on the PATH)" >&2; exit 1; fi
+if ! command -v "$dotnet" > /dev/null; then echo "test.sh: the .NET 10 SDK is required (dotnet is not on the PATH)" >&2; exit 1; fi
 if ! version=$("$dotnet" --version 2>&1); then echo "test.sh: $version" >&2; exit 1; fi
-# Processes of tests live for seconds. To watch their code run, so as to compile it better later, takes more of the processors than it gives back.
+# Test processes run for only seconds, so profile-guided optimization costs more CPU time than it saves.
 export DOTNET_TieredPGO=0
 
-# trx is XML without line breaks inside tags; awk splits it at "<". No other tool can be counted on everywhere.
-# shellcheck disable=SC2016 # the program is awk's
+# TRX is XML without line breaks inside tags, so awk can split it at "<". No XML tool is available on every machine.
+# shellcheck disable=SC2016 # this is an awk program
 trx='
   function decode(s) {
     gsub(/&lt;/, "<", s); gsub(/&gt;/, ">", s); gsub(/&quot;/, "\"", s); gsub(/&apos;/, "\047", s)
@@ -77,7 +78,7 @@ trx='
     s = substr(s, at + length(name) + 3); return decode(substr(s, 1, index(s, "\"") - 1))
   }
   function text(s) { return decode(substr(s, index(s, ">") + 1)) }
-  function ends(s) { return length(s) <= 2000 ? s : substr(s, 1, 500) "\n…\n" substr(s, length(s) - 1499) } # what a tool said last tells why it failed
+  function ends(s) { return length(s) <= 2000 ? s : substr(s, 1, 500) "\n…\n" substr(s, length(s) - 1499) } # The end of the output usually has the cause.
   function indented(s) { sub(/[ \n]+$/, "", s); gsub(/\n/, "\n    ", s); return "    " s }
   BEGIN { RS = "<" }
   /^UnitTestResult / { name = attribute($0, "testName"); outcome = attribute($0, "outcome"); count[outcome]++; output = ""; message = "" }
@@ -91,11 +92,11 @@ trx='
   END { if (mode == "count") print count["Passed"] + 0, count["Failed"] + count["Error"] + count["Timeout"] + count["Aborted"] + 0, count["NotExecuted"] + 0 }
 '
 
-obtain() { # obtain [--nodes]: what tests/cluster/parts prints, if it succeeds
+obtain() { # obtain [--nodes]: prints the output of tests/cluster/parts if it succeeds.
   local parts
-  if parts=$(tests/cluster/parts "$@"); then echo "$parts"; else echo "test.sh: tests/cluster/parts failed; going on with what there is" >&2; fi
+  if parts=$(tests/cluster/parts "$@"); then echo "$parts"; else echo "test.sh: tests/cluster/parts failed; continuing with the available dependencies" >&2; fi
 }
-case $tier in # beside the build, which needs processors: on a new machine most parts come by the network
+case $tier in # Download dependencies during the build: the build is CPU-bound, and the downloads are network-bound.
   unit) exec {parts}< /dev/null ;;
   integration) exec {parts}< <(obtain) ;;
   *) exec {parts}< <(obtain --nodes) ;;
@@ -113,16 +114,17 @@ done <&"$parts"
 broken=''
 mkdir -p "$results"
 rm -f "$results"/*.trx
-if [ -n "$format" ]; then # how lines are set; the build has looked at all else that dotnet format knows
+if [ -n "$format" ]; then
   echo "format"
-  "$dotnet" format whitespace . --folder --verify-no-changes --verbosity minimal || broken="formatting (dotnet format puts it right)"
+  "$dotnet" tool restore > /dev/null
+  "$dotnet" csharpier check . || broken="the formatting check failed (run 'dotnet csharpier format .' to fix it)"
 fi
 
 bases=''
 case $tier in
   unit | integration) ;;
   *)
-    if [ -z "${GITOPSKAFKA_E2E_KUBECONFIG:-}" ] && [ -z "$(tests/cluster/nodes missing)" ]; then # what fails here the tests try again, and tell
+    if [ -z "${GITOPSKAFKA_E2E_KUBECONFIG:-}" ] && [ -z "$(tests/cluster/nodes missing)" ]; then # The tests retry and report any failure here.
       nice -n 19 tests/cluster/nodes bases > "$results/bases.log" 2>&1 &
       bases=$!
     fi ;;
@@ -130,7 +132,7 @@ esac
 
 selection=()
 if [ -n "$filter" ]; then selection=(--filter "FullyQualifiedName~$filter"); elif [ "$tier" != soak ]; then selection=(--filter "Category!=Soak"); fi
-run() { # run FOLDER [BEFORE...]: its tests; the report is NAME.trx
+run() { # run FOLDER [PREFIX...]: runs the tests in FOLDER under a command prefix, and writes NAME.trx.
   local name=${1##*/}
   "${@:2}" "$dotnet" test "$1" --no-build -c Release -nologo "${selection[@]}" --results-directory "$results" \
     --logger "trx;LogFileName=$name.trx" --logger "console;verbosity=minimal"
@@ -142,7 +144,7 @@ for folder in "${folders[@]}"; do
   echo "test $name"
   code=0
   if [ "$name" = EndToEnd ] && [ -n "$bases" ]; then wait "$bases" || true; fi
-  if [ "$name" = EndToEnd ] && [ "$tier" != e2e ]; then # nodes that start and stop leave a part of the processors, and simulations have a clock of their own
+  if [ "$name" = EndToEnd ] && [ "$tier" != e2e ]; then # End-to-end tests leave CPU idle, and simulations use a virtual clock.
     run "$simulation" nice -n 19 > "$results/beside.log" 2>&1 &
     beside=$!
   fi
@@ -156,7 +158,7 @@ for folder in "${folders[@]}"; do
     reports+=("$results/$name.trx")
     read -r p f s < <(awk -v mode=count "$trx" "$results/$name.trx")
     passed=$((passed + p)) failed=$((failed + f)) skipped=$((skipped + s))
-    # tables that passed tests print; the console shows only the output of failed ones
+    # Print the tables from passed tests, because the console logger shows only the output of failed tests.
     case $folder in tests/Integration | tests/EndToEnd | "$simulation") awk -v mode=output "$trx" "$results/$name.trx" ;; esac
     if [ $code != 0 ] && [ "$f" = 0 ]; then broken="${broken:+$broken; }$name ended with exit code $code without a failed test"; fi
   elif [ $code != 0 ]; then
@@ -169,7 +171,7 @@ if ((skipped)); then
   echo "skipped:"
   awk -v mode=skipped "$trx" "${reports[@]}"
   if [ "${CI:-}" = true ] && [ -d "${SHARED_DIR:-../shared}/assets" ]; then
-    echo "test.sh: the parts are there (${SHARED_DIR:-../shared}), so nothing may be skipped" >&2
+    echo "test.sh: no test may be skipped, because the shared assets exist (${SHARED_DIR:-../shared})" >&2
     code=1
   fi
 fi

@@ -1,4 +1,6 @@
 namespace GitOpsKafka.Cli;
 
-/// <summary>The command cannot go on, and the user can mend it. The message names the place and the remedy, in one line.</summary>
+/// <summary>
+/// A command failed for a reason that the user can fix. The message is one line that gives the cause and the remedy.
+/// </summary>
 internal sealed class CliException(string message, Exception? inner = null) : Exception(message, inner);

@@ -1,22 +1,25 @@
+using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Cli.Trail;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Cli;
 
-/// <summary>Everything outside that commands touch. Tests put fakes here; <see cref="LiveServices"/> the real things.</summary>
+/// <summary>
+/// The external dependencies of the commands. <see cref="LiveServices"/> provides the real ones, and tests provide
+/// fakes.
+/// </summary>
 internal sealed record CliServices
 {
     public required CliConsole Console { get; init; }
 
     /// <summary>Opens standard input.</summary>
-    public required Func<Stream> Input { get; init; }
+    public required Func<Stream> OpenInput { get; init; }
 
-    /// <summary>What relative paths start from.</summary>
+    /// <summary>The base directory of relative paths.</summary>
     public required string WorkingDirectory { get; init; }
 
-    /// <summary>An environment variable; null where it is not set.</summary>
+    /// <summary>Returns the value of an environment variable, or null if it is not set.</summary>
     public required Func<string, string?> Environment { get; init; }
 
     public required TimeProvider Time { get; init; }
@@ -24,15 +27,19 @@ internal sealed record CliServices
     public required Func<KubernetesTarget, KubernetesAccess> Kubernetes { get; init; }
 
     /// <summary>
-    /// Admins of managed clusters, from the API server that has their certificates and bootstrap servers by resource key, for clusters that are
-    /// not reached through their Service.
+    /// Creates the admin clients of the managed clusters. It takes the Kubernetes client that reads their certificates,
+    /// and the bootstrap servers, by resource key, of clusters that are not reached through their Service.
     /// </summary>
-    public required Func<IKubernetesApi, IReadOnlyDictionary<string, string>, IKafkaAdmins> Kafka { get; init; }
+    public required Func<IKubernetesApi, IReadOnlyDictionary<string, string>, IKafkaAdminProvider> Kafka { get; init; }
 
-    /// <summary>Ways to workers of Connect, from addresses by resource key, for those that are not reached through their Service.</summary>
-    public Func<IReadOnlyDictionary<string, string>, IConnectApis> Connects { get; init; } = LiveServices.Connects;
+    /// <summary>
+    /// Creates the Kafka Connect clients. It takes the addresses, by resource key, of Connect clusters that are not
+    /// reached through their Service.
+    /// </summary>
+    public Func<IReadOnlyDictionary<string, string>, IConnectApiProvider> Connects { get; init; } =
+        LiveServices.Connects;
 
-    public required Func<TrailTarget, ITrail> Trail { get; init; }
+    public required Func<EventTopicTarget, IAuditLogSource> AuditLog { get; init; }
 
     public string FullPath(string path) => Path.GetFullPath(path, WorkingDirectory);
 }

@@ -2,23 +2,27 @@ using System.CommandLine;
 
 namespace GitOpsKafka.Cli;
 
-/// <summary>Options that several commands have.</summary>
+/// <summary>Creates the options that several commands share.</summary>
 internal static class CommonOptions
 {
     public const string VerboseName = "--verbose";
 
-    public static Option<bool> Verbose() => new(VerboseName)
-    {
-        Description = "List skipped documents, and print the stack trace of a failure.",
-        Recursive = true,
-    };
+    public static Option<bool> Verbose() =>
+        new(VerboseName)
+        {
+            Description = "List skipped documents, and print the stack trace of a failure.",
+            Recursive = true,
+        };
 
-    /// <param name="formats">The first is the default, for people: <c>table</c> or <c>text</c>, and either name is taken for it.</param>
+    /// <param name="formats">
+    /// The supported formats. The first is the human-readable default, <c>table</c> or <c>text</c>, and both names
+    /// select it.
+    /// </param>
     public static Option<string> Output(params string[] formats)
     {
         var option = new Option<string>("--output", "-o")
         {
-            Description = "Format of what is printed.",
+            Description = "Output format.",
             HelpName = string.Join('|', formats),
             DefaultValueFactory = _ => formats[0],
             CustomParser = result => result.Tokens[0].Value is "table" or "text" ? formats[0] : result.Tokens[0].Value,
@@ -29,7 +33,13 @@ internal static class CommonOptions
     public static Option<string?> Text(string name, string description, string helpName, params string[] aliases) =>
         new(name, aliases) { Description = description, HelpName = helpName };
 
-    public static Option<string?> Revision() => Text("--revision", "Read the folders as they are in this commit (branch, tag, sha), not as they are on the disk.", "REV");
+    public static Option<string?> Revision() =>
+        Text(
+            "--revision",
+            "Read the directories from this Git revision (branch, tag or SHA) instead of the working tree.",
+            "REV"
+        );
 
-    public static Option<bool> Flag(string name, string description, params string[] aliases) => new(name, aliases) { Description = description };
+    public static Option<bool> Flag(string name, string description, params string[] aliases) =>
+        new(name, aliases) { Description = description };
 }

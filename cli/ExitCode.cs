@@ -1,17 +1,24 @@
 namespace GitOpsKafka.Cli;
 
-/// <summary>What the command tells its caller, as kubectl diff does. Anything above 1 is a failure.</summary>
+/// <summary>
+/// The exit codes of the CLI. As with <c>kubectl diff</c>, any code above 1 means that the command failed.
+/// </summary>
 internal static class ExitCode
 {
-    /// <summary>Done, and nothing stands out.</summary>
-    public const int Fine = 0;
+    /// <summary>The command completed and has nothing to report.</summary>
+    public const int Success = 0;
 
-    /// <summary>Done, and the answer is the one that scripts ask for: errors found, changes wanted, not there.</summary>
-    public const int Found = 1;
+    /// <summary>
+    /// The command completed with a result that scripts test for: validation errors, pending changes or a missing
+    /// object.
+    /// </summary>
+    public const int Findings = 1;
 
-    /// <summary>Not done: bad usage, unreadable input, no answer.</summary>
+    /// <summary>
+    /// The command did not complete, because of invalid usage, unreadable input or an unreachable server.
+    /// </summary>
     public const int Error = 2;
 
-    /// <summary>Stopped by the user, as shells report SIGINT.</summary>
-    public const int Cancelled = 130;
+    /// <summary>The user interrupted the command. Shells use this code for SIGINT.</summary>
+    public const int Canceled = 130;
 }

@@ -17,13 +17,22 @@ internal sealed class HelmFlags(string valuesFileBase = "the working directory")
     };
 
     private readonly Option<string?> _values = CommonOptions.Text(
-        "--helm-values", "Inline Helm values as a YAML or JSON object. They override the values files.", "YAML");
+        "--helm-values",
+        "Inline Helm values as a YAML or JSON object. They override the values files.",
+        "YAML"
+    );
 
     private readonly Option<string?> _releaseName = CommonOptions.Text(
-        "--helm-release-name", "Helm release name. By default the name of the chart.", "NAME");
+        "--helm-release-name",
+        "Helm release name. Defaults to the name of the chart.",
+        "NAME"
+    );
 
     private readonly Option<string?> _namespace = CommonOptions.Text(
-        "--helm-namespace", "Helm release namespace. By default that of manifests that name none.", "NAMESPACE");
+        "--helm-namespace",
+        "Helm release namespace. Defaults to the namespace for manifests that do not specify one.",
+        "NAMESPACE"
+    );
 
     public void AddTo(Command command)
     {
@@ -42,12 +51,14 @@ internal sealed class HelmFlags(string valuesFileBase = "the working directory")
             ReleaseName = parsed.GetValue(_releaseName),
             Namespace = parsed.GetValue(_namespace),
         };
-        if (RenderOptionsCheck.Problems(helm).FirstOrDefault() is { } problem)
+        if (RenderOptionsValidator.Validate(helm).FirstOrDefault() is { } problem)
         {
-            throw new CliException(problem
-                .Replace("Helm:Values:", $"{_values.Name}:", StringComparison.Ordinal)
-                .Replace("Helm:ReleaseName:", $"{_releaseName.Name}:", StringComparison.Ordinal)
-                .Replace("Helm:Namespace:", $"{_namespace.Name}:", StringComparison.Ordinal));
+            throw new CliException(
+                problem
+                    .Replace("Helm:Values:", $"{_values.Name}:", StringComparison.Ordinal)
+                    .Replace("Helm:ReleaseName:", $"{_releaseName.Name}:", StringComparison.Ordinal)
+                    .Replace("Helm:Namespace:", $"{_namespace.Name}:", StringComparison.Ordinal)
+            );
         }
 
         // These paths are checked when they are resolved, because they may be relative to the working directory.

@@ -1,30 +1,37 @@
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Connect;
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Cli.Trail;
-using GitOpsKafka.Cluster.Bus;
-using GitOpsKafka.Cluster.Connect;
-using GitOpsKafka.Cluster.Kafka;
-using GitOpsKafka.Cluster.Kubernetes;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Cli;
 
-/// <summary>Binds the commands to this process, to Kubernetes and to Kafka. Nothing is opened before a command asks for it.</summary>
+/// <summary>
+/// Provides the real console, Kubernetes and Kafka clients to the commands. No connection is opened until a command
+/// needs it.
+/// </summary>
 internal static class LiveServices
 {
-    public static CliServices Create() => new()
-    {
-        Console = CliConsole.OfProcess(),
-        Input = Console.OpenStandardInput,
-        WorkingDirectory = Directory.GetCurrentDirectory(),
-        Environment = Environment.GetEnvironmentVariable,
-        Time = TimeProvider.System,
-        Kubernetes = Kubernetes,
-        Kafka = Kafka,
-        Trail = target => new BusTrail(new TrailReader(OptionsOf(target), NullLogger<TrailReader>.Instance), target),
-    };
+    public static CliServices Create() =>
+        new()
+        {
+            Console = CliConsole.OfProcess(),
+            OpenInput = Console.OpenStandardInput,
+            WorkingDirectory = Directory.GetCurrentDirectory(),
+            Environment = Environment.GetEnvironmentVariable,
+            Time = TimeProvider.System,
+            Kubernetes = Kubernetes,
+            Kafka = Kafka,
+            AuditLog = target => new KafkaAuditLogSource(
+                new AuditLogReader(OptionsOf(target), NullLogger<AuditLogReader>.Instance),
+                target
+            ),
+        };
 
     private static KubernetesAccess Kubernetes(KubernetesTarget target)
     {
@@ -33,7 +40,8 @@ internal static class LiveServices
         return new KubernetesAccess(api, () => api.DefaultNamespace);
     }
 
-    public static IConnectApis Connects(IReadOnlyDictionary<string, string> addresses) => new ConnectApis(OptionsOf(addresses));
+    public static IConnectApiProvider Connects(IReadOnlyDictionary<string, string> addresses) =>
+        new ConnectApis(OptionsOf(addresses));
 
     private static RetryingKafkaAdmins Kafka(IKubernetesApi kubernetes, IReadOnlyDictionary<string, string> bootstrap)
     {
@@ -49,11 +57,12 @@ internal static class LiveServices
         return Options.Create(options);
     }
 
-    private static BusOptions OptionsOf(TrailTarget target) => new()
-    {
-        BootstrapServers = target.Bootstrap,
-        Topic = target.Topic,
-        Kafka = new Dictionary<string, string>(target.Kafka),
-        CreateTopic = false,
-    };
+    private static BusOptions OptionsOf(EventTopicTarget target) =>
+        new()
+        {
+            BootstrapServers = target.Bootstrap,
+            Topic = target.Topic,
+            Kafka = new Dictionary<string, string>(target.ClientProperties),
+            CreateTopic = false,
+        };
 }

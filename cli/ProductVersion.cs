@@ -2,15 +2,19 @@ using System.Reflection;
 
 namespace GitOpsKafka.Cli;
 
-/// <summary>The version of this program, as it was built.</summary>
+/// <summary>The version of this program, as recorded by the build.</summary>
 internal static class ProductVersion
 {
-    private static readonly string[] Parts =
-        (typeof(ProductVersion).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "0.0.0").Split('+', 2);
+    private static readonly string[] Parts = (
+        typeof(ProductVersion)
+            .Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()
+            ?.InformationalVersion
+        ?? "0.0.0"
+    ).Split('+', 2);
 
-    /// <summary><c>0.1.0</c>.</summary>
+    /// <summary>The semantic version, such as <c>0.1.0</c>.</summary>
     public static string Number => Parts[0];
 
-    /// <summary>The commit that it was built from; null where the build did not know.</summary>
+    /// <summary>The commit that the program was built from, or null if the build did not record it.</summary>
     public static string? Commit => Parts.Length > 1 ? Parts[1] : null;
 }

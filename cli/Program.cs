@@ -2,5 +2,6 @@ namespace GitOpsKafka.Cli;
 
 internal static class Program
 {
-    internal static Task<int> Main(string[] args) => CommandRun.InvokeAsync(args, LiveServices.Create(), CancellationToken.None);
+    internal static Task<int> Main(string[] args) =>
+        CommandRunner.InvokeAsync(args, LiveServices.Create(), CancellationToken.None);
 }

@@ -2,16 +2,20 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Demo;
+using GitOpsKafka.Cli.Rebalance;
 using GitOpsKafka.Cli.Run;
 
 namespace GitOpsKafka.Cli;
 
-/// <summary>The whole command line. New commands are listed here, in the order in which help shows them.</summary>
+/// <summary>Builds the command tree. Add a new command here, in the order in which the help should list it.</summary>
 internal static class RootCommandFactory
 {
     public static RootCommand Create(CliServices services)
     {
-        var root = new RootCommand("Runs Kafka platforms on Kubernetes from a Git repository. As kubectl-gitopskafka it is also: kubectl gitopskafka.")
+        var root = new RootCommand(
+            "Run Apache Kafka on Kubernetes from a Git repository. "
+                + "If installed as kubectl-gitopskafka, it also works as the plugin 'kubectl gitopskafka'."
+        )
         {
             DemoCommand.Create(services),
             RunCommand.Create(services),
@@ -28,8 +32,8 @@ internal static class RootCommandFactory
         root.Options.Add(CommonOptions.Verbose());
         foreach (var help in root.Options.OfType<HelpOption>())
         {
-            help.Action = new NotedHelp((HelpAction)help.Action!);
-            // They are paths.
+            help.Action = new DocumentedHelpAction((HelpAction)help.Action!);
+            // These aliases are valid paths.
             help.Aliases.Remove("/h");
             help.Aliases.Remove("/?");
         }

@@ -3,44 +3,60 @@ using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Reconciler;
 
-/// <summary>What the reconciler may do, and how often it looks.</summary>
+/// <summary>Configures what the reconciler may change, and how often it runs.</summary>
 public sealed class ReconcilerOptions
 {
     public const string Section = "Reconciler";
 
-    /// <summary>Delete what this repository once applied and no longer holds.</summary>
-    /// <value>Default true.</value>
+    /// <summary>
+    /// Whether to delete resources that were applied from this repository and have been removed from it.
+    /// </summary>
+    /// <value>The default is true.</value>
     public bool Prune { get; set; } = true;
 
-    /// <value>Most deletes in one plan; with more, all are blocked. Default 10, 0 to 10,000.</value>
+    /// <summary>
+    /// The maximum number of deletions in one plan. If a plan has more, all its deletions are blocked.
+    /// </summary>
+    /// <value>The default is 10; 0 to 10,000.</value>
     [Range(0, 10_000)]
     public int MaximumDeletes { get; set; } = 10;
 
-    /// <summary>Restore what others change; otherwise drift is only reported.</summary>
-    /// <value>Default true.</value>
+    /// <summary>Whether to revert drift. If false, drift is only reported.</summary>
+    /// <value>The default is true.</value>
     public bool RestoreDrift { get; set; } = true;
 
     /// <summary>
-    /// Look after resources that no repository holds, applied with kubectl or by another tool, and follow the stored GitSources. Of several reconcilers of one cluster,
-    /// one alone should.
+    /// Whether to reconcile resources that are not managed by Git, such as those applied with kubectl, and to track the
+    /// GitSource resources. If a Kubernetes cluster has several reconcilers, enable this on only one of them.
     /// </summary>
-    /// <value>Default true.</value>
+    /// <value>The default is true.</value>
     public bool HandApplied { get; set; } = true;
 
-    /// <summary>Plan and report, but request nothing.</summary>
-    /// <value>Default false.</value>
+    /// <summary>Whether to plan and report without requesting any change.</summary>
+    /// <value>The default is false.</value>
     public bool Paused { get; set; }
 
-    /// <value>
-    /// A request that has had no effect after this time is repeated. Retries of failed changes do not wait for it.
-    /// Default 5 minutes, 1 second to 1 day.
-    /// </value>
+    /// <summary>
+    /// The time after which a request that has had no effect is repeated. Retries of failed changes do not wait for it.
+    /// </summary>
+    /// <value>The default is 5 minutes; 1 second to 1 day.</value>
     [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
     public TimeSpan RepeatAfter { get; set; } = TimeSpan.FromMinutes(5);
 
-    /// <value>Time between two passes, and two looks at Kafka, when nothing happens. Default 30 seconds, 1 second to 1 hour.</value>
+    /// <summary>
+    /// The time between two passes, and between two queries of Kafka, when nothing triggers one earlier.
+    /// </summary>
+    /// <value>The default is 30 seconds; 1 second to 1 hour.</value>
     [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
     public TimeSpan Tick { get; set; } = TimeSpan.FromSeconds(30);
 
-    internal PlanPolicy Policy => new() { Prune = Prune, MaximumDeletes = MaximumDeletes, RestoreDrift = RestoreDrift, HandApplied = HandApplied, IsPaused = Paused };
+    internal PlanPolicy Policy =>
+        new()
+        {
+            Prune = Prune,
+            MaxDeletes = MaximumDeletes,
+            RestoreDrift = RestoreDrift,
+            ReconcileUnmanaged = HandApplied,
+            IsPaused = Paused,
+        };
 }

@@ -1,6 +1,6 @@
-using GitOpsKafka.Cluster.Hosting;
-using GitOpsKafka.Cluster.Kafka;
-using GitOpsKafka.Cluster.Kubernetes;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Git;
@@ -12,50 +12,59 @@ using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Reconciler;
 
-/// <summary>The parts of the reconciler.</summary>
+/// <summary>Registers the services of the reconciler.</summary>
 public static class ReconcilerServices
 {
-    /// <summary>Everything but the ways to Kubernetes, to Kafka and to the bus.</summary>
-    public static IServiceCollection AddReconciler(this IServiceCollection services, IConfiguration settings)
+    /// <summary>Registers everything except the clients for Kubernetes, Kafka and the event topic.</summary>
+    public static IServiceCollection AddReconciler(this IServiceCollection services, IConfiguration configuration)
     {
-        services.AddOptionsWithValidateOnStart<ReconcilerOptions, ReconcilerOptionsValidator>().Bind(settings.GetSection(ReconcilerOptions.Section));
-        services.AddGitSource(
-            settings.GetSection(GitSourceOptions.Section), provider => Reading(provider.GetRequiredService<WatchCaches>()));
-        services.AddSingleton<WakeUp>();
+        services
+            .AddOptionsWithValidateOnStart<ReconcilerOptions, ReconcilerOptionsValidator>()
+            .Bind(configuration.GetSection(ReconcilerOptions.Section));
+        services.AddGitSource(configuration.GetSection(GitSourceOptions.Section), provider =>
+            CreateReading(provider.GetRequiredService<WatchCaches>())
+        );
+        services.AddSingleton<WakeUpSignal>();
         services.AddSingleton(provider => provider.GetRequiredService<IOptions<ReconcilerOptions>>().Value.Policy);
-        services.AddSingleton(Times);
+        services.AddSingleton(CreateIntervals);
         services.AddSingleton<DependencyStates>();
         services.AddSingleton<DependencyMonitor>();
         services.AddSingleton(provider => new RequestLog(
             provider.GetRequiredService<TimeProvider>(),
             provider.GetRequiredService<IOptions<ReconcilerOptions>>().Value.RepeatAfter,
-            provider.GetRequiredService<DependencyStates>()));
-        services.TryAddSingleton<LoopKeeper>();
-        services.AddSingleton<FollowedSources>();
-        services.AddSingleton<RevisionFollower>();
-        services.AddSingleton<KafkaViews>();
+            provider.GetRequiredService<DependencyStates>()
+        ));
+        services.TryAddSingleton<LoopSupervisor>();
+        services.AddSingleton<TrackedSources>();
+        services.AddSingleton<RevisionTracker>();
+        services.AddSingleton<KafkaViewCache>();
         services.AddConnectApis();
-        services.AddSingleton<ConnectViews>();
+        services.AddSingleton<ConnectViewCache>();
         services.AddSingleton<Loop.Reconciler>();
         services.AddSingleton<CachedObserver>();
         services.AddSingleton<PassLoop>();
         services.AddSingleton<ReconcileLoop>();
-        services.AddSingleton<SourceRuns>();
+        services.AddSingleton<GitSourceRunner>();
         services.AddSingleton<StoredSources>();
-        services.AddHostedService<ReconcileProcess>();
+        services.AddHostedService<ReconcilerHostedService>();
         return services;
     }
 
-    /// <summary>The process on its own: the parts above, and the ways out.</summary>
+    /// <summary>
+    /// Registers the services of the standalone process: the reconciler, its clients and the Git webhook.
+    /// </summary>
     internal static void AddReconcilerProcess(this WebApplicationBuilder builder)
     {
-        var settings = builder.Configuration;
-        builder.Services
-            .AddWaysOut(settings, "reconciler")
-            .AddReconciler(settings)
-            .AddSingleton(provider => new ReadinessCheck("reconciler", provider.GetRequiredService<ReconcileLoop>().WhyNotReady));
-        if (settings.GetSection(HookOptions.Section).Exists())
-            builder.Services.AddHooks(settings.GetSection(HookOptions.Section));
+        var configuration = builder.Configuration;
+        builder
+            .Services.AddAdapters(configuration, "reconciler")
+            .AddReconciler(configuration)
+            .AddSingleton(provider => new ReadinessCheck(
+                "reconciler",
+                provider.GetRequiredService<ReconcileLoop>().WhyNotReady
+            ));
+        if (configuration.GetSection(HookOptions.Section).Exists())
+            builder.Services.AddHooks(configuration.GetSection(HookOptions.Section));
     }
 
     internal static void MapReconciler(this WebApplication application)
@@ -65,19 +74,30 @@ public static class ReconcilerServices
             application.MapHooks();
     }
 
-    /// <param name="live">The live resources, whose existing violations only warn; null to report all as errors.</param>
-    internal static ManifestReading<ManifestFile> Reading(WatchCaches? live = null) => new(
-        (file, content) => ManifestParser.Parse(file, content, ManifestLimits.Default),
-        (commit, files) => RevisionReader.Read(
-            commit, files, live is null ? null : LiveRatchet.For(commit, ObservedState.Unknown with { Objects = live.Observe() })))
-    {
-        ParseInContext = ManifestContext.Parse,
-        AliasNodes = file => file.AliasNodes,
-    };
+    /// <param name="live">
+    /// The live resources, whose existing violations only warn; null to report all as errors.
+    /// </param>
+    internal static ManifestReading<ManifestFile> CreateReading(WatchCaches? live = null) =>
+        new(
+            (file, content) => ManifestParser.Parse(file, content, ManifestLimits.Default),
+            (commit, files) =>
+                RevisionReader.Read(
+                    commit,
+                    files,
+                    live is null
+                        ? null
+                        : LiveRatchet.For(commit, ObservedState.Unknown with { Objects = live.Observe() })
+                )
+        )
+        {
+            ParseInContext = ManifestContext.Parse,
+            AliasNodes = file => file.AliasNodes,
+        };
 
-    private static LoopTimes Times(IServiceProvider provider) => LoopTimes.Default with
-    {
-        Poll = provider.GetRequiredService<IOptions<GitSourceOptions>>().Value.PollInterval,
-        Tick = provider.GetRequiredService<IOptions<ReconcilerOptions>>().Value.Tick,
-    };
+    private static LoopIntervals CreateIntervals(IServiceProvider provider) =>
+        LoopIntervals.Default with
+        {
+            Poll = provider.GetRequiredService<IOptions<GitSourceOptions>>().Value.PollInterval,
+            Tick = provider.GetRequiredService<IOptions<ReconcilerOptions>>().Value.Tick,
+        };
 }

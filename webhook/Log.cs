@@ -5,36 +5,108 @@ namespace GitOpsKafka.Webhook;
 
 internal static partial class Log
 {
-    [LoggerMessage(EventId = 3001, EventName = "ReviewDenied", Level = LogLevel.Information, Message = "Denied {Operation} of {ResourceKey} by rules {RuleIds} (dry run: {IsDryRun})")]
-    public static partial void ReviewDenied(this ILogger logger, Operation operation, string resourceKey, string ruleIds, bool isDryRun);
+    [LoggerMessage(
+        EventId = 3001,
+        EventName = "ReviewDenied",
+        Level = LogLevel.Information,
+        Message = "Denied {Operation} of {ResourceKey} by rules {RuleIds} (dry run: {IsDryRun})"
+    )]
+    public static partial void ReviewDenied(
+        this ILogger logger,
+        Operation operation,
+        string resourceKey,
+        string ruleIds,
+        bool isDryRun
+    );
 
-    [LoggerMessage(EventId = 3002, EventName = "ReviewAllowed", Level = LogLevel.Debug, Message = "Allowed {Operation} of {ResourceKey} with warnings of rules {RuleIds} (dry run: {IsDryRun})")]
-    public static partial void ReviewAllowed(this ILogger logger, Operation operation, string resourceKey, string ruleIds, bool isDryRun);
+    [LoggerMessage(
+        EventId = 3002,
+        EventName = "ReviewAllowed",
+        Level = LogLevel.Debug,
+        Message = "Allowed {Operation} of {ResourceKey} with warnings from rules {RuleIds} (dry run: {IsDryRun})"
+    )]
+    public static partial void ReviewAllowed(
+        this ILogger logger,
+        Operation operation,
+        string resourceKey,
+        string ruleIds,
+        bool isDryRun
+    );
 
-    [LoggerMessage(EventId = 3003, EventName = "ReviewUnreadable", Level = LogLevel.Warning, Message = "Refused a review that could not be read with status {StatusCode}")]
+    [LoggerMessage(
+        EventId = 3003,
+        EventName = "ReviewUnreadable",
+        Level = LogLevel.Warning,
+        Message = "Rejected an unreadable AdmissionReview with status {StatusCode}"
+    )]
     public static partial void ReviewUnreadable(this ILogger logger, int statusCode);
 
-    [LoggerMessage(EventId = 3004, EventName = "ReviewFailed", Level = LogLevel.Error, Message = "Failed on a review, error id {ErrorId}")]
+    [LoggerMessage(
+        EventId = 3004,
+        EventName = "ReviewFailed",
+        Level = LogLevel.Error,
+        Message = "Failed to process an AdmissionReview (error ID {ErrorId})"
+    )]
     public static partial void ReviewFailed(this ILogger logger, Exception failure, string errorId);
 
-    [LoggerMessage(EventId = 3005, EventName = "PreviewFailed", Level = LogLevel.Error, Message = "Failed to tell what an update restarts; it was judged without")]
+    [LoggerMessage(
+        EventId = 3005,
+        EventName = "PreviewFailed",
+        Level = LogLevel.Error,
+        Message = "Failed to preview the effects of an update; validated it without a preview"
+    )]
     public static partial void PreviewFailed(this ILogger logger, Exception failure);
 
-    [LoggerMessage(EventId = 3006, EventName = "VerdictsDropped", Level = LogLevel.Warning, Message = "Verdicts could not be put on the trail, and are dropped until they can be")]
-    public static partial void VerdictsDropped(this ILogger logger, Exception failure);
+    [LoggerMessage(
+        EventId = 3006,
+        EventName = "VerdictsDropped",
+        Level = LogLevel.Warning,
+        Message = "Failed to write admission events to the audit log; dropping them until writes succeed"
+    )]
+    public static partial void AuditEventsDropped(this ILogger logger, Exception failure);
 
-    [LoggerMessage(EventId = 3010, EventName = "CertificateLoaded", Level = LogLevel.Information, Message = "Loaded the certificate {Subject} with thumbprint {Thumbprint}, valid until {NotAfter}")]
-    public static partial void CertificateLoaded(this ILogger logger, string subject, string thumbprint, DateTimeOffset notAfter);
+    [LoggerMessage(
+        EventId = 3010,
+        EventName = "CertificateLoaded",
+        Level = LogLevel.Information,
+        Message = "Loaded the certificate {Subject} with thumbprint {Thumbprint}, valid until {NotAfter}"
+    )]
+    public static partial void CertificateLoaded(
+        this ILogger logger,
+        string subject,
+        string thumbprint,
+        DateTimeOffset notAfter
+    );
 
-    [LoggerMessage(EventId = 3011, EventName = "CertificateKept", Level = LogLevel.Warning, Message = "Kept the certificate that is valid until {NotAfter}: {Reason}")]
+    [LoggerMessage(
+        EventId = 3011,
+        EventName = "CertificateKept",
+        Level = LogLevel.Warning,
+        Message = "Failed to update the serving certificate; keeping the current one, valid until {NotAfter}: {Reason}"
+    )]
     public static partial void CertificateKept(this ILogger logger, DateTimeOffset notAfter, string reason);
 
-    [LoggerMessage(EventId = 3012, EventName = "AuthorityStepTaken", Level = LogLevel.Information, Message = "Certificates of all replicas: {Step}")]
-    public static partial void AuthorityStepTaken(this ILogger logger, AuthorityStep step);
+    [LoggerMessage(
+        EventId = 3012,
+        EventName = "AuthorityStepTaken",
+        Level = LogLevel.Information,
+        Message = "Updated the shared webhook CA: {Step}"
+    )]
+    public static partial void CaStepApplied(this ILogger logger, WebhookCaStep step);
 
-    [LoggerMessage(EventId = 3020, EventName = "Draining", Level = LogLevel.Information, Message = "Draining for {GraceSeconds} s before the stop")]
+    [LoggerMessage(
+        EventId = 3020,
+        EventName = "Draining",
+        Level = LogLevel.Information,
+        Message = "Draining connections for {GraceSeconds} s before shutdown"
+    )]
     public static partial void Draining(this ILogger logger, double graceSeconds);
 
-    [LoggerMessage(EventId = 3021, EventName = "WarmUpFailed", Level = LogLevel.Warning, Message = "Could not have the rules compiled beforehand; the first reviews are answered slowly")]
+    [LoggerMessage(
+        EventId = 3021,
+        EventName = "WarmUpFailed",
+        Level = LogLevel.Warning,
+        Message = "Failed to precompile the rules; the first requests will be slow"
+    )]
     public static partial void WarmUpFailed(this ILogger logger, Exception failure);
 }

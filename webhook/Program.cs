@@ -1,9 +1,10 @@
-using GitOpsKafka.Cluster.Hosting;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Webhook.Serving;
 
 namespace GitOpsKafka.Webhook;
 
 internal static class Program
 {
-    internal static Task<int> Main(string[] args) => ProcessEntry.RunAsync(WebhookSwitches.Table, args, () => WebhookHost.Create(args));
+    internal static Task<int> Main(string[] args) =>
+        ProcessEntry.RunAsync(WebhookSwitches.Table, args, () => WebhookHost.Create(args));
 }

@@ -2,60 +2,78 @@ using System.Net;
 
 namespace GitOpsKafka.Webhook;
 
-/// <summary>How the webhook listens and serves. Read once at start; see <see cref="WebhookSwitches"/> for the command line.</summary>
+/// <summary>
+/// The options of the webhook, which are read once at startup. See <see cref="WebhookSwitches"/> for the command-line
+/// flags.
+/// </summary>
 public sealed class WebhookOptions
 {
     public const string Section = "Webhook";
 
-    /// <summary>Address and port for HTTPS.</summary>
-    /// <value>Default <c>0.0.0.0:9443</c>, which stands for IPv6 as well; port 0 takes any free one.</value>
+    /// <summary>The address and port for HTTPS.</summary>
+    /// <value>The default is <c>0.0.0.0:9443</c>, which includes IPv6. Port 0 selects a free port.</value>
     public string Listen { get; set; } = "0.0.0.0:9443";
 
-    /// <summary>Port for plain HTTP with <c>/healthz</c>, <c>/readyz</c> and, for Prometheus, <c>/metrics</c>, on the same address.</summary>
-    /// <value>Default 8081, 0 to 65535.</value>
+    /// <summary>
+    /// The plain HTTP port for <c>/healthz</c>, <c>/readyz</c> and the Prometheus endpoint <c>/metrics</c>, on the same
+    /// address.
+    /// </summary>
+    /// <value>0 to 65535. The default is 8081.</value>
     public int HealthPort { get; set; } = 8081;
 
-    /// <summary>PEM file with the server's certificate, followed by its intermediates. Read again when it changes.</summary>
-    /// <value>By default none: the replicas make their certificates themselves, and keep the caBundle of the registration.</value>
+    /// <summary>
+    /// The PEM file with the serving certificate, followed by its intermediates. It is reloaded when it changes.
+    /// </summary>
+    /// <value>
+    /// Empty by default, in which case the replicas generate their certificates and maintain the caBundle of the
+    /// webhook configurations.
+    /// </value>
     public string CertificateFile { get; set; } = "";
 
-    /// <summary>PEM file with the private key, not encrypted. Read again when it changes.</summary>
+    /// <summary>The PEM file with the unencrypted private key. It is reloaded when it changes.</summary>
     /// <value>Required with <see cref="CertificateFile"/>.</value>
     public string KeyFile { get; set; } = "";
 
-    /// <summary>Namespace of the replicas and of <see cref="AuthoritySecret"/>.</summary>
-    /// <value>Default <c>gitopskafka</c>.</value>
+    /// <summary>The namespace of the replicas and of <see cref="AuthoritySecret"/>.</summary>
+    /// <value>The default is <c>gitopskafka</c>.</value>
     public string Namespace { get; set; } = "gitopskafka";
 
-    /// <summary>Secret with the authority of the certificates that replicas make. It must be there, and may be empty.</summary>
-    /// <value>Default <c>gitopskafka-webhook-ca</c>.</value>
+    /// <summary>The Secret with the CA for the generated certificates. It must exist, but may be empty.</summary>
+    /// <value>The default is <c>gitopskafka-webhook-ca</c>.</value>
     public string AuthoritySecret { get; set; } = "gitopskafka-webhook-ca";
 
-    /// <summary>Name of the ValidatingWebhookConfiguration whose caBundle is kept.</summary>
-    /// <value>Default <c>gitopskafka</c>.</value>
+    /// <summary>The name of the ValidatingWebhookConfiguration whose caBundle the webhook maintains.</summary>
+    /// <value>The default is <c>gitopskafka</c>.</value>
     public string Registration { get; set; } = "gitopskafka";
 
-    /// <summary>Tells this process from the other replicas. Without blanks.</summary>
-    /// <value>Default host name and process id, which in a pod stay the same when its container restarts.</value>
+    /// <summary>The name that distinguishes this process from the other replicas. It must not contain spaces.</summary>
+    /// <value>The default is the host name and process ID, which stay the same when a pod's container restarts.</value>
     public string Replica { get; set; } = $"{Environment.MachineName}/{Environment.ProcessId}";
 
-    /// <summary>How often files, or Secret and registration, are looked at. API servers have as long to hear of a new authority before it is used.</summary>
-    /// <value>Default 10 seconds, 1 second to 1 hour.</value>
+    /// <summary>
+    /// How often the certificate files, or the Secret and the webhook configurations, are checked. API servers get the
+    /// same time to receive a new CA before it is used.
+    /// </summary>
+    /// <value>1 second to 1 hour. The default is 10 seconds.</value>
     public TimeSpan CertificateInterval { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// How long requests are served after SIGTERM: the API server goes on using its open connections until it hears of the end.
+    /// How long requests are served after SIGTERM. The API server keeps using its open connections until it learns that
+    /// the pod is terminating.
     /// </summary>
-    /// <value>Default 15 seconds, 0 to 5 minutes.</value>
+    /// <value>0 to 5 minutes. The default is 15 seconds.</value>
     public TimeSpan GracePeriod { get; set; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>Reviews judged at once, but only two of those over 1 MiB; twice as many wait, and more are answered with 503.</summary>
-    /// <value>Default 64, 1 to 10,000.</value>
+    /// <summary>
+    /// The maximum number of concurrent reviews. Reviews over 1 MiB have a separate limit of two. Twice the maximum are
+    /// queued, and further requests get status 503.
+    /// </summary>
+    /// <value>1 to 10,000. The default is 64.</value>
     public int MaximumConcurrency { get; set; } = 64;
 
-    /// <summary>Certificates come from outside.</summary>
-    internal bool HasFiles => CertificateFile.Length > 0 || KeyFile.Length > 0;
+    /// <summary>Whether the certificate comes from files instead of being generated.</summary>
+    internal bool UsesCertificateFiles => CertificateFile.Length > 0 || KeyFile.Length > 0;
 
-    /// <exception cref="FormatException"><see cref="Listen"/> is no address and port.</exception>
+    /// <exception cref="FormatException"><see cref="Listen"/> is not an address and port.</exception>
     internal IPEndPoint EndPoint => IPEndPoint.Parse(Listen);
 }

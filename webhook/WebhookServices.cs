@@ -1,5 +1,5 @@
-using GitOpsKafka.Cluster.Bus;
-using GitOpsKafka.Cluster.Kubernetes;
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Webhook.Admission;
@@ -14,7 +14,7 @@ using OpenTelemetry.Metrics;
 
 namespace GitOpsKafka.Webhook;
 
-/// <summary>The parts of the webhook and their endpoints.</summary>
+/// <summary>Registers the services and endpoints of the webhook.</summary>
 internal static class WebhookServices
 {
     public static void AddWebhook(this WebApplicationBuilder builder)
@@ -23,35 +23,60 @@ internal static class WebhookServices
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton<IValidateOptions<WebhookOptions>, WebhookOptionsValidator>();
         services.AddOptionsWithValidateOnStart<WebhookOptions>().BindConfiguration(WebhookOptions.Section);
-        services.AddOptions<HostOptions>().Configure<IOptions<WebhookOptions>>((host, webhook) =>
-        {
-            host.ShutdownTimeout = webhook.Value.GracePeriod + TimeSpan.FromSeconds(15);
-            // A disk that takes no events must not keep anybody from being answered.
-            host.BackgroundServiceExceptionBehavior = BackgroundServiceExceptionBehavior.Ignore;
-        });
-        services.AddSingleton<KnownCluster>();
-        services.AddSingleton<Func<INeighbours>>(provider => () => provider.GetRequiredService<KnownCluster>().Neighbours);
-        services.AddSingleton(provider => new UpdatePreview(provider.GetRequiredService<KnownCluster>().Observe, provider.GetRequiredService<ILogger<UpdatePreview>>()));
+        services
+            .AddOptions<HostOptions>()
+            .Configure<IOptions<WebhookOptions>>(
+                (host, webhook) =>
+                {
+                    host.ShutdownTimeout = webhook.Value.GracePeriod + TimeSpan.FromSeconds(15);
+                    // A failing spool disk must not stop the webhook from responding.
+                    host.BackgroundServiceExceptionBehavior = BackgroundServiceExceptionBehavior.Ignore;
+                }
+            );
+        services.AddSingleton<AdmissionCache>();
+        services.AddSingleton<Func<IRelatedResources>>(provider =>
+            () => provider.GetRequiredService<AdmissionCache>().RelatedResources
+        );
+        services.AddSingleton(provider => new UpdatePreview(
+            provider.GetRequiredService<AdmissionCache>().Observe,
+            provider.GetRequiredService<ILogger<UpdatePreview>>()
+        ));
         services.AddSingleton<AdmissionReviewer>();
         services.AddSingleton<AdmissionMetrics>();
-        services.AddSingleton<AnswerRecord>();
+        services.AddSingleton<ResponseRecorder>();
         services.AddSingleton<ReviewEndpoint>();
         services.AddSingleton<ServingCertificate>();
-        services.AddSingleton<Drain>();
-        // Before AddKubernetes, whose caches hold all that is made from clusters.
+        services.AddSingleton<ShutdownDrain>();
+        // Register these caches before AddKubernetes, whose default caches hold every object that is rendered for a
+        // cluster.
         services.AddSingleton(CreateCaches);
         services.AddKubernetes(builder.Configuration.GetSection("Kubernetes").Bind).AddKubernetesWatches();
-        services.AddSingleton<IHostedService>(CertificateSource);
-        services.AddHostedService(provider => provider.GetRequiredService<Drain>());
-        services.AddSingleton(provider => new WarmUp(() => ActivatorUtilities.CreateInstance<Rehearsal>(provider).Run(), provider.GetRequiredService<ILogger<WarmUp>>()));
+        services.AddSingleton<IHostedService>(CreateCertificateService);
+        services.AddHostedService(provider => provider.GetRequiredService<ShutdownDrain>());
+        services.AddSingleton(provider => new WarmUp(
+            () => ActivatorUtilities.CreateInstance<WarmUpReviews>(provider).Run(),
+            provider.GetRequiredService<ILogger<WarmUp>>()
+        ));
         services.AddHostedService(provider => provider.GetRequiredService<WarmUp>());
-        AddTrail(services, builder.Configuration.GetSection("Bus"));
-        // The instruments are made with the endpoint, not with the first review: a certificate may expire before one comes.
-        services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddMeter(AdmissionMetrics.MeterName).AddInstrumentation(provider => provider.GetRequiredService<AdmissionMetrics>()).AddPrometheusExporter());
+        AddAuditLog(services, builder.Configuration.GetSection("Bus"));
+        // Create the instruments with the metrics endpoint instead of the first review, because a certificate may
+        // expire before any review arrives.
+        services
+            .AddOpenTelemetry()
+            .WithMetrics(metrics =>
+                metrics
+                    .AddMeter(AdmissionMetrics.MeterName)
+                    .AddInstrumentation(provider => provider.GetRequiredService<AdmissionMetrics>())
+                    .AddPrometheusExporter()
+            );
         services.AddReviewLimits();
-        builder.WebHost.UseKestrelHttpsConfiguration().UseSockets(Listening.Configure);
-        services.AddSingleton<IMemoryPoolFactory<byte>, ReviewBuffers>();
-        services.AddOptions<KestrelServerOptions>().Configure<IOptions<WebhookOptions>, ServingCertificate>((kestrel, webhook, serving) => Listening.Configure(kestrel, webhook.Value, serving));
+        builder.WebHost.UseKestrelHttpsConfiguration().UseSockets(KestrelSetup.Configure);
+        services.AddSingleton<IMemoryPoolFactory<byte>, ReviewMemoryPool>();
+        services
+            .AddOptions<KestrelServerOptions>()
+            .Configure<IOptions<WebhookOptions>, ServingCertificate>(
+                (kestrel, webhook, serving) => KestrelSetup.Configure(kestrel, webhook.Value, serving)
+            );
     }
 
     public static void MapWebhook(this WebApplication application)
@@ -61,20 +86,35 @@ internal static class WebhookServices
         application.MapPost("/validate", reviews.ValidateAsync).RequireRateLimiting(ReviewLimits.Policy);
         application.MapPost("/default", reviews.AddDefaultsAsync).RequireRateLimiting(ReviewLimits.Policy);
         application.MapGet("/healthz", static () => Results.Text("ok"));
-        application.MapGet("/readyz", static (Drain drain, ServingCertificate certificate, KnownCluster cluster, WarmUp warmUp) =>
-            (drain.HasBegun ? "stopping" : certificate.WhyNotReady ?? cluster.WhyNotReady ?? warmUp.WhyNotReady) is { } reason ? Results.Text(reason, statusCode: 503) : Results.Text("ok"));
+        application.MapGet(
+            "/readyz",
+            static (ShutdownDrain drain, ServingCertificate certificate, AdmissionCache cache, WarmUp warmUp) =>
+                (
+                    drain.IsDraining
+                        ? "stopping"
+                        : certificate.NotReadyReason ?? cache.NotReadyReason ?? warmUp.NotReadyReason
+                )
+                    is { } reason
+                    ? Results.Text(reason, statusCode: 503)
+                    : Results.Text("ok")
+        );
         application.MapPrometheusScrapingEndpoint();
     }
 
-    private static WatchCaches CreateCaches(IServiceProvider provider) => new(
-        KnownCluster.Scopes(provider.GetRequiredService<IOptions<KubernetesApiOptions>>().Value.Namespace),
-        provider.GetRequiredService<IKubernetesApi>(),
-        provider.GetRequiredService<TimeProvider>(),
-        new Random(),
-        provider.GetRequiredService<ILoggerFactory>());
+    private static WatchCaches CreateCaches(IServiceProvider provider) =>
+        new(
+            AdmissionCache.Scopes(provider.GetRequiredService<IOptions<KubernetesApiOptions>>().Value.Namespace),
+            provider.GetRequiredService<IKubernetesApi>(),
+            provider.GetRequiredService<TimeProvider>(),
+            new Random(),
+            provider.GetRequiredService<ILoggerFactory>()
+        );
 
-    /// <summary>Verdicts go on the trail where there is a place for those that wait. The loop comes after the publisher, which then stops after it.</summary>
-    private static void AddTrail(IServiceCollection services, IConfiguration bus)
+    /// <summary>
+    /// Publishes admission events to the audit log if a spool directory is configured. The queue is registered after
+    /// the publisher, so that the publisher stops last.
+    /// </summary>
+    private static void AddAuditLog(IServiceCollection services, IConfiguration bus)
     {
         if (bus[nameof(BusOptions.SpoolDirectory)] is { Length: > 0 })
         {
@@ -82,12 +122,19 @@ internal static class WebhookServices
             services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddMeter(BusMetrics.Name));
         }
 
-        services.AddSingleton<VerdictTrail>();
-        services.AddHostedService(provider => provider.GetRequiredService<VerdictTrail>());
+        services.AddSingleton<AdmissionAuditQueue>();
+        services.AddHostedService(provider => provider.GetRequiredService<AdmissionAuditQueue>());
     }
 
-    /// <summary>Files where some are named; then no authority is looked for.</summary>
-    private static IHostedService CertificateSource(IServiceProvider provider) => provider.GetRequiredService<IOptions<WebhookOptions>>().Value.HasFiles
-        ? ActivatorUtilities.CreateInstance<CertificateReloader>(provider)
-        : ActivatorUtilities.CreateInstance<AuthorityLoop>(provider, ActivatorUtilities.CreateInstance<AuthorityKeeper>(provider));
+    /// <summary>
+    /// Creates the service that provides the serving certificate: from files if they are configured, and otherwise from
+    /// the self-managed CA.
+    /// </summary>
+    private static IHostedService CreateCertificateService(IServiceProvider provider) =>
+        provider.GetRequiredService<IOptions<WebhookOptions>>().Value.UsesCertificateFiles
+            ? ActivatorUtilities.CreateInstance<CertificateReloader>(provider)
+            : ActivatorUtilities.CreateInstance<WebhookCaLoop>(
+                provider,
+                ActivatorUtilities.CreateInstance<WebhookCaReconciler>(provider)
+            );
 }

@@ -1,10 +1,11 @@
-using GitOpsKafka.Cluster.Hosting;
+using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Worker;
 
 internal static class Program
 {
-    internal static Task<int> Main(string[] args) => ProcessEntry.RunAsync(WorkerSwitches.Table, args, () => Create(args));
+    internal static Task<int> Main(string[] args) =>
+        ProcessEntry.RunAsync(WorkerSwitches.Table, args, () => Create(args));
 
     private static WebApplication Create(string[] args)
     {

@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Worker;

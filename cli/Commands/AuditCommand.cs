@@ -1,36 +1,47 @@
 using System.CommandLine;
-using GitOpsKafka.Cli.Trail;
+using GitOpsKafka.Cli.Audit;
 
 namespace GitOpsKafka.Cli.Commands;
 
-/// <summary><c>gitopskafka audit</c>: the trail of who changed what, why, and what came of it.</summary>
+/// <summary>
+/// <c>gitopskafka audit</c> groups the commands that read the audit log, which records who changed what, why, and with
+/// which outcome.
+/// </summary>
 internal static class AuditCommand
 {
-    private static readonly HelpNotes Notes = new(
+    private static readonly HelpSections Help = new(
         """
+        # Set the Kafka cluster that has the event topic
         export GITOPSKAFKA_BOOTSTRAP=kafka:9092
+
+        # List the changes of the last 24 hours
         gitopskafka audit list --since 24h
+
+        # Show the details of one change
         gitopskafka audit show 4f2a91c0
+
+        # Verify that the audit log is intact
         gitopskafka audit verify
         """,
         """
-        0  done
-        1  see the command
-        2  bad usage, or the trail could not be read
-        """);
+        0  Success
+        1  See the help of the subcommand
+        2  Invalid usage, or the audit log could not be read
+        """
+    );
 
     public static Command Create(CliServices services)
     {
-        var trail = new TrailOptions();
-        var command = new NotedCommand("audit", "Read and verify the trail of all changes.", Notes)
+        var logOptions = new AuditLogOptions();
+        var command = new DocumentedCommand("audit", "Read and verify the audit log.", Help)
         {
-            AuditListCommand.Create(services, trail),
-            AuditShowCommand.Create(services, trail),
-            AuditVerifyCommand.Create(services, trail),
-            AuditFollowCommand.Create(services, trail),
-            AuditExportCommand.Create(services, trail),
+            AuditListCommand.Create(services, logOptions),
+            AuditShowCommand.Create(services, logOptions),
+            AuditVerifyCommand.Create(services, logOptions),
+            AuditFollowCommand.Create(services, logOptions),
+            AuditExportCommand.Create(services, logOptions),
         };
-        trail.AddTo(command);
+        logOptions.AddTo(command);
         return command;
     }
 }

@@ -1,39 +1,58 @@
 using System.CommandLine;
+using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Cli.Trail;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Commands;
 
-/// <summary><c>gitopskafka audit export</c>: the trail as a file that can be verified without Kafka.</summary>
+/// <summary>
+/// <c>gitopskafka audit export</c> prints the audit log in a format that can be verified without Kafka.
+/// </summary>
 internal static class AuditExportCommand
 {
-    private static readonly HelpNotes Notes = new(
+    private static readonly HelpSections Help = new(
         """
-        gitopskafka audit export > trail.jsonl
-        gitopskafka audit verify --file trail.jsonl
+        # Export the audit log to a file
+        gitopskafka audit export > audit.jsonl
+
+        # Verify the export without connecting to Kafka
+        gitopskafka audit verify --file audit.jsonl
         """,
         """
-        0  done: every record up to what was the end at the start
-        2  bad usage, or the trail could not be read to the end
-        """);
+        0  Every record that existed when the command started was exported
+        2  Invalid usage, or the audit log could not be read to the end
+        """
+    );
 
-    public static Command Create(CliServices services, TrailOptions trail)
+    public static Command Create(CliServices services, AuditLogOptions logOptions)
     {
-        var command = new NotedCommand("export", "Print every record as one JSON object a line: partition, offset, timestamp, key, value (base64).", Notes);
-        command.SetAction((parsed, cancellationToken) => RunAsync(services.Console, trail.Open(parsed, services), cancellationToken));
+        var command = new DocumentedCommand(
+            "export",
+            "Export the audit log as JSON Lines, with the partition, offset, timestamp, key and base64 value "
+                + "of each record.",
+            Help
+        );
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                RunAsync(services.Console, logOptions.Open(parsed, services), cancellationToken)
+        );
         return command;
     }
 
-    private static async Task<int> RunAsync(CliConsole console, ITrail trail, CancellationToken cancellationToken)
+    private static async Task<int> RunAsync(
+        CliConsole console,
+        IAuditLogSource auditLog,
+        CancellationToken cancellationToken
+    )
     {
         var count = 0;
-        await foreach (var record in trail.ReadSnapshotAsync(cancellationToken))
+        await foreach (var record in auditLog.ReadSnapshotAsync(cancellationToken))
         {
-            console.WriteData(TrailFile.Line(record));
+            console.WriteData(FileAuditLogSource.FormatLine(record));
             count++;
         }
 
-        console.Note($"{count} records");
-        return ExitCode.Fine;
+        console.Note($"exported {Print.Count(count, "record")}");
+        return ExitCode.Success;
     }
 }

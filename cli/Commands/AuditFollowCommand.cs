@@ -1,56 +1,91 @@
 using System.CommandLine;
+using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Cli.Trail;
 using GitOpsKafka.Platform.Events;
 
 namespace GitOpsKafka.Cli.Commands;
 
-/// <summary><c>gitopskafka audit follow</c>: events as they come.</summary>
+/// <summary><c>gitopskafka audit follow</c> prints events as they are published.</summary>
 internal static class AuditFollowCommand
 {
-    private static readonly HelpNotes Notes = new(
+    private static readonly HelpSections Help = new(
         """
+        # Stream new events
         gitopskafka audit follow
+
+        # Stream the events of one cluster, starting one hour ago
         gitopskafka audit follow --since 1h --resource KafkaCluster/streaming/orders
+
+        # Print the type of each new event
         gitopskafka audit follow -o json | jq .event.type
         """,
         """
-        130  stopped with Ctrl+C
-        2    bad usage, or the trail could not be read
-        """);
+        2    Invalid usage, or the audit log could not be read
+        130  Interrupted with Ctrl+C
+        """
+    );
 
-    public static Command Create(CliServices services, TrailOptions trail)
+    public static Command Create(CliServices services, AuditLogOptions logOptions)
     {
-        var filter = new TrailFilter.Options();
+        var filter = new AuditLogFilter.Options();
         var output = CommonOptions.Output("text", "json", "yaml");
-        var command = new NotedCommand("follow", "Print events as they come; with json one object a line, with yaml one document each.", Notes) { output };
+        var command = new DocumentedCommand(
+            "follow",
+            "Stream events as they are published. JSON output has one line per event, and YAML output has "
+                + "one document per event.",
+            Help
+        )
+        {
+            output,
+        };
         filter.AddTo(command);
-        command.SetAction((parsed, cancellationToken) =>
-            RunAsync(services.Console, trail.Open(parsed, services), filter.Read(parsed, services.Time), parsed.GetRequiredValue(output), cancellationToken));
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                RunAsync(
+                    services.Console,
+                    logOptions.Open(parsed, services),
+                    filter.Read(parsed, services.Time),
+                    parsed.GetRequiredValue(output),
+                    cancellationToken
+                )
+        );
         return command;
     }
 
-    private static async Task<int> RunAsync(CliConsole console, ITrail trail, TrailFilter filter, string format, CancellationToken cancellationToken)
+    private static async Task<int> RunAsync(
+        CliConsole console,
+        IAuditLogSource auditLog,
+        AuditLogFilter filter,
+        string format,
+        CancellationToken cancellationToken
+    )
     {
-        await foreach (var record in trail.FollowAsync(filter.Since, cancellationToken))
+        await foreach (var record in auditLog.FollowAsync(filter.Since, cancellationToken))
         {
             if (EventCodec.Decode(record.Bytes) is DecodedEvent.Known known)
-                Print(console, new TrailEntry(record, known.Envelope), filter, format);
+                Print(console, new AuditLogEntry(record, known.Envelope), filter, format);
             else
-                console.Warn($"partition {record.Partition} offset {record.Offset} is no event that this version knows");
+                console.Warn(
+                    $"skipped the record at partition {record.Partition} offset {record.Offset}: "
+                        + "this version does not recognize it as an event"
+                );
         }
 
-        return ExitCode.Fine;
+        return ExitCode.Success;
     }
 
-    private static void Print(CliConsole console, TrailEntry entry, TrailFilter filter, string format)
+    private static void Print(CliConsole console, AuditLogEntry entry, AuditLogFilter filter, string format)
     {
-        if (!filter.Holds(entry))
+        if (!filter.Matches(entry))
             return;
         if (format == "text")
             console.Write(EventLine.Of(entry.Envelope));
         else
-            console.WriteData(format == "json" ? Documents.JsonLine(ChangeDocument.Entry.Of(entry)) : "---\n" + Documents.Yaml(ChangeDocument.Entry.Of(entry)));
+            console.WriteData(
+                format == "json"
+                    ? DocumentSerializer.JsonLine(ChangeDocument.Entry.Of(entry))
+                    : "---\n" + DocumentSerializer.Yaml(ChangeDocument.Entry.Of(entry))
+            );
         console.Output.Flush();
     }
 }

@@ -1,47 +1,84 @@
 using System.CommandLine;
+using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Cli.Trail;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Commands;
 
-/// <summary><c>gitopskafka audit list</c>: one line a change, oldest first.</summary>
+/// <summary><c>gitopskafka audit list</c> prints one line for each change, oldest first.</summary>
 internal static class AuditListCommand
 {
-    private static readonly HelpNotes Notes = new(
+    private static readonly HelpSections Help = new(
         """
+        # List the changes of the last 7 days
         gitopskafka audit list --since 7d
+
+        # List the changes of one topic
         gitopskafka audit list --resource KafkaTopic/streaming/orders.v1
+
+        # List the changes of one commit as JSON
         gitopskafka audit list --commit 1f3e5a7 -o json
-        gitopskafka audit list --open               # what is moving or stuck now
+
+        # List the changes that are in progress or stuck
+        gitopskafka audit list --open
         """,
         """
-        0  done
-        2  bad usage, or the trail could not be read
-        """);
+        0  Success
+        2  Invalid usage, or the audit log could not be read
+        """
+    );
 
-    public static Command Create(CliServices services, TrailOptions trail)
+    public static Command Create(CliServices services, AuditLogOptions logOptions)
     {
-        var filter = new TrailFilter.Options();
-        var open = CommonOptions.Flag("--open", "Only changes without an outcome.");
+        var filter = new AuditLogFilter.Options();
+        var open = CommonOptions.Flag("--open", "Show only changes that have no outcome yet.");
         var output = CommonOptions.Output("table", "json", "yaml");
-        var command = new NotedCommand("list", "List changes: when, what, who, and how it ended.", Notes) { open, output };
+        var command = new DocumentedCommand("list", "List changes with their time, resource, author and outcome.", Help)
+        {
+            open,
+            output,
+        };
         filter.AddTo(command);
-        command.SetAction((parsed, cancellationToken) =>
-            RunAsync(services.Console, trail.Open(parsed, services), filter.Read(parsed, services.Time), parsed.GetValue(open), parsed.GetRequiredValue(output), cancellationToken));
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                RunAsync(
+                    services.Console,
+                    logOptions.Open(parsed, services),
+                    filter.Read(parsed, services.Time),
+                    parsed.GetValue(open),
+                    parsed.GetRequiredValue(output),
+                    cancellationToken
+                )
+        );
         return command;
     }
 
-    private static async Task<int> RunAsync(CliConsole console, ITrail trail, TrailFilter filter, bool isOpenOnly, string format, CancellationToken cancellationToken)
+    private static async Task<int> RunAsync(
+        CliConsole console,
+        IAuditLogSource auditLog,
+        AuditLogFilter filter,
+        bool isOpenOnly,
+        string format,
+        CancellationToken cancellationToken
+    )
     {
-        var contents = await TrailContents.ReadAsync(trail, filter.Since, cancellationToken);
-        var stories = contents.Changes().Where(story => filter.Holds(story) && (!isOpenOnly || story.IsOpen)).ToList();
+        var contents = await AuditLogContents.ReadAsync(auditLog, filter.Since, cancellationToken);
+        var changes = contents
+            .Changes()
+            .Where(change => filter.Matches(change) && (!isOpenOnly || change.IsOpen))
+            .ToList();
         if (format == "table")
-            console.Write(ChangeTable.Lines(stories));
+            console.Write(ChangeTable.Lines(changes));
         else
-            console.WriteData(Documents.Write(format, stories.Select(story => ChangeDocument.Of(story))));
-        if (contents.Foreign > 0)
-            console.Warn($"{contents.Foreign} records are no events that this version knows; gitopskafka audit verify names those that were altered");
-        console.Note($"{stories.Count} changes, {stories.Count(story => story.IsOpen)} open");
-        return ExitCode.Fine;
+            console.WriteData(
+                DocumentSerializer.Serialize(format, changes.Select(change => ChangeDocument.Of(change)))
+            );
+        if (contents.UnrecognizedRecords > 0)
+            console.Warn(
+                $"skipped {Print.Count(contents.UnrecognizedRecords, "unrecognized record")}; "
+                    + "run 'gitopskafka audit verify' to check for tampering"
+            );
+        console.Note($"{Print.Count(changes.Count, "change")}, {changes.Count(change => change.IsOpen)} open");
+        return ExitCode.Success;
     }
 }

@@ -1,49 +1,89 @@
 using System.CommandLine;
+using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Cli.Trail;
 
 namespace GitOpsKafka.Cli.Commands;
 
-/// <summary><c>gitopskafka audit show</c>: the whole story of one change.</summary>
+/// <summary><c>gitopskafka audit show</c> prints the details and the events of one change.</summary>
 internal static class AuditShowCommand
 {
-    private static readonly HelpNotes Notes = new(
+    private static readonly HelpSections Help = new(
         """
+        # Show the details of a change
         gitopskafka audit show 4f2a91c0
-        gitopskafka audit show 4f2a91c0 -o json     # with the events exactly as published
+
+        # Show a change as JSON, with its events exactly as they were published
+        gitopskafka audit show 4f2a91c0 -o json
         """,
         """
-        0  done
-        1  there is no such change, or the beginning fits several
-        2  bad usage, or the trail could not be read
-        """);
+        0  Success
+        1  The change was not found, or the prefix matches several changes
+        2  Invalid usage, or the audit log could not be read
+        """
+    );
 
-    public static Command Create(CliServices services, TrailOptions trail)
+    public static Command Create(CliServices services, AuditLogOptions logOptions)
     {
-        var id = new Argument<string>("ID") { Description = "Change id; its beginning is enough." };
+        var id = new Argument<string>("ID") { Description = "The id of the change, or a unique prefix of it." };
         var output = CommonOptions.Output("text", "json", "yaml");
-        var command = new NotedCommand("show", "Tell the whole story of one change: cause, fields, effects, events, outcome.", Notes) { id, output };
-        command.SetAction((parsed, cancellationToken) => RunAsync(services.Console, trail.Open(parsed, services), parsed.GetRequiredValue(id), parsed.GetRequiredValue(output), cancellationToken));
+        var command = new DocumentedCommand(
+            "show",
+            "Show the cause, fields, effects, events and outcome of a change.",
+            Help
+        )
+        {
+            id,
+            output,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                RunAsync(
+                    services.Console,
+                    logOptions.Open(parsed, services),
+                    parsed.GetRequiredValue(id),
+                    parsed.GetRequiredValue(output),
+                    cancellationToken
+                )
+        );
         return command;
     }
 
-    private static async Task<int> RunAsync(CliConsole console, ITrail trail, string id, string format, CancellationToken cancellationToken)
+    private static async Task<int> RunAsync(
+        CliConsole console,
+        IAuditLogSource auditLog,
+        string id,
+        string format,
+        CancellationToken cancellationToken
+    )
     {
-        var contents = await TrailContents.ReadAsync(trail, null, cancellationToken);
-        var found = contents.Changes().Where(story => story.History.ChangeId.StartsWith(id, StringComparison.OrdinalIgnoreCase)).ToList();
-        if (found is not [var story])
+        var contents = await AuditLogContents.ReadAsync(auditLog, null, cancellationToken);
+        var matches = contents
+            .Changes()
+            .Where(change => change.History.ChangeId.StartsWith(id, StringComparison.OrdinalIgnoreCase))
+            .ToList();
+        if (matches is not [var change])
         {
-            console.Note(StyledLine.Of(("error: ", Tone.Bad), (found.Count == 0 ? $"no change begins with {id}; gitopskafka audit list names them" : $"{found.Count} changes begin with {id}; give more of it:", Tone.Plain)));
-            foreach (var candidate in found.Take(10))
+            console.Note(
+                StyledLine.Of(
+                    ("error: ", Tone.Error),
+                    (
+                        matches.Count == 0
+                            ? $"no change id starts with {id}; run 'gitopskafka audit list' to list the changes"
+                            : $"{matches.Count} change ids start with {id}; use a longer prefix:",
+                        Tone.Plain
+                    )
+                )
+            );
+            foreach (var candidate in matches.Take(10))
                 console.Note($"  {candidate.History.ChangeId} {candidate.History.Resource}");
-            return ExitCode.Found;
+            return ExitCode.Findings;
         }
 
-        var events = contents.EventsOf(story.History.ChangeId).ToList();
+        var events = contents.EventsOf(change.History.ChangeId).ToList();
         if (format == "text")
-            console.Write(ChangeLines.Of(story, events));
+            console.Write(ChangeLines.Of(change, events));
         else
-            console.WriteData(Documents.Write(format, ChangeDocument.Of(story, events)));
-        return ExitCode.Fine;
+            console.WriteData(DocumentSerializer.Serialize(format, ChangeDocument.Of(change, events)));
+        return ExitCode.Success;
     }
 }

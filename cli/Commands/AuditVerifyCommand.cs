@@ -1,77 +1,129 @@
 using System.CommandLine;
 using System.Text.Json;
+using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Cli.Trail;
 using GitOpsKafka.Platform.Events;
 
 namespace GitOpsKafka.Cli.Commands;
 
-/// <summary><c>gitopskafka audit verify</c>: was anything altered, removed, inserted or reordered?</summary>
+/// <summary><c>gitopskafka audit verify</c> checks that no event was altered, removed, inserted or reordered.</summary>
 internal static class AuditVerifyCommand
 {
-    private static readonly HelpNotes Notes = new(
+    private static readonly HelpSections Help = new(
         """
+        # Verify the audit log
         gitopskafka audit verify
-        gitopskafka audit verify -o json > heads.json      # keep it where the bus's owner cannot write
-        gitopskafka audit verify --heads heads.json        # later: also proves that the end was not cut off or rewritten
-        gitopskafka audit verify --file trail.jsonl        # an exported trail, without Kafka
+
+        # Save the chain heads. Store the file where the administrators of the event topic cannot modify it
+        gitopskafka audit verify -o json > heads.json
+
+        # Also verify that the log was not truncated or rewritten since the heads were saved
+        gitopskafka audit verify --heads heads.json
+
+        # Verify an export without connecting to Kafka
+        gitopskafka audit verify --file audit.jsonl
         """,
         """
-        0  intact
-        1  not as it was published; every finding is printed with its place
-        2  bad usage, or the trail could not be read
-        """);
+        0  The audit log is intact
+        1  The audit log is not intact; each finding is printed with its position
+        2  Invalid usage, or the audit log could not be read
+        """
+    );
 
-    public static Command Create(CliServices services, TrailOptions trail)
+    public static Command Create(CliServices services, AuditLogOptions logOptions)
     {
-        var heads = CommonOptions.Text("--heads", "What an earlier verify -o json printed: each chain must still hold the link that was its end.", "FILE");
+        var heads = CommonOptions.Text(
+            "--heads",
+            "Path to the output of an earlier 'audit verify -o json'. "
+                + "Each hash chain must still contain the head that was saved there.",
+            "FILE"
+        );
         var output = CommonOptions.Output("text", "json", "yaml");
-        var command = new NotedCommand("verify", "Prove from the hash chains that nothing was altered, removed, inserted or reordered.", Notes) { heads, output };
-        command.SetAction(async (parsed, cancellationToken) =>
+        var command = new DocumentedCommand(
+            "verify",
+            "Verify the hash chains to detect altered, removed, inserted or reordered events.",
+            Help
+        )
         {
-            var recorded = parsed.GetValue(heads) is { } file ? await ReadHeadsAsync(services.FullPath(file), cancellationToken) : [];
-            return await RunAsync(services.Console, trail.Open(parsed, services), recorded, parsed.GetRequiredValue(output), cancellationToken);
-        });
+            heads,
+            output,
+        };
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                var savedHeads = parsed.GetValue(heads) is { } file
+                    ? await ReadHeadsAsync(services.FullPath(file), cancellationToken)
+                    : [];
+                return await RunAsync(
+                    services.Console,
+                    logOptions.Open(parsed, services),
+                    savedHeads,
+                    parsed.GetRequiredValue(output),
+                    cancellationToken
+                );
+            }
+        );
         return command;
     }
 
-    private static async Task<int> RunAsync(CliConsole console, ITrail trail, IReadOnlyCollection<ChainHead> recorded, string format, CancellationToken cancellationToken)
+    private static async Task<int> RunAsync(
+        CliConsole console,
+        IAuditLogSource auditLog,
+        IReadOnlyCollection<ChainHead> savedHeads,
+        string format,
+        CancellationToken cancellationToken
+    )
     {
-        var report = await VerifyAsync(trail, recorded, cancellationToken);
+        var report = await VerifyAsync(auditLog, savedHeads, cancellationToken);
         if (format == "text")
-            console.Write(ReportLines.Of(report));
+            console.Write(VerificationLines.Of(report));
         else
-            console.WriteData(Documents.Write(format, ReportDocument.Of(report)));
-        console.Note(ReportLines.Summary(report));
-        return report.IsIntact ? ExitCode.Fine : ExitCode.Found;
+            console.WriteData(DocumentSerializer.Serialize(format, VerificationDocument.Of(report)));
+        console.Note(VerificationLines.Summary(report));
+        return report.IsIntact ? ExitCode.Success : ExitCode.Findings;
     }
 
-    private static async Task<TrailReport> VerifyAsync(ITrail trail, IReadOnlyCollection<ChainHead> recorded, CancellationToken cancellationToken)
+    private static async Task<AuditLogReport> VerifyAsync(
+        IAuditLogSource auditLog,
+        IReadOnlyCollection<ChainHead> savedHeads,
+        CancellationToken cancellationToken
+    )
     {
-        var verifier = new TrailVerifier(recorded);
+        var verifier = new AuditLogVerifier(savedHeads);
         while (true)
         {
-            await foreach (var record in trail.ReadSnapshotAsync(cancellationToken))
+            await foreach (var record in auditLog.ReadSnapshotAsync(cancellationToken))
                 verifier.Add(record);
-            if (verifier.Report() is { } report)
+            if (verifier.CreateReport() is { } report)
                 return report;
-            verifier = verifier.Again();
+            verifier = verifier.ForNextPass();
         }
     }
 
-    private static async Task<IReadOnlyCollection<ChainHead>> ReadHeadsAsync(string path, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyCollection<ChainHead>> ReadHeadsAsync(
+        string path,
+        CancellationToken cancellationToken
+    )
     {
         if (!File.Exists(path))
-            throw new CliException($"--heads {path}: there is no such file");
+            throw new CliException($"--heads {path}: no such file");
         try
         {
             await using var file = File.OpenRead(path);
-            var report = await JsonSerializer.DeserializeAsync<ReportDocument>(file, JsonSerializerOptions.Web, cancellationToken);
+            var report = await JsonSerializer.DeserializeAsync<VerificationDocument>(
+                file,
+                JsonSerializerOptions.Web,
+                cancellationToken
+            );
             return [.. report!.Chains.Select(chain => chain.Head)];
         }
-        catch (Exception malformed) when (malformed is JsonException or NullReferenceException or InvalidOperationException)
+        catch (Exception exception)
+            when (exception is JsonException or NullReferenceException or InvalidOperationException)
         {
-            throw new CliException($"--heads {path}: not what gitopskafka audit verify -o json prints", malformed);
+            throw new CliException(
+                $"--heads {path}: expected the output of 'gitopskafka audit verify -o json'",
+                exception
+            );
         }
     }
 }

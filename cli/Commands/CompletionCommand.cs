@@ -2,29 +2,38 @@ using System.CommandLine;
 
 namespace GitOpsKafka.Cli.Commands;
 
-/// <summary><c>gitopskafka completion</c>: scripts that ask the program itself for what may come next.</summary>
+/// <summary><c>gitopskafka completion</c> prints a shell script that calls the program for completions.</summary>
 internal static class CompletionCommand
 {
-    private static readonly HelpNotes Notes = new(
+    private static readonly HelpSections Help = new(
         """
-        source <(gitopskafka completion bash)                                  # in ~/.bashrc
-        source <(gitopskafka completion zsh)                                   # in ~/.zshrc, after compinit
+        # Load completions in bash. Add this line to ~/.bashrc
+        source <(gitopskafka completion bash)
+
+        # Load completions in zsh. Add this line to ~/.zshrc, after compinit
+        source <(gitopskafka completion zsh)
+
+        # Install completions for fish
         gitopskafka completion fish > ~/.config/fish/completions/gitopskafka.fish
         """,
         """
-        0  done
-        2  bad usage
-        """);
+        0  Success
+        2  Invalid usage
+        """
+    );
 
     public static Command Create(CliServices services)
     {
-        var shell = new Argument<string>("SHELL") { Description = "bash, zsh or fish." };
+        var shell = new Argument<string>("SHELL") { Description = "The shell. One of: bash, zsh, fish." };
         shell.AcceptOnlyFromAmong("bash", "zsh", "fish");
-        var command = new NotedCommand("completion", "Print a completion script for a shell.", Notes) { shell };
+        var command = new DocumentedCommand("completion", "Generate the completion script for a shell.", Help)
+        {
+            shell,
+        };
         command.SetAction(parsed =>
         {
-            services.Console.WriteData(CompletionScripts.Of(parsed.GetRequiredValue(shell)));
-            return ExitCode.Fine;
+            services.Console.WriteData(CompletionScripts.For(parsed.GetRequiredValue(shell)));
+            return ExitCode.Success;
         });
         return command;
     }

@@ -1,8 +1,9 @@
 namespace GitOpsKafka.Cli.Commands;
 
 /// <summary>
-/// Each cuts the line at the cursor, takes the program's own name off, and asks <c>[suggest:POSITION]</c>, which prints one word a line.
-/// Source: https://learn.microsoft.com/dotnet/standard/commandline/how-to-enable-tab-completion.
+/// The shell completion scripts. Each script takes the command line up to the cursor, removes the program name and
+/// calls the <c>[suggest:POSITION]</c> directive, which prints one suggestion per line. Source:
+/// https://learn.microsoft.com/dotnet/standard/commandline/how-to-enable-tab-completion.
 /// </summary>
 internal static class CompletionScripts
 {
@@ -36,11 +37,12 @@ internal static class CompletionScripts
         complete -c gitopskafka -c kubectl-gitopskafka -a '(__gitopskafka_complete)'
         """;
 
-    public static string Of(string shell) => shell switch
-    {
-        "bash" => Bash,
-        "zsh" => Zsh,
-        "fish" => Fish,
-        _ => throw new ArgumentException($"no completion for {shell}", nameof(shell)),
-    };
+    public static string For(string shell) =>
+        shell switch
+        {
+            "bash" => Bash,
+            "zsh" => Zsh,
+            "fish" => Fish,
+            _ => throw new ArgumentException($"unsupported shell {shell}", nameof(shell)),
+        };
 }

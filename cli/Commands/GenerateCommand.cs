@@ -4,31 +4,57 @@ using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Cli.Commands;
 
-/// <summary><c>gitopskafka generate</c>: the CRDs, the policies and the reference, from the kinds and rules in the program.</summary>
+/// <summary>
+/// <c>gitopskafka generate</c> writes the CRDs, the admission policies and the API reference from the built-in kinds
+/// and rules.
+/// </summary>
 internal static class GenerateCommand
 {
-    private static readonly HelpNotes Notes = new(
+    private static readonly HelpSections Help = new(
         """
-        gitopskafka generate                     # writes manifests/crds, manifests/cel and docs/spec
-        gitopskafka generate --check             # in CI: are the files up to date?
+        # Write manifests/crds, manifests/cel and docs/spec
+        gitopskafka generate
+
+        # Check in CI that the generated files are up to date
+        gitopskafka generate --check
+
+        # Generate the CRDs in another directory and install them
         gitopskafka generate --output /tmp/crds && kubectl apply -f /tmp/crds/manifests/crds
         """,
         """
-        0  written, or (--check) up to date
-        1  (--check) files differ or are missing
-        2  bad usage, or the folder cannot be written
-        """);
+        0  The files were written or, with --check, are up to date
+        1  With --check, some files are outdated or missing
+        2  Invalid usage, or the directory could not be written
+        """
+    );
 
     public static Command Create(CliServices services)
     {
-        var check = CommonOptions.Flag("--check", "Write nothing; name the files that differ.");
-        var folder = new Option<string>("--output") { Description = "Folder in which manifests and docs are.", HelpName = "DIR", DefaultValueFactory = _ => "." };
-        var command = new NotedCommand("generate", "Write the CustomResourceDefinitions of all kinds, what Kubernetes can check itself, and the reference of all fields and rules.", Notes) { check, folder };
-        command.SetAction((parsed, cancellationToken) =>
+        var check = CommonOptions.Flag("--check", "List the files that are outdated or missing, without writing them.");
+        var folder = new Option<string>("--output")
         {
-            var root = parsed.GetRequiredValue(folder);
-            return parsed.GetValue(check) ? CheckAsync(services, root, cancellationToken) : WriteAsync(services, root, cancellationToken);
-        });
+            Description = "The directory that contains manifests and docs.",
+            HelpName = "DIR",
+            DefaultValueFactory = _ => ".",
+        };
+        var command = new DocumentedCommand(
+            "generate",
+            "Generate the CustomResourceDefinitions, the CEL validation rules and the API reference.",
+            Help
+        )
+        {
+            check,
+            folder,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+            {
+                var root = parsed.GetRequiredValue(folder);
+                return parsed.GetValue(check)
+                    ? CheckAsync(services, root, cancellationToken)
+                    : WriteAsync(services, root, cancellationToken);
+            }
+        );
         return command;
     }
 
@@ -36,29 +62,33 @@ internal static class GenerateCommand
     {
         foreach (var (path, text) in CrdFiles.All())
         {
-            var full = services.FullPath(Path.Combine(root, path));
-            Directory.CreateDirectory(Path.GetDirectoryName(full)!);
-            await File.WriteAllTextAsync(full, text, cancellationToken);
+            var fullPath = services.FullPath(Path.Combine(root, path));
+            Directory.CreateDirectory(Path.GetDirectoryName(fullPath)!);
+            await File.WriteAllTextAsync(fullPath, text, cancellationToken);
             services.Console.Note($"wrote {path}");
         }
 
-        return ExitCode.Fine;
+        return ExitCode.Success;
     }
 
     private static async Task<int> CheckAsync(CliServices services, string root, CancellationToken cancellationToken)
     {
-        var differ = 0;
+        var outdated = 0;
         foreach (var (path, text) in CrdFiles.All())
         {
-            var full = services.FullPath(Path.Combine(root, path));
-            var isThere = File.Exists(full);
-            if (isThere && await File.ReadAllTextAsync(full, cancellationToken) == text)
+            var fullPath = services.FullPath(Path.Combine(root, path));
+            var exists = File.Exists(fullPath);
+            if (exists && await File.ReadAllTextAsync(fullPath, cancellationToken) == text)
                 continue;
-            differ++;
-            services.Console.Write(StyledLine.Of(($"{(isThere ? "differs" : "missing")}: ", Tone.Bad), (path, Tone.Plain)));
+            outdated++;
+            services.Console.Write(
+                StyledLine.Of(($"{(exists ? "differs" : "missing")}: ", Tone.Error), (path, Tone.Plain))
+            );
         }
 
-        services.Console.Note(differ == 0 ? "the generated files are up to date" : "run: gitopskafka generate");
-        return differ == 0 ? ExitCode.Fine : ExitCode.Found;
+        services.Console.Note(
+            outdated == 0 ? "the generated files are up to date" : "run 'gitopskafka generate' to update the files"
+        );
+        return outdated == 0 ? ExitCode.Success : ExitCode.Findings;
     }
 }

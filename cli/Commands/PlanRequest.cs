@@ -3,13 +3,24 @@ using GitOpsKafka.Reconciler.Rendering;
 
 namespace GitOpsKafka.Cli.Commands;
 
-/// <summary>What <c>plan</c> was asked for. Immutable.</summary>
+/// <summary>The arguments of <c>plan</c>. Immutable.</summary>
 /// <param name="Revision">Null for the working tree.</param>
-/// <param name="Source">Name of the GitSource; null to take it from Git.</param>
-/// <param name="KafkaBootstrap">Servers by cluster, for clusters that are not reached through their Service.</param>
+/// <param name="Source">The name of the GitSource; null to derive it from the repository.</param>
+/// <param name="KafkaBootstrap">
+/// The bootstrap servers, by resource key, of clusters that are not reached through their Service.
+/// </param>
 /// <param name="Prune">Whether deletions are planned; null to plan them only for a single folder.</param>
 internal sealed record PlanRequest(
-    string[] Paths, string? Revision, string? Namespace, string? Source, bool WithKafka, IReadOnlyDictionary<string, string> KafkaBootstrap, bool? Prune, KubernetesTarget Kubernetes, string Format)
+    string[] Paths,
+    string? Revision,
+    string? Namespace,
+    string? Source,
+    bool WithKafka,
+    IReadOnlyDictionary<string, string> KafkaBootstrap,
+    bool? Prune,
+    KubernetesTarget Kubernetes,
+    string Format
+)
 {
     /// <summary>Whether the skipped documents are listed.</summary>
     public bool IsVerbose { get; init; }

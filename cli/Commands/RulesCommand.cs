@@ -5,87 +5,120 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Commands;
 
-/// <summary><c>gitopskafka rules</c>: what the webhook, the reconciler and <c>validate</c> check.</summary>
+/// <summary>
+/// <c>gitopskafka rules</c> lists the rules that the webhook, the reconciler and <c>validate</c> check.
+/// </summary>
 internal static class RulesCommand
 {
-    private static readonly HelpNotes Notes = new(
+    private static readonly HelpSections Help = new(
         """
-        gitopskafka rules                # list all rules
-        gitopskafka rules KT-08          # explain the id at the end of a message
+        # List all rules
+        gitopskafka rules
+
+        # Explain the rule whose id is at the end of a message
+        gitopskafka rules KT-08
         """,
         """
-        0  done
-        1  there is no such rule
-        2  bad usage
-        """);
+        0  Success
+        1  The rule was not found
+        2  Invalid usage
+        """
+    );
 
     public static Command Create(CliServices services)
     {
-        var id = new Argument<string?>("ID") { Description = "Id of a rule, such as KT-08.", HelpName = "ID", Arity = ArgumentArity.ZeroOrOne };
+        var id = new Argument<string?>("ID")
+        {
+            Description = "The id of a rule, such as KT-08.",
+            HelpName = "ID",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
         id.CompletionSources.Add(_ => RuleCatalog.All.Select(rule => rule.Id).Distinct(StringComparer.Ordinal));
         var output = CommonOptions.Output("table", "json", "yaml");
-        var command = new NotedCommand("rules", "List the rules, or explain one.", Notes) { id, output };
+        var command = new DocumentedCommand("rules", "List the validation rules, or explain one rule.", Help)
+        {
+            id,
+            output,
+        };
         command.SetAction(parsed => Run(services.Console, parsed.GetValue(id), parsed.GetRequiredValue(output)));
         return command;
     }
 
     private static int Run(CliConsole console, string? id, string format)
     {
-        var rules = RuleCatalog.All.Where(rule => id is null || rule.Id.Equals(id, StringComparison.OrdinalIgnoreCase)).ToList();
+        var rules = RuleCatalog
+            .All.Where(rule => id is null || rule.Id.Equals(id, StringComparison.OrdinalIgnoreCase))
+            .ToList();
         if (rules.Count == 0)
         {
-            console.Note(StyledLine.Of(("error: ", Tone.Bad), ($"there is no rule {id}; gitopskafka rules lists them", Tone.Plain)));
-            return ExitCode.Found;
+            console.Note(
+                StyledLine.Of(
+                    ("error: ", Tone.Error),
+                    ($"rule {id} not found; run 'gitopskafka rules' to list the rules", Tone.Plain)
+                )
+            );
+            return ExitCode.Findings;
         }
 
         if (format != "table")
-            console.WriteData(Documents.Write(format, rules));
+            console.WriteData(DocumentSerializer.Serialize(format, rules));
         else
             console.Write(id is null ? Table(rules) : rules.SelectMany(Explain));
-        return ExitCode.Fine;
+        return ExitCode.Success;
     }
 
     private static IEnumerable<StyledLine> Table(IReadOnlyCollection<RuleInfo> rules) =>
         new TextTable("Id", "Severity", "Tier", "Kinds", "When", "Title").Lines([.. rules.Select(Row)]);
 
     private static ImmutableArray<StyledText> Row(RuleInfo rule) =>
-        [rule.Id, new StyledText(Word(rule.Severity), ToneOf(rule.Severity)), $"{rule.Tier}".ToLowerInvariant(), string.Join(',', rule.Kinds),
-            rule.Kinds.IsEmpty ? "" : When(rule.Moment), rule.Title];
+        [
+            rule.Id,
+            new StyledText(SeverityName(rule.Severity), ToneOf(rule.Severity)),
+            $"{rule.Tier}".ToLowerInvariant(),
+            string.Join(',', rule.Kinds),
+            rule.Kinds.IsEmpty ? "" : DescribeMoment(rule.Moment),
+            rule.Title,
+        ];
 
     private static IEnumerable<StyledLine> Explain(RuleInfo rule) =>
-    [
-        StyledLine.Of((rule.Id, Tone.Strong), ($"  {rule.Title}", Tone.Strong)),
-        StyledLine.Plain($"  {rule.Why}"),
-        Consequence(rule),
-        .. WithoutWebhook(rule.Tier),
-    ];
+        [
+            StyledLine.Of((rule.Id, Tone.Strong), ($"  {rule.Title}", Tone.Strong)),
+            StyledLine.Plain($"  {rule.Why}"),
+            SeverityLine(rule),
+            .. EnforcementLines(rule.Tier),
+        ];
 
-    private static StyledLine Consequence(RuleInfo rule)
+    private static StyledLine SeverityLine(RuleInfo rule)
     {
         var tone = ToneOf(rule.Severity);
         if (rule.Kinds.IsEmpty)
-            return StyledLine.Of(("  ", Tone.Plain), (rule.Severity == Severity.Deny ? "an error" : "a warning", tone));
-        var scope = $" (checked {When(rule.Moment)}, for {string.Join(", ", rule.Kinds)})";
-        return StyledLine.Of(("  ", Tone.Plain), (Strictness.Describe(rule), tone), (scope, Tone.Plain));
+            return StyledLine.Of(("  ", Tone.Plain), (rule.Severity == Severity.Deny ? "error" : "warning", tone));
+        var scope = $" (checked {DescribeMoment(rule.Moment)}, for {string.Join(", ", rule.Kinds)})";
+        return StyledLine.Of(("  ", Tone.Plain), (SeverityPolicy.Describe(rule), tone), (scope, Tone.Plain));
     }
 
-    private static IEnumerable<StyledLine> WithoutWebhook(RuleTier tier) => tier switch
-    {
-        RuleTier.Webhook => [],
-        RuleTier.Schema => [StyledLine.Plain("  also while no webhook answers, by the schema in manifests/cel")],
-        RuleTier.Policy => [StyledLine.Plain("  also while no webhook answers, by a policy in manifests/cel")],
-        _ => throw new System.Diagnostics.UnreachableException(),
-    };
+    private static IEnumerable<StyledLine> EnforcementLines(RuleTier tier) =>
+        tier switch
+        {
+            RuleTier.Webhook => [],
+            RuleTier.Schema =>
+            [
+                StyledLine.Plain("  also enforced without the webhook, by the schema in manifests/cel"),
+            ],
+            RuleTier.Policy => [StyledLine.Plain("  also enforced without the webhook, by a policy in manifests/cel")],
+            _ => throw new System.Diagnostics.UnreachableException(),
+        };
 
-    private static string Word(Severity severity) => severity == Severity.Deny ? "deny" : "warn";
+    private static string SeverityName(Severity severity) => severity == Severity.Deny ? "deny" : "warn";
 
-    private static Tone ToneOf(Severity severity) => severity == Severity.Deny ? Tone.Bad : Tone.Doubtful;
+    private static Tone ToneOf(Severity severity) => severity == Severity.Deny ? Tone.Error : Tone.Warning;
 
-    private static string When(RuleMoment moment) => moment switch
-    {
-        RuleMoment.State => "on create and update",
-        RuleMoment.Transition => "on update",
-        RuleMoment.Delete => "on delete",
-        _ => throw new System.Diagnostics.UnreachableException(),
-    };
+    private static string DescribeMoment(RuleMoment moment) =>
+        moment switch
+        {
+            RuleMoment.State => "on create and update",
+            RuleMoment.Transition => "on update",
+            RuleMoment.Delete => "on delete",
+            _ => throw new System.Diagnostics.UnreachableException(),
+        };
 }

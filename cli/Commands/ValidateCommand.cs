@@ -2,43 +2,96 @@ using System.CommandLine;
 
 namespace GitOpsKafka.Cli.Commands;
 
-/// <summary><c>gitopskafka validate</c>: everything that is wrong with manifests, before anyone applies them.</summary>
+/// <summary><c>gitopskafka validate</c> reports all problems in manifests before they are applied.</summary>
 internal static class ValidateCommand
 {
-    private static readonly HelpNotes Notes = new(
+    private static readonly HelpSections Help = new(
         """
-        gitopskafka validate                            # everything under the current folder
+        # Validate all manifests under the current directory
+        gitopskafka validate
+
+        # Validate a directory and a file
         gitopskafka validate topics/ clusters/orders.yaml
-        gitopskafka validate topics/orders.yaml --among .  # one file, knowing the others
-        gitopskafka validate overlays/prod              # a Kustomize overlay or a Helm chart
-        kustomize build . | gitopskafka validate -      # what another tool generates
-        gitopskafka validate platform/ --revision main  # as it is in a commit
-        gitopskafka validate -o sarif > validate.sarif  # for the checks of a pull request
+
+        # Validate one file in the context of the other manifests
+        gitopskafka validate topics/orders.yaml --among .
+
+        # Validate a Kustomize overlay or a Helm chart
+        gitopskafka validate overlays/prod
+
+        # Validate the output of another tool
+        kustomize build . | gitopskafka validate -
+
+        # Validate a directory at a Git revision
+        gitopskafka validate platform/ --revision main
+
+        # Write a SARIF report for the checks of a pull request
+        gitopskafka validate -o sarif > validate.sarif
         """,
         """
-        0  no errors
-        1  errors were found (with --strict also warnings)
-        2  bad usage, or a path that cannot be read
-        """);
+        0  No errors
+        1  Errors were found or, with --strict, warnings
+        2  Invalid usage, or a path could not be read
+        """
+    );
 
     public static Command Create(CliServices services)
     {
-        var paths = new Argument<string[]>("PATH") { Description = "Files and folders; - reads standard input.", Arity = ArgumentArity.ZeroOrMore, DefaultValueFactory = _ => ["."] };
-        var ns = CommonOptions.Text("--namespace", "Namespace of manifests that name none. By default every manifest must name one.", "NAMESPACE", "-n");
-        var among = CommonOptions.Text("--among", "Judge the named files among all files of this folder: rules see clusters and topics of the others, and errors that others have because of the named ones are told.", "FOLDER");
+        var paths = new Argument<string[]>("PATH")
+        {
+            Description = "The files and directories to validate, or - for standard input.",
+            Arity = ArgumentArity.ZeroOrMore,
+            DefaultValueFactory = _ => ["."],
+        };
+        var namespaceOption = CommonOptions.Text(
+            "--namespace",
+            "The namespace for manifests that do not specify one. If not set, every manifest must specify a namespace.",
+            "NAMESPACE",
+            "-n"
+        );
+        var among = CommonOptions.Text(
+            "--among",
+            "Validate the files in the context of all manifests in this directory. "
+                + "Rules can see the clusters and topics in other files, and errors that the files cause in other "
+                + "files are also reported.",
+            "FOLDER"
+        );
         var revision = CommonOptions.Revision();
-        var strict = CommonOptions.Flag("--strict", "Count warnings as errors.");
+        var strict = CommonOptions.Flag("--strict", "Treat warnings as errors.");
         var output = CommonOptions.Output("text", "json", "yaml", "sarif", "junit");
-        var command = new NotedCommand("validate", "Check manifests against the schemas and all rules, as the webhook and the reconciler will.", Notes) { paths, among, ns, revision, strict, output };
+        var command = new DocumentedCommand(
+            "validate",
+            "Validate manifests with the same schemas and rules as the webhook and the reconciler.",
+            Help
+        )
+        {
+            paths,
+            among,
+            namespaceOption,
+            revision,
+            strict,
+            output,
+        };
         var helm = new HelmFlags();
         helm.AddTo(command);
-        command.SetAction((parsed, cancellationToken) => new ValidateRun(services).RunAsync(
-            new ValidateRequest(parsed.GetRequiredValue(paths), parsed.GetValue(among), parsed.GetValue(revision), parsed.GetValue(ns), parsed.GetValue(strict), parsed.GetRequiredValue(output))
-            {
-                Helm = helm.Read(parsed),
-                IsVerbose = parsed.GetValue<bool>(CommonOptions.VerboseName),
-            },
-            cancellationToken));
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new ValidateHandler(services).RunAsync(
+                    new ValidateRequest(
+                        parsed.GetRequiredValue(paths),
+                        parsed.GetValue(among),
+                        parsed.GetValue(revision),
+                        parsed.GetValue(namespaceOption),
+                        parsed.GetValue(strict),
+                        parsed.GetRequiredValue(output)
+                    )
+                    {
+                        Helm = helm.Read(parsed),
+                        IsVerbose = parsed.GetValue<bool>(CommonOptions.VerboseName),
+                    },
+                    cancellationToken
+                )
+        );
         return command;
     }
 }

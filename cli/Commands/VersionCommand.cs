@@ -5,26 +5,41 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Commands;
 
-/// <summary><c>gitopskafka version</c>.</summary>
+/// <summary><c>gitopskafka version</c> prints the version of the program and of its API.</summary>
 internal static class VersionCommand
 {
-    private static readonly HelpNotes Notes = new("gitopskafka version -o json", "0  always");
+    private static readonly HelpSections Help = new(
+        "# Print the version and build details as JSON\ngitopskafka version -o json",
+        "0  Success"
+    );
 
     public static Command Create(CliServices services)
     {
         var output = CommonOptions.Output("text", "json", "yaml");
-        var command = new NotedCommand("version", "Print the version of this program and of the API that it knows.", Notes) { output };
+        var command = new DocumentedCommand("version", "Print the client version and the supported API version.", Help)
+        {
+            output,
+        };
         command.SetAction(parsed =>
         {
             if (parsed.GetRequiredValue(output) is "text")
-                services.Console.Write(StyledLine.Plain($"gitopskafka {ProductVersion.Number} ({ResourceKinds.ApiVersion})"));
+                services.Console.Write(
+                    StyledLine.Plain($"gitopskafka {ProductVersion.Number} ({ResourceKinds.ApiVersion})")
+                );
             else
-                services.Console.WriteData(Documents.Write(parsed.GetRequiredValue(output), Document()));
-            return ExitCode.Fine;
+                services.Console.WriteData(DocumentSerializer.Serialize(parsed.GetRequiredValue(output), Document()));
+            return ExitCode.Success;
         });
         return command;
     }
 
     private static object Document() =>
-        new { ProductVersion.Number, ProductVersion.Commit, Api = ResourceKinds.ApiVersion, Runtime = RuntimeInformation.FrameworkDescription, Platform = RuntimeInformation.RuntimeIdentifier };
+        new
+        {
+            ProductVersion.Number,
+            ProductVersion.Commit,
+            Api = ResourceKinds.ApiVersion,
+            Runtime = RuntimeInformation.FrameworkDescription,
+            Platform = RuntimeInformation.RuntimeIdentifier,
+        };
 }

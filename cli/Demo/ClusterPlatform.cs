@@ -1,6 +1,6 @@
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Cluster.Kafka;
-using GitOpsKafka.Cluster.Kubernetes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Loop;
@@ -10,39 +10,58 @@ using Microsoft.Extensions.Hosting;
 namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>
-/// A real Kubernetes with real brokers, in a namespace of the demo's own. Brokers are reached from here through node ports.
+/// Runs the demo on a real Kubernetes cluster with real brokers, in a dedicated namespace. The demo connects to the
+/// brokers through node ports.
 /// </summary>
-internal sealed class ClusterPlatform(KubernetesTarget target, string @namespace, IKubernetesApi api, TimeProvider time) : DemoPlatform(time)
+internal sealed class ClusterPlatform(KubernetesTarget target, string @namespace, IKubernetesApi api, TimeProvider time)
+    : DemoPlatform(time)
 {
     private readonly ClusterSetup _setup = new(api, @namespace);
 
     public override DemoManifests Manifests { get; } = DemoManifests.OnCluster(@namespace);
 
-    public override TimeSpan Patience => TimeSpan.FromMinutes(10);
+    public override TimeSpan StepTimeout => TimeSpan.FromMinutes(10);
 
     public override async Task StartAsync(Timeline timeline, CancellationToken cancellationToken)
     {
-        foreach (var made in await _setup.MakeAsync(cancellationToken))
-            timeline.Say($"made {made}");
+        foreach (var created in await _setup.CreateAsync(cancellationToken))
+            timeline.Write($"created {created}");
         await base.StartAsync(timeline, cancellationToken);
     }
 
-    public override Task<KubeObject> ApplyByHandAsync(KubeObject wanted, ApplyOptions options, CancellationToken cancellationToken) =>
-        Kubernetes.ApplyAsync(wanted, options, cancellationToken);
+    public override Task<KubeObject> ApplyAsUserAsync(
+        KubeObject desired,
+        ApplyOptions options,
+        CancellationToken cancellationToken
+    ) => Kubernetes.ApplyAsync(desired, options, cancellationToken);
 
-    /// <summary>Nobody makes anew what is taken away: Git is followed no longer, while the worker still ends what it has to.</summary>
-    public override async Task CleanAsync(Timeline timeline)
+    /// <summary>
+    /// Deletes what the demo created. The reconciler stops first so that it recreates nothing, and the worker keeps
+    /// running to finalize the deletions.
+    /// </summary>
+    public override async Task CleanUpAsync(Timeline timeline)
     {
-        if (!_setup.HasMade)
+        if (!_setup.HasCreatedObjects)
             return;
-        timeline.Say("taking away what the demo made");
+        timeline.Write("deleting the resources of the demo");
         if (IsStarted)
-            await Services.GetServices<IHostedService>().OfType<ReconcileProcess>().Single().StopAsync(CancellationToken.None);
-        await _setup.RemoveAsync(CancellationToken.None);
-        timeline.Say("nothing is left");
+            await Services
+                .GetServices<IHostedService>()
+                .OfType<ReconcilerHostedService>()
+                .Single()
+                .StopAsync(CancellationToken.None);
+        await _setup.DeleteAsync(CancellationToken.None);
+        timeline.Write("cleanup complete");
     }
 
-    protected override void Configure(HostApplicationBuilder builder) => builder.Services
-        .AddKubernetes(options => (options.Kubeconfig, options.Context, options.Namespace) = (target.Kubeconfig, target.Context, @namespace))
-        .AddKafkaAdmins(options => options.Listener = DemoManifests.OutsideListener);
+    protected override void Configure(HostApplicationBuilder builder) =>
+        builder
+            .Services.AddKubernetes(options =>
+                (options.Kubeconfig, options.Context, options.Namespace) = (
+                    target.Kubeconfig,
+                    target.Context,
+                    @namespace
+                )
+            )
+            .AddKafkaAdmins(options => options.Listener = DemoManifests.ExternalListener);
 }

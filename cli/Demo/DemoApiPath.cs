@@ -2,12 +2,12 @@ using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Cli.Demo;
 
-/// <summary>A path of the Kubernetes API: a type, and where given a namespace and a name. Immutable.</summary>
+/// <summary>A parsed Kubernetes API path: a resource type with an optional namespace and name. Immutable.</summary>
 internal sealed record DemoApiPath(ResourceType Type, string? Namespace, string? Name)
 {
     public ObjectKey Key => new(Type, Namespace ?? "", Name ?? "");
 
-    /// <returns>Null for a path that the demo does not have.</returns>
+    /// <returns>Null if the demo does not serve the path.</returns>
     public static DemoApiPath? Parse(string path)
     {
         var parts = path.Trim('/').Split('/');
@@ -19,16 +19,20 @@ internal sealed record DemoApiPath(ResourceType Type, string? Namespace, string?
         };
     }
 
-    private static DemoApiPath? Parse(string group, string version, string[] rest) => rest switch
-    {
-        [var plural] => Of(group, version, plural, null, null),
-        ["namespaces", var space, var plural] => Of(group, version, plural, space, null),
-        ["namespaces", var space, var plural, var name] => Of(group, version, plural, space, name),
-        _ => null,
-    };
+    private static DemoApiPath? Parse(string group, string version, string[] rest) =>
+        rest switch
+        {
+            [var plural] => Of(group, version, plural, null, null),
+            ["namespaces", var namespaceName, var plural] => Of(group, version, plural, namespaceName, null),
+            ["namespaces", var namespaceName, var plural, var name] => Of(group, version, plural, namespaceName, name),
+            _ => null,
+        };
 
-    private static DemoApiPath? Of(string group, string version, string plural, string? space, string? name) =>
-        DemoDiscovery.Types.FirstOrDefault(type => type.Group == group && type.Version == version && type.Plural == plural) is { } found
-            ? new DemoApiPath(found, space, name)
+    private static DemoApiPath? Of(string group, string version, string plural, string? namespaceName, string? name) =>
+        DemoDiscovery.Types.FirstOrDefault(type =>
+            type.Group == group && type.Version == version && type.Plural == plural
+        )
+            is { } match
+            ? new DemoApiPath(match, namespaceName, name)
             : null;
 }

@@ -15,13 +15,17 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>
-/// The simulated Kubernetes over HTTP on loopback, so that the other commands and kubectl can look at the demo: discovery, get, list,
-/// watch, patch, server-side apply, delete. What it does not know it answers with 404.
+/// Serves the simulated Kubernetes API over HTTP on the loopback interface, so that kubectl and the other commands can
+/// connect to the demo. It supports discovery, get, list, watch, patch, server-side apply and delete, and returns 404
+/// for unknown paths.
 /// </summary>
 internal sealed class DemoApiServer : IAsyncDisposable
 {
-    /// <summary>Text as API servers write it: bytes are compared.</summary>
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    /// <summary>Escapes text as a real API server does, because clients compare the bytes.</summary>
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     private readonly SimulatedKubernetes _kubernetes;
     private readonly WebApplication _application;
@@ -33,57 +37,78 @@ internal sealed class DemoApiServer : IAsyncDisposable
         builder.Logging.ClearProviders();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         _application = builder.Build();
-        _application.MapGet("/{**path}", AnswerAsync);
-        _application.MapPatch("/{**path}", AnswerAsync);
-        _application.MapDelete("/{**path}", AnswerAsync);
+        _application.MapGet("/{**path}", HandleAsync);
+        _application.MapPatch("/{**path}", HandleAsync);
+        _application.MapDelete("/{**path}", HandleAsync);
     }
 
-    /// <returns>The address.</returns>
+    /// <returns>The URL of the server.</returns>
     public async Task<string> StartAsync(CancellationToken cancellationToken)
     {
         await _application.StartAsync(cancellationToken);
-        return _application.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First();
+        return _application
+            .Services.GetRequiredService<IServer>()
+            .Features.Get<IServerAddressesFeature>()!
+            .Addresses.First();
     }
 
     public ValueTask DisposeAsync() => _application.DisposeAsync();
 
-    private async Task AnswerAsync(HttpContext context)
+    private async Task HandleAsync(HttpContext context)
     {
         try
         {
             if (DemoDiscovery.Find(context.Request.Path) is { } document)
                 await WriteAsync(context, document);
             else if (DemoApiPath.Parse(context.Request.Path) is { } path)
-                await AnswerAsync(context, path);
+                await HandleAsync(context, path);
             else
-                await WriteAsync(context, Status(404, "NotFound", "the demo does not have this"), 404);
+                await WriteAsync(context, Status(404, "NotFound", "the demo API server does not serve this path"), 404);
         }
-        catch (KubernetesApiException refusal)
+        catch (KubernetesApiException failure)
         {
-            await WriteAsync(context, Status((int)refusal.Status, refusal.Reason, refusal.Message), refusal.Status == default ? 500 : (int)refusal.Status);
+            await WriteAsync(
+                context,
+                Status((int)failure.Status, failure.Reason, failure.Message),
+                failure.Status == default ? 500 : (int)failure.Status
+            );
         }
     }
 
-    private Task AnswerAsync(HttpContext context, DemoApiPath path) => (context.Request.Method, path.Name) switch
-    {
-        ("GET", null) when context.Request.Query["watch"] == "true" || context.Request.Query["watch"] == "1" => WatchAsync(context, path),
-        ("GET", null) => ListAsync(context, path),
-        ("GET", _) => GetAsync(context, path),
-        ("PATCH", not null) => PatchAsync(context, path),
-        ("DELETE", not null) => DeleteAsync(context, path),
-        _ => WriteAsync(context, Status(405, "MethodNotAllowed", "the demo cannot do this"), 405),
-    };
+    private Task HandleAsync(HttpContext context, DemoApiPath path) =>
+        (context.Request.Method, path.Name) switch
+        {
+            ("GET", null) when context.Request.Query["watch"] == "true" || context.Request.Query["watch"] == "1" =>
+                WatchAsync(context, path),
+            ("GET", null) => ListAsync(context, path),
+            ("GET", _) => GetAsync(context, path),
+            ("PATCH", not null) => PatchAsync(context, path),
+            ("DELETE", not null) => DeleteAsync(context, path),
+            _ => WriteAsync(
+                context,
+                Status(405, "MethodNotAllowed", "the demo API server does not support this method"),
+                405
+            ),
+        };
 
     private async Task ListAsync(HttpContext context, DemoApiPath path)
     {
-        var list = await _kubernetes.ListAsync(path.Type, path.Namespace, context.Request.Query["labelSelector"], context.RequestAborted);
-        await WriteAsync(context, new JsonObject
-        {
-            ["apiVersion"] = path.Type.ApiVersion,
-            ["kind"] = path.Type.Kind + "List",
-            ["metadata"] = new JsonObject { ["resourceVersion"] = list.ResourceVersion },
-            ["items"] = new JsonArray([.. list.Items.Select(item => (JsonNode)item.ToNode())]),
-        });
+        var list = await _kubernetes.ListAsync(
+            path.Type,
+            path.Namespace,
+            context.Request.Query["labelSelector"],
+            context.RequestAborted
+        );
+        await WriteAsync(
+            context,
+            new JsonObject
+            {
+                ["apiVersion"] = path.Type.ApiVersion,
+                ["kind"] = path.Type.Kind + "List",
+                ["metadata"] = new JsonObject { ["resourceVersion"] = list.ResourceVersion },
+                ["items"] = new JsonArray([.. list.Items.Select(item => (JsonNode)item.ToNode())]),
+            }
+        );
     }
 
     private async Task WatchAsync(HttpContext context, DemoApiPath path)
@@ -91,10 +116,29 @@ internal sealed class DemoApiServer : IAsyncDisposable
         context.Response.ContentType = "application/json";
         await context.Response.Body.FlushAsync(context.RequestAborted);
         var query = context.Request.Query;
-        await foreach (var change in _kubernetes.WatchAsync(path.Type, path.Namespace, query["labelSelector"], query["resourceVersion"].ToString(), context.RequestAborted))
+        await foreach (
+            var change in _kubernetes.WatchAsync(
+                path.Type,
+                path.Namespace,
+                query["labelSelector"],
+                query["resourceVersion"].ToString(),
+                context.RequestAborted
+            )
+        )
         {
-            var subject = change.Object?.ToNode() ?? new JsonObject { ["apiVersion"] = path.Type.ApiVersion, ["kind"] = path.Type.Kind, ["metadata"] = new JsonObject { ["resourceVersion"] = change.ResourceVersion } };
-            await JsonSerializer.SerializeAsync(context.Response.Body, new JsonObject { ["type"] = change.Type.ToString().ToUpperInvariant(), ["object"] = subject }, Json, context.RequestAborted);
+            var subject = change.Object?.ToNode()
+                ?? new JsonObject
+                {
+                    ["apiVersion"] = path.Type.ApiVersion,
+                    ["kind"] = path.Type.Kind,
+                    ["metadata"] = new JsonObject { ["resourceVersion"] = change.ResourceVersion },
+                };
+            await JsonSerializer.SerializeAsync(
+                context.Response.Body,
+                new JsonObject { ["type"] = change.Type.ToString().ToUpperInvariant(), ["object"] = subject },
+                Json,
+                context.RequestAborted
+            );
             await context.Response.WriteAsync("\n", context.RequestAborted);
         }
     }
@@ -109,19 +153,31 @@ internal sealed class DemoApiServer : IAsyncDisposable
 
     private async Task PatchAsync(HttpContext context, DemoApiPath path)
     {
-        var body = (await JsonNode.ParseAsync(context.Request.Body, cancellationToken: context.RequestAborted))!.AsObject();
+        var body = (
+            await JsonNode.ParseAsync(context.Request.Body, cancellationToken: context.RequestAborted)
+        )!.AsObject();
         var manager = context.Request.Query["fieldManager"].FirstOrDefault() ?? "kubectl-edit";
-        var isApply = context.Request.ContentType?.StartsWith("application/apply-patch", StringComparison.Ordinal) == true;
+        var isApply =
+            context.Request.ContentType?.StartsWith("application/apply-patch", StringComparison.Ordinal) == true;
         var changed = isApply
-            ? await _kubernetes.ApplyAsync(KubeObject.Of(path.Type, body), new ApplyOptions(manager, context.Request.Query["force"] == "true", context.Request.Query["dryRun"] == "All"), SimulatedUser.Person, context.RequestAborted)
+            ? await _kubernetes.ApplyAsync(
+                KubeObject.Of(path.Type, body),
+                new ApplyOptions(
+                    manager,
+                    context.Request.Query["force"] == "true",
+                    context.Request.Query["dryRun"] == "All"
+                ),
+                SimulatedUser.Person,
+                context.RequestAborted
+            )
             : await _kubernetes.PatchAsync(path.Key, body, manager, context.RequestAborted);
         await WriteAsync(context, changed.ToNode());
     }
 
     private async Task DeleteAsync(HttpContext context, DemoApiPath path)
     {
-        var isGone = await _kubernetes.DeleteAsync(path.Key, null, SimulatedUser.Person, context.RequestAborted);
-        await WriteAsync(context, isGone ? Status(200, "", "deleted") : NotFound(path), isGone ? 200 : 404);
+        var isDeleted = await _kubernetes.DeleteAsync(path.Key, null, SimulatedUser.Person, context.RequestAborted);
+        await WriteAsync(context, isDeleted ? Status(200, "", "deleted") : NotFound(path), isDeleted ? 200 : 404);
     }
 
     private static Task WriteAsync(HttpContext context, JsonNode document, int status = 200)
@@ -133,18 +189,24 @@ internal sealed class DemoApiServer : IAsyncDisposable
     private static JsonObject NotFound(DemoApiPath path)
     {
         var status = Status(404, "NotFound", $"{path.Type} \"{path.Name}\" not found");
-        status["details"] = new JsonObject { ["name"] = path.Name, ["group"] = path.Type.Group, ["kind"] = path.Type.Plural };
+        status["details"] = new JsonObject
+        {
+            ["name"] = path.Name,
+            ["group"] = path.Type.Group,
+            ["kind"] = path.Type.Plural,
+        };
         return status;
     }
 
-    private static JsonObject Status(int code, string reason, string message) => new()
-    {
-        ["apiVersion"] = "v1",
-        ["kind"] = "Status",
-        ["metadata"] = new JsonObject(),
-        ["status"] = code < 400 ? "Success" : "Failure",
-        ["reason"] = reason,
-        ["message"] = message,
-        ["code"] = code,
-    };
+    private static JsonObject Status(int code, string reason, string message) =>
+        new()
+        {
+            ["apiVersion"] = "v1",
+            ["kind"] = "Status",
+            ["metadata"] = new JsonObject(),
+            ["status"] = code < 400 ? "Success" : "Failure",
+            ["reason"] = reason,
+            ["message"] = message,
+            ["code"] = code,
+        };
 }

@@ -1,49 +1,70 @@
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Cli.Trail;
-using GitOpsKafka.Cluster.Bus;
 using GitOpsKafka.Platform.Events;
 
 namespace GitOpsKafka.Cli.Demo;
 
-/// <summary>The last chapter: the trail is complete and proves it.</summary>
-internal sealed class DemoAudit(DemoPlatform platform, Timeline timeline, CliConsole console, CancellationToken cancellationToken)
+/// <summary>
+/// The last step of the demo. It shows that the audit log is complete and that tampering is detected.
+/// </summary>
+internal sealed class DemoAudit(
+    DemoPlatform platform,
+    Timeline timeline,
+    CliConsole console,
+    CancellationToken cancellationToken
+)
 {
     public async Task ShowAsync()
     {
-        timeline.Chapter(7, "The event topic is the audit trail");
+        timeline.BeginStep(7, "The event topic is the audit log");
         await platform.Publisher.FlushAsync(cancellationToken);
-        var records = new List<TrailRecord>();
-        await foreach (var record in platform.Trail.ReadAsync(new TrailStart.Beginning(), follow: false, cancellationToken))
+        var records = new List<AuditLogRecord>();
+        await foreach (
+            var record in platform.AuditLog.ReadAsync(new AuditLogStart.Beginning(), follow: false, cancellationToken)
+        )
             records.Add(record);
-        timeline.Say("gitopskafka audit list", Tone.Strong);
-        var stories = Stories(records);
-        console.Write(ChangeTable.Lines(stories));
-        timeline.Expect(stories.All(story => !story.IsOpen), $"each of {stories.Count} changes has an outcome");
+        timeline.Write("gitopskafka audit list", Tone.Strong);
+        var changes = ChangesOf(records);
+        console.Write(ChangeTable.Lines(changes));
+        timeline.Expect(changes.All(change => !change.IsOpen), $"all {changes.Count} changes have an outcome");
 
-        timeline.Say("gitopskafka audit verify", Tone.Strong);
-        console.Write(ReportLines.Summary(TrailVerifier.Verify(records)));
-        timeline.Expect(TrailVerifier.Verify(records).IsIntact, "the chain of all events is intact");
+        timeline.Write("gitopskafka audit verify", Tone.Strong);
+        console.Write(VerificationLines.Summary(AuditLogVerifier.Verify(records)));
+        timeline.Expect(AuditLogVerifier.Verify(records).IsIntact, "the hash chain is intact");
 
-        timeline.Say("one byte of a copy is flipped", Tone.Strong);
-        var (copy, place) = Flip(records);
-        var report = TrailVerifier.Verify(copy);
+        timeline.Write("altering one byte in a copy of the log", Tone.Strong);
+        var (copy, offset) = FlipOneBit(records);
+        var report = AuditLogVerifier.Verify(copy);
         foreach (var finding in report.Findings)
-            timeline.Say(finding.Describe(), Tone.Bad);
-        timeline.Expect(report.Findings.Any(finding => finding.Describe().Contains(place, StringComparison.Ordinal)), "and the very place is found");
+            timeline.Write(finding.Describe(), Tone.Error);
+        timeline.Expect(
+            report.Findings.Any(finding => finding.Describe().Contains(offset, StringComparison.Ordinal)),
+            "verification finds the altered record"
+        );
     }
 
-    private static List<ChangeStory> Stories(List<TrailRecord> records) =>
-        [.. TrailProjection.Of(records.Select(record => EventCodec.Decode(record.Bytes)).OfType<DecodedEvent.Known>().Select(known => known.Envelope)).Changes.Values
-            .Select(history => new ChangeStory(history)).OrderBy(story => story.Time)];
+    private static List<ChangeSummary> ChangesOf(List<AuditLogRecord> records) =>
+        [
+            .. AuditLogProjection
+                .Of(
+                    records
+                        .Select(record => EventCodec.Decode(record.Bytes))
+                        .OfType<DecodedEvent.Known>()
+                        .Select(known => known.Envelope)
+                )
+                .Changes.Values.Select(history => new ChangeSummary(history))
+                .OrderBy(change => change.Time),
+        ];
 
-    private static (List<TrailRecord> Copy, string Place) Flip(List<TrailRecord> records)
+    private static (List<AuditLogRecord> Copy, string Offset) FlipOneBit(List<AuditLogRecord> records)
     {
         var index = records.Count / 2;
         var bytes = records[index].Bytes.ToArray();
-        // Inside the text of the data, so that the event stays well-formed and only its meaning changes.
-        var at = bytes.AsSpan().IndexOf("example.com"u8) is >= 0 and var found ? found : bytes.Length / 2;
-        bytes[at] ^= 1;
-        List<TrailRecord> copy = [.. records];
+        // Flip a bit inside a string value, so that the event stays well-formed and only its content changes.
+        var position = bytes.AsSpan().IndexOf("example.com"u8) is >= 0 and var match ? match : bytes.Length / 2;
+        bytes[position] ^= 1;
+        List<AuditLogRecord> copy = [.. records];
         copy[index] = records[index] with { Bytes = bytes };
         return (copy, $"{records[index].Offset}");
     }

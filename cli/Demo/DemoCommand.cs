@@ -3,99 +3,156 @@ using GitOpsKafka.Cli.Output;
 
 namespace GitOpsKafka.Cli.Demo;
 
-/// <summary><c>gitopskafka demo</c>: the whole product on an embedded platform, or on a real cluster.</summary>
+/// <summary><c>gitopskafka demo</c> runs the whole product on a simulated platform or on a real cluster.</summary>
 internal static class DemoCommand
 {
-    private static readonly HelpNotes Notes = new(
+    private static readonly HelpSections Help = new(
         """
+        # Run the demo on a simulated cluster
         gitopskafka demo
-        gitopskafka demo --serve      # keeps it running; audit commands work with the address it prints
-        gitopskafka demo --cluster    # real brokers on the cluster of the current kubeconfig: 8 pods, about 4 GiB, some minutes
+
+        # Keep the demo running, so that you can try the other commands with the addresses that it prints
+        gitopskafka demo --serve
+
+        # Run real brokers on the cluster of the current context (8 pods, about 4 GiB, several minutes)
+        gitopskafka demo --cluster
         """,
         """
-        0  every step did what it says
-        1  a step did not
-        2  bad usage, or the demo could not run
-        """);
+        0  Every step succeeded
+        1  A step failed
+        2  Invalid usage, or the demo could not run
+        """
+    );
 
     public static Command Create(CliServices services)
     {
         var options = new DemoOptions();
-        var command = new NotedCommand("demo", "Play the product on an embedded platform (nothing to install) or on a real cluster; nothing is left behind.", Notes);
+        var command = new DocumentedCommand(
+            "demo",
+            "Run a demo on a simulated cluster, which needs no installation, or on a real one. "
+                + "The demo cleans up when it ends.",
+            Help
+        );
         options.AddTo(command);
         command.SetAction((parsed, cancellationToken) => RunAsync(services, options, parsed, cancellationToken));
         return command;
     }
 
-    private static async Task<int> RunAsync(CliServices services, DemoOptions options, ParseResult parsed, CancellationToken cancellationToken)
+    private static async Task<int> RunAsync(
+        CliServices services,
+        DemoOptions options,
+        ParseResult parsed,
+        CancellationToken cancellationToken
+    )
     {
         if (!parsed.GetValue(options.Cluster))
         {
             await using var embedded = new EmbeddedPlatform(services.Time);
-            return await PlayAsync(embedded, services, parsed.GetValue(options.Serve) ? console => ServeAsync(embedded, console, cancellationToken) : null, cancellationToken);
+            return await RunScenarioAsync(
+                embedded,
+                services,
+                parsed.GetValue(options.Serve) ? console => ServeAsync(embedded, console, cancellationToken) : null,
+                cancellationToken
+            );
         }
 
-        var target = options.Target(parsed, services);
+        var target = options.ReadTarget(parsed, services);
         using var kubernetes = services.Kubernetes(target);
-        await using var real = new ClusterPlatform(target, parsed.GetRequiredValue(options.Namespace), kubernetes.Api, services.Time);
-        return await PlayAsync(real, services, parsed.GetValue(options.Serve) ? console => ServeAsync(real, console, cancellationToken) : null, cancellationToken);
+        await using var cluster = new ClusterPlatform(
+            target,
+            parsed.GetRequiredValue(options.Namespace),
+            kubernetes.Api,
+            services.Time
+        );
+        return await RunScenarioAsync(
+            cluster,
+            services,
+            parsed.GetValue(options.Serve) ? console => ServeAsync(cluster, console, cancellationToken) : null,
+            cancellationToken
+        );
     }
 
-    private static async Task<int> PlayAsync(DemoPlatform platform, CliServices services, Func<CliConsole, Task>? serve, CancellationToken cancellationToken)
+    private static async Task<int> RunScenarioAsync(
+        DemoPlatform platform,
+        CliServices services,
+        Func<CliConsole, Task>? serve,
+        CancellationToken cancellationToken
+    )
     {
         var console = services.Console;
         var timeline = new Timeline(console, services.Time);
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var stopFollowing = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var following = Task.CompletedTask;
         try
         {
             await platform.StartAsync(timeline, cancellationToken);
-            following = timeline.FollowAsync(platform.Trail, end.Token);
-            await new DemoStory(platform, timeline, console, cancellationToken).PlayAsync();
-            console.Write(StyledLine.Of(($"\nAll of it happened as told, in {timeline.Elapsed.TotalSeconds:0.0} s.", Tone.Good)));
+            following = timeline.FollowAsync(platform.AuditLog, stopFollowing.Token);
+            await new DemoScenario(platform, timeline, console, cancellationToken).RunAsync();
+            console.Write(
+                StyledLine.Of(($"\nAll steps succeeded in {timeline.Elapsed.TotalSeconds:0.0}s.", Tone.Success))
+            );
             if (serve is not null)
                 await serve(console);
-            return ExitCode.Fine;
+            return ExitCode.Success;
         }
         catch (DemoFailedException failure)
         {
-            console.Note(StyledLine.Of(("error: ", Tone.Bad), (failure.Message, Tone.Plain)));
-            return ExitCode.Found;
+            console.Note(StyledLine.Of(("error: ", Tone.Error), (failure.Message, Tone.Plain)));
+            return ExitCode.Findings;
         }
         finally
         {
-            await end.CancelAsync();
+            await stopFollowing.CancelAsync();
             await following;
-            await platform.CleanAsync(timeline);
+            await platform.CleanUpAsync(timeline);
         }
     }
 
-    private static async Task ServeAsync(ClusterPlatform platform, CliConsole console, CancellationToken cancellationToken)
+    private static async Task ServeAsync(
+        ClusterPlatform platform,
+        CliConsole console,
+        CancellationToken cancellationToken
+    )
     {
-        console.Write(StyledLine.Plain($"""
+        console.Write(
+            StyledLine.Plain(
+                $"""
 
-            It keeps running until Ctrl+C, and is taken away then. In another terminal:
-              export GITOPSKAFKA_BOOTSTRAP={platform.BusOptions.BootstrapServers}
-              gitopskafka get -n {platform.Manifests.Namespace}
-              gitopskafka audit follow
-            Commit to {platform.Git.Folder}: it is applied within seconds.
-            """));
+                The demo runs until you press Ctrl+C, and then deletes its resources. In another terminal, try:
+                  export GITOPSKAFKA_BOOTSTRAP={platform.BusOptions.BootstrapServers}
+                  gitopskafka get -n {platform.Manifests.Namespace}
+                  gitopskafka audit follow
+                Commit to {platform.Git.Folder} to see a change applied within seconds.
+                """
+            )
+        );
         await Task.Delay(Timeout.Infinite, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    private static async Task ServeAsync(EmbeddedPlatform platform, CliConsole console, CancellationToken cancellationToken)
+    private static async Task ServeAsync(
+        EmbeddedPlatform platform,
+        CliConsole console,
+        CancellationToken cancellationToken
+    )
     {
         await using var server = new DemoApiServer(platform.Simulated);
-        var kubeconfig = await platform.WriteKubeconfigAsync(await server.StartAsync(cancellationToken), cancellationToken);
-        console.Write(StyledLine.Plain($"""
+        var kubeconfig = await platform.WriteKubeconfigAsync(
+            await server.StartAsync(cancellationToken),
+            cancellationToken
+        );
+        console.Write(
+            StyledLine.Plain(
+                $"""
 
-            It keeps running until Ctrl+C. In another terminal:
-              export KUBECONFIG={kubeconfig} GITOPSKAFKA_BOOTSTRAP={platform.BusOptions.BootstrapServers}
-              gitopskafka get kafkatopics -A
-              gitopskafka audit follow
-              kubectl -n streaming patch kafkatopic orders.v1 --type merge -p '{"{\"spec\":{\"partitions\":24}}"}'
-            Commit to {platform.Git.Folder}: it is applied within seconds.
-            """));
+                The demo runs until you press Ctrl+C. In another terminal, try:
+                  export KUBECONFIG={kubeconfig} GITOPSKAFKA_BOOTSTRAP={platform.BusOptions.BootstrapServers}
+                  gitopskafka get kafkatopics -A
+                  gitopskafka audit follow
+                  kubectl -n streaming patch kafkatopic orders.v1 --type merge -p '{"{\"spec\":{\"partitions\":24}}"}'
+                Commit to {platform.Git.Folder} to see a change applied within seconds.
+                """
+            )
+        );
         await Task.Delay(Timeout.Infinite, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 }

@@ -6,20 +6,35 @@ namespace GitOpsKafka.Cli.Demo;
 /// <summary>The options of <c>demo</c>.</summary>
 internal sealed class DemoOptions
 {
-    public Option<bool> Serve { get; } = CommonOptions.Flag("--serve", "Keep it running for exploring with the other commands, until Ctrl+C.");
+    public Option<bool> Serve { get; } =
+        CommonOptions.Flag(
+            "--serve",
+            "Keep the demo running until Ctrl+C, so that you can explore it with the other commands."
+        );
 
-    public Option<bool> Cluster { get; } = CommonOptions.Flag("--cluster", "Play on the cluster of the kubeconfig, with real brokers that are reached through node ports.");
+    public Option<bool> Cluster { get; } =
+        CommonOptions.Flag(
+            "--cluster",
+            "Run real brokers on the cluster of the kubeconfig. The demo connects to them through node ports."
+        );
 
-    public Option<string> Namespace { get; } = new("--namespace", "-n")
-    {
-        Description = "With --cluster: the namespace to make, which is deleted in the end.",
-        HelpName = "NAMESPACE",
-        DefaultValueFactory = _ => "gitopskafka-demo",
-    };
+    public Option<string> Namespace { get; } =
+        new("--namespace", "-n")
+        {
+            Description = "With --cluster, the namespace to create. It is deleted when the demo ends.",
+            HelpName = "NAMESPACE",
+            DefaultValueFactory = _ => "gitopskafka-demo",
+        };
 
-    public Option<string?> Kubeconfig { get; } = CommonOptions.Text("--kubeconfig", "With --cluster: by default KUBECONFIG, else ~/.kube/config.", "FILE");
+    public Option<string?> Kubeconfig { get; } =
+        CommonOptions.Text(
+            "--kubeconfig",
+            "With --cluster, the path to the kubeconfig file. Defaults to $KUBECONFIG, then ~/.kube/config.",
+            "FILE"
+        );
 
-    public Option<string?> Context { get; } = CommonOptions.Text("--context", "With --cluster: context of the kubeconfig.", "NAME");
+    public Option<string?> Context { get; } =
+        CommonOptions.Text("--context", "With --cluster, the name of the kubeconfig context to use.", "NAME");
 
     public void AddTo(Command command)
     {
@@ -27,6 +42,6 @@ internal sealed class DemoOptions
             command.Add(option);
     }
 
-    public KubernetesTarget Target(ParseResult parsed, CliServices services) =>
+    public KubernetesTarget ReadTarget(ParseResult parsed, CliServices services) =>
         new(parsed.GetValue(Kubeconfig) is { } file ? services.FullPath(file) : null, parsed.GetValue(Context));
 }

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Cli.Run;
-using GitOpsKafka.Cluster.Bus;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Loop;
@@ -12,8 +12,9 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>
-/// Where the demo plays: a Git repository in a temporary folder, librdkafka's mock brokers as the event topic, the real reconciler and
-/// worker, and a Kubernetes that the derived class brings. Started once; not thread-safe.
+/// The environment of the demo: a Git repository in a temporary folder, librdkafka's mock brokers for the event topic,
+/// and the real reconciler and worker. The derived class provides Kubernetes. An instance is started once. Not
+/// thread-safe.
 /// </summary>
 internal abstract class DemoPlatform : IAsyncDisposable
 {
@@ -28,7 +29,7 @@ internal abstract class DemoPlatform : IAsyncDisposable
         _time = time;
         Folder = Directory.CreateTempSubdirectory("gitopskafka-demo-").FullName;
         Git = new DemoRepository(Path.Combine(Folder, "platform"), time);
-        BusOptions = _bus.Options(Topic, Path.Combine(Folder, "spool"));
+        BusOptions = _bus.CreateOptions(Topic, Path.Combine(Folder, "spool"));
     }
 
     public DemoRepository Git { get; }
@@ -37,42 +38,49 @@ internal abstract class DemoPlatform : IAsyncDisposable
 
     public abstract DemoManifests Manifests { get; }
 
-    /// <summary>How long a chapter may wait for what it promises.</summary>
-    public abstract TimeSpan Patience { get; }
+    /// <summary>How long a step may wait for its expected result.</summary>
+    public abstract TimeSpan StepTimeout { get; }
 
-    /// <summary>Writes that found too few replicas in sync; null where nobody counts.</summary>
+    /// <summary>
+    /// The number of writes that found too few in-sync replicas, or null if the platform does not count them.
+    /// </summary>
     public virtual int? UnavailableWrites => null;
 
-    /// <summary>Our webhook is known to answer for this Kubernetes.</summary>
+    /// <summary>Whether the GitOpsKafka webhook is known to be registered with this Kubernetes cluster.</summary>
     public virtual bool HasWebhook => false;
 
     public IKubernetesApi Kubernetes => Services.GetRequiredService<IKubernetesApi>();
 
-    public IKafkaAdmins Kafka => Services.GetRequiredService<IKafkaAdmins>();
+    public IKafkaAdminProvider Kafka => Services.GetRequiredService<IKafkaAdminProvider>();
 
     public KafkaEventPublisher Publisher => Services.GetRequiredService<KafkaEventPublisher>();
 
-    public TrailReader Trail => Services.GetRequiredService<TrailReader>();
+    public AuditLogReader AuditLog => Services.GetRequiredService<AuditLogReader>();
 
-    /// <summary>Deleted with the demo.</summary>
+    /// <summary>A temporary folder that is deleted when the demo ends.</summary>
     protected string Folder { get; }
 
     protected bool IsStarted => _host is not null;
 
-    protected IServiceProvider Services => (_host ?? throw new InvalidOperationException("the demo was not started")).Services;
+    protected IServiceProvider Services =>
+        (_host ?? throw new InvalidOperationException("the demo was not started")).Services;
 
     public virtual Task StartAsync(Timeline timeline, CancellationToken cancellationToken)
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Configuration.AddInMemoryCollection(AllInOne.SettingsOf(BusOptions)).AddInMemoryCollection(new Dictionary<string, string?>
-        {
-            ["Git:Url"] = Git.Folder,
-            ["Git:PollInterval"] = "00:00:02",
-            ["Git:CacheDirectory"] = Path.Combine(Folder, "cache"),
-            ["Reconciler:Tick"] = "00:00:02",
-            ["Worker:Name"] = "demo",
-            ["Pump:RevokeGrace"] = "00:00:01",
-        });
+        builder
+            .Configuration.AddInMemoryCollection(AllInOne.ConfigurationOf(BusOptions))
+            .AddInMemoryCollection(
+                new Dictionary<string, string?>
+                {
+                    ["Git:Url"] = Git.Folder,
+                    ["Git:PollInterval"] = "00:00:02",
+                    ["Git:CacheDirectory"] = Path.Combine(Folder, "cache"),
+                    ["Reconciler:Tick"] = "00:00:02",
+                    ["Worker:Name"] = "demo",
+                    ["Pump:RevokeGrace"] = "00:00:01",
+                }
+            );
         builder.Logging.ClearProviders();
         builder.Services.AddSingleton(_time);
         Configure(builder);
@@ -81,19 +89,23 @@ internal abstract class DemoPlatform : IAsyncDisposable
         return _host.StartAsync(cancellationToken);
     }
 
-    /// <summary>A commit, and word of it to the reconciler, as a Git server's hook gives.</summary>
+    /// <summary>Creates a commit and triggers the reconciler, as the push webhook of a Git server does.</summary>
     public string Push(string message, ImmutableDictionary<string, string?> files)
     {
         var sha = Git.Commit(message, files);
-        Services.GetRequiredService<WakeUp>().Signal();
+        Services.GetRequiredService<WakeUpSignal>().Signal();
         return sha;
     }
 
-    /// <summary>Server-side apply as a person does it with kubectl.</summary>
-    public abstract Task<KubeObject> ApplyByHandAsync(KubeObject wanted, ApplyOptions options, CancellationToken cancellationToken);
+    /// <summary>Performs a server-side apply as a user with kubectl.</summary>
+    public abstract Task<KubeObject> ApplyAsUserAsync(
+        KubeObject desired,
+        ApplyOptions options,
+        CancellationToken cancellationToken
+    );
 
-    /// <summary>Takes away what the demo made outside its folder.</summary>
-    public virtual Task CleanAsync(Timeline timeline) => Task.CompletedTask;
+    /// <summary>Deletes what the demo created outside its temporary folder.</summary>
+    public virtual Task CleanUpAsync(Timeline timeline) => Task.CompletedTask;
 
     public virtual async ValueTask DisposeAsync()
     {
@@ -105,6 +117,6 @@ internal abstract class DemoPlatform : IAsyncDisposable
         Directory.Delete(Folder, recursive: true);
     }
 
-    /// <summary>Adds Kubernetes and Kafka.</summary>
+    /// <summary>Registers the Kubernetes and Kafka clients.</summary>
     protected abstract void Configure(HostApplicationBuilder builder);
 }

@@ -13,23 +13,23 @@ internal sealed class DemoRepository : IDisposable
     {
         (Folder, _time) = (folder, time);
         _repository = new Repository(Repository.Init(folder));
-        Commit("Begin our Kafka platform", ImmutableDictionary<string, string?>.Empty.Add("README.md", "Our Kafka platform\n"));
+        Commit("Initial commit", ImmutableDictionary<string, string?>.Empty.Add("README.md", "Our Kafka platform\n"));
     }
 
     public string Folder { get; }
 
-    /// <param name="files">Text by path; null removes the file.</param>
-    /// <returns>The commit's sha.</returns>
+    /// <param name="files">The content of each file, by path. Null deletes the file.</param>
+    /// <returns>The SHA of the commit.</returns>
     public string Commit(string message, ImmutableDictionary<string, string?> files)
     {
         foreach (var (path, text) in files)
         {
-            var full = Path.Combine(Folder, path);
-            Directory.CreateDirectory(Path.GetDirectoryName(full)!);
+            var fullPath = Path.Combine(Folder, path);
+            Directory.CreateDirectory(Path.GetDirectoryName(fullPath)!);
             if (text is null)
-                File.Delete(full);
+                File.Delete(fullPath);
             else
-                File.WriteAllText(full, text);
+                File.WriteAllText(fullPath, text);
         }
 
         LibGit2Sharp.Commands.Stage(_repository, "*");

@@ -2,18 +2,27 @@ using System.Diagnostics;
 
 namespace GitOpsKafka.Cli.Demo;
 
-/// <summary>Waiting that gives up loudly.</summary>
+/// <summary>Polls a condition, and fails the demo if it does not become true in time.</summary>
 internal static class DemoWait
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
-    /// <exception cref="DemoFailedException">It was not so in time.</exception>
-    public static async Task UntilAsync(Func<Task<bool>> isSo, string what, TimeSpan patience, CancellationToken cancellationToken)
+    /// <exception cref="DemoFailedException">The wait timed out.</exception>
+    public static async Task UntilAsync(
+        Func<Task<bool>> condition,
+        string description,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
     {
-        for (var begun = Stopwatch.GetTimestamp(); !await isSo(); await Task.Delay(Pause, cancellationToken))
+        for (
+            var started = Stopwatch.GetTimestamp();
+            !await condition();
+            await Task.Delay(PollInterval, cancellationToken)
+        )
         {
-            if (Stopwatch.GetElapsedTime(begun) > patience)
-                throw new DemoFailedException($"gave up waiting for {what}");
+            if (Stopwatch.GetElapsedTime(started) > timeout)
+                throw new DemoFailedException($"timed out waiting for {description}");
         }
     }
 }

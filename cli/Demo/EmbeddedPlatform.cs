@@ -1,4 +1,4 @@
-using GitOpsKafka.Cluster.Kubernetes;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rules;
@@ -13,11 +13,15 @@ using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Cli.Demo;
 
-/// <summary>Kubernetes and Kafka in memory, with the real webhook code at admission.</summary>
+/// <summary>Runs the demo on in-memory Kubernetes and Kafka, with the real webhook code for admission.</summary>
 internal sealed class EmbeddedPlatform : DemoPlatform
 {
-    /// <summary>Fast enough to watch, slow enough to see an order.</summary>
-    private static readonly NodeTiming Timing = new(TimeSpan.FromMilliseconds(400), TimeSpan.FromMilliseconds(150), TimeSpan.FromMilliseconds(100));
+    /// <summary>Fast enough for a short demo, and slow enough to show the order of the steps.</summary>
+    private static readonly NodeTiming Timing = new(
+        TimeSpan.FromMilliseconds(400),
+        TimeSpan.FromMilliseconds(150),
+        TimeSpan.FromMilliseconds(100)
+    );
 
     private readonly CancellationTokenSource _stop = new();
     private readonly SimulatedKafka _kafka;
@@ -28,10 +32,14 @@ internal sealed class EmbeddedPlatform : DemoPlatform
         : base(time)
     {
         _time = time;
-        Simulated = new SimulatedKubernetes(time, new Random(1), new SimulatedKubernetesOptions { BookmarkInterval = TimeSpan.FromSeconds(10) });
+        Simulated = new SimulatedKubernetes(
+            time,
+            new Random(1),
+            new SimulatedKubernetesOptions { BookmarkInterval = TimeSpan.FromSeconds(10) }
+        );
         _kafka = new SimulatedKafka(Simulated, time, TimeSpan.FromMilliseconds(150), partitionBytes: 1 << 20);
-        var reviewer = new AdmissionReviewer(static () => NoNeighbours.Instance, UpdatePreview.None, time);
-        Simulated.UseAdmission(review => reviewer.Answer(new(review)).Body.ToArray());
+        var reviewer = new AdmissionReviewer(static () => NoRelatedResources.Instance, UpdatePreview.None, time);
+        Simulated.UseAdmission(review => reviewer.Review(new(review)).Body.ToArray());
         _nodes = new SimulatedNodes(Simulated, time, new Random(2), Timing).RunAsync(_stop.Token);
     }
 
@@ -39,20 +47,28 @@ internal sealed class EmbeddedPlatform : DemoPlatform
 
     public override DemoManifests Manifests => DemoManifests.Embedded;
 
-    public override TimeSpan Patience => TimeSpan.FromSeconds(60);
+    public override TimeSpan StepTimeout => TimeSpan.FromSeconds(60);
 
     public override int? UnavailableWrites => _kafka.UnavailableWrites;
 
     public override bool HasWebhook => true;
 
-    public override Task<KubeObject> ApplyByHandAsync(KubeObject wanted, ApplyOptions options, CancellationToken cancellationToken) =>
-        Simulated.ApplyAsync(wanted, options, SimulatedUser.Person, cancellationToken);
+    public override Task<KubeObject> ApplyAsUserAsync(
+        KubeObject desired,
+        ApplyOptions options,
+        CancellationToken cancellationToken
+    ) => Simulated.ApplyAsync(desired, options, SimulatedUser.Person, cancellationToken);
 
-    /// <summary>For kubectl and the other commands; deleted with the demo.</summary>
+    /// <summary>
+    /// Writes a kubeconfig for kubectl and the other commands, and returns its path. The file is deleted when the demo
+    /// ends.
+    /// </summary>
     public async Task<string> WriteKubeconfigAsync(string server, CancellationToken cancellationToken)
     {
         var file = Path.Combine(Folder, "kubeconfig");
-        await File.WriteAllTextAsync(file, $"""
+        await File.WriteAllTextAsync(
+            file,
+            $"""
             apiVersion: v1
             kind: Config
             clusters:
@@ -70,7 +86,9 @@ internal sealed class EmbeddedPlatform : DemoPlatform
                 user: demo
                 namespace: {Manifests.Namespace}
             current-context: demo
-            """, cancellationToken);
+            """,
+            cancellationToken
+        );
         return file;
     }
 
@@ -82,9 +100,16 @@ internal sealed class EmbeddedPlatform : DemoPlatform
         _stop.Dispose();
     }
 
-    protected override void Configure(HostApplicationBuilder builder) => builder.Services
-        .AddSingleton<IKubernetesApi>(Simulated)
-        .AddSingleton<IKafkaAdmins>(_kafka)
-        .AddSingleton<IConnectApis>(new SimulatedConnects(Simulated))
-        .AddSingleton(provider => new WatchCaches(Simulated, null, _time, new Random(3), provider.GetRequiredService<ILoggerFactory>()));
+    protected override void Configure(HostApplicationBuilder builder) =>
+        builder
+            .Services.AddSingleton<IKubernetesApi>(Simulated)
+            .AddSingleton<IKafkaAdminProvider>(_kafka)
+            .AddSingleton<IConnectApiProvider>(new SimulatedConnects(Simulated))
+            .AddSingleton(provider => new WatchCaches(
+                Simulated,
+                null,
+                _time,
+                new Random(3),
+                provider.GetRequiredService<ILoggerFactory>()
+            ));
 }

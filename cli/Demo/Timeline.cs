@@ -1,76 +1,84 @@
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Cli.Trail;
-using GitOpsKafka.Cluster.Bus;
 using GitOpsKafka.Platform.Events;
 
 namespace GitOpsKafka.Cli.Demo;
 
-/// <summary>Prints what happens as it happens: the story's own lines and, between them, every event of the trail. Thread-safe.</summary>
+/// <summary>
+/// Prints the messages of the demo, interleaved with the events of the audit log as they arrive. Thread-safe.
+/// </summary>
 internal sealed class Timeline(CliConsole console, TimeProvider time)
 {
-    private readonly Lock _gate = new();
-    private readonly List<EventEnvelope> _seen = [];
+    private readonly Lock _lock = new();
+    private readonly List<EventEnvelope> _events = [];
     private readonly long _started = time.GetTimestamp();
 
-    /// <summary>All events so far.</summary>
-    public IReadOnlyList<EventEnvelope> Seen
+    /// <summary>All events that have arrived so far.</summary>
+    public IReadOnlyList<EventEnvelope> Events
     {
         get
         {
-            lock (_gate)
-                return [.. _seen];
+            lock (_lock)
+                return [.. _events];
         }
     }
 
     public TimeSpan Elapsed => time.GetElapsedTime(_started);
 
-    public void Chapter(int number, string title) => Print(StyledLine.Empty, StyledLine.Of(($"{number}. {title}", Tone.Strong)));
+    public void BeginStep(int number, string title) =>
+        Print(StyledLine.Empty, StyledLine.Of(($"{number}. {title}", Tone.Strong)));
 
-    public void Say(string text, Tone tone = Tone.Plain) => Print(StyledLine.Of((Clock(), Tone.Faint), (text, tone)));
+    public void Write(string text, Tone tone = Tone.Plain) =>
+        Print(StyledLine.Of((FormatElapsed(), Tone.Faint), (text, tone)));
 
-    /// <exception cref="DemoFailedException">It is not so.</exception>
-    public void Expect(bool isSo, string claim)
+    /// <summary>Prints an expectation and whether it was met.</summary>
+    /// <exception cref="DemoFailedException">The expectation was not met.</exception>
+    public void Expect(bool condition, string expectation)
     {
-        Say($"{(isSo ? "✔" : "✗")} {claim}", isSo ? Tone.Good : Tone.Bad);
-        if (!isSo)
-            throw new DemoFailedException($"not so: {claim}");
+        Write($"{(condition ? "✔" : "✗")} {expectation}", condition ? Tone.Success : Tone.Error);
+        if (!condition)
+            throw new DemoFailedException($"expectation failed: {expectation}");
     }
 
-    /// <summary>Prints events until cancelled.</summary>
-    public async Task FollowAsync(TrailReader trail, CancellationToken cancellationToken)
+    /// <summary>Prints events until canceled.</summary>
+    public async Task FollowAsync(AuditLogReader auditLog, CancellationToken cancellationToken)
     {
         try
         {
-            await foreach (var record in trail.ReadAsync(new TrailStart.Beginning(), follow: true, cancellationToken))
+            await foreach (
+                var record in auditLog.ReadAsync(new AuditLogStart.Beginning(), follow: true, cancellationToken)
+            )
             {
                 if (EventCodec.Decode(record.Bytes) is DecodedEvent.Known known)
-                    Show(known.Envelope);
+                    Record(known.Envelope);
             }
         }
-        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
-        {
-        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested) { }
     }
 
-    private void Show(EventEnvelope envelope)
+    private void Record(EventEnvelope envelope)
     {
-        lock (_gate)
-            _seen.Add(envelope);
-        Print(StyledLine.Of(
-            (Clock(), Tone.Faint),
-            (EventText.ShortType(envelope.Data).PadRight(20), EventText.ToneOf(envelope.Data)),
-            (envelope.Subject + "  ", Tone.Plain),
-            (EventText.Describe(envelope.Data), Tone.Faint)));
+        lock (_lock)
+            _events.Add(envelope);
+        Print(
+            StyledLine.Of(
+                (FormatElapsed(), Tone.Faint),
+                (EventText.ShortType(envelope.Data).PadRight(20), EventText.ToneOf(envelope.Data)),
+                (envelope.Subject + "  ", Tone.Plain),
+                (EventText.Describe(envelope.Data), Tone.Faint)
+            )
+        );
     }
 
     private void Print(params ReadOnlySpan<StyledLine> lines)
     {
-        lock (_gate)
+        lock (_lock)
         {
             foreach (var line in lines)
                 console.Write(line);
         }
     }
 
-    private string Clock() => $"{Elapsed.TotalSeconds,6:0.0}s  ";
+    private string FormatElapsed() => $"{Elapsed.TotalSeconds, 6:0.0}s  ";
 }

@@ -5,7 +5,10 @@ using PlannedCommit = GitOpsKafka.Platform.Planning.Commit;
 
 namespace GitOpsKafka.Cli.Desired;
 
-/// <summary>The manifests of a commit, read as the reconciler reads them: from the repository, without a checkout. Not thread-safe.</summary>
+/// <summary>
+/// Reads the manifests of a commit as the reconciler does: directly from the repository, without a checkout. Not
+/// thread-safe.
+/// </summary>
 internal sealed class CommittedFiles : IDisposable
 {
     private readonly Repository _repository;
@@ -13,15 +16,24 @@ internal sealed class CommittedFiles : IDisposable
 
     private CommittedFiles(Repository repository, Commit commit) => (_repository, _commit) = (repository, commit);
 
-    /// <param name="folder">Full path of the repository or a folder in it, which need not be on the disk.</param>
-    /// <param name="revision">A branch, tag, sha, <c>HEAD~1</c>: https://git-scm.com/docs/gitrevisions.</param>
-    /// <exception cref="CliException">There is no repository, or no such commit.</exception>
+    /// <param name="folder">
+    /// The full path of the repository or of a folder in it. The folder does not have to exist in the working tree.
+    /// </param>
+    /// <param name="revision">
+    /// A branch, tag, SHA or expression such as <c>HEAD~1</c>: https://git-scm.com/docs/gitrevisions.
+    /// </param>
+    /// <exception cref="CliException">The repository or the commit does not exist.</exception>
     public static CommittedFiles Open(string folder, string revision)
     {
         try
         {
-            var repository = new Repository(Repository.Discover(Existing(folder)) ?? throw new CliException($"--revision {revision}: {folder} is in no Git repository"));
-            return repository.Lookup(revision)?.Peel<Commit>() is { } commit ? new CommittedFiles(repository, commit) : throw new CliException($"--revision {revision}: there is no such commit");
+            var repository = new Repository(
+                Repository.Discover(NearestExistingFolder(folder))
+                    ?? throw new CliException($"--revision {revision}: {folder} is not in a Git repository")
+            );
+            return repository.Lookup(revision)?.Peel<Commit>() is { } commit
+                ? new CommittedFiles(repository, commit)
+                : throw new CliException($"--revision {revision}: no such commit");
         }
         catch (LibGit2SharpException failure)
         {
@@ -29,16 +41,21 @@ internal sealed class CommittedFiles : IDisposable
         }
     }
 
-    /// <summary>The commit as it is planned.</summary>
+    /// <summary>Returns the commit in the form that the planner uses.</summary>
     public PlannedCommit Commit(string? source) => WorkingTree.CommitOf(_repository, _commit, source);
 
     /// <param name="folders">Folders as the user typed them.</param>
     /// <exception cref="Platform.Ports.DesiredSourceException">The commit has no such folder.</exception>
     public ManifestInput Read(
-        CliServices services, IEnumerable<string> folders, ReadSettings settings, CancellationToken cancellationToken)
+        CliServices services,
+        IEnumerable<string> folders,
+        ReadSettings settings,
+        CancellationToken cancellationToken
+    )
     {
         var entries = folders.Select(folder =>
-            CommitEntry.Folder(_repository, _commit, PathInCommit(services.FullPath(folder))));
+            CommitEntry.Folder(_repository, _commit, PathInCommit(services.FullPath(folder)))
+        );
         var root = _repository.Info.WorkingDirectory ?? _repository.Info.Path;
         var input = settings.Read(services, root, [.. entries], cancellationToken);
         foreach (var render in input.Renders)
@@ -48,8 +65,15 @@ internal sealed class CommittedFiles : IDisposable
 
     public void Dispose() => _repository.Dispose();
 
-    private static string Existing(string folder) => Directory.Exists(folder) || Path.GetDirectoryName(folder) is not { } parent ? folder : Existing(parent);
+    private static string NearestExistingFolder(string folder) =>
+        Directory.Exists(folder) || Path.GetDirectoryName(folder) is not { } parent
+            ? folder
+            : NearestExistingFolder(parent);
 
     private string PathInCommit(string folder) =>
-        Path.GetRelativePath(_repository.Info.WorkingDirectory ?? _repository.Info.Path, folder) is not ("." or "..") and var path ? path.Replace('\\', '/') : "";
+        Path.GetRelativePath(_repository.Info.WorkingDirectory ?? _repository.Info.Path, folder)
+            is not ("." or "..")
+                and var path
+            ? path.Replace('\\', '/')
+            : "";
 }

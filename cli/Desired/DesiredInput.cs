@@ -3,27 +3,35 @@ using GitOpsKafka.Reconciler.Files;
 
 namespace GitOpsKafka.Cli.Desired;
 
-/// <summary>Reads what is desired from where the user points: paths as they are on the disk, or as they are in a commit.</summary>
+/// <summary>
+/// Reads the desired state from the paths that the user named, either from the working tree or from a commit.
+/// </summary>
 internal static class DesiredInput
 {
-    /// <param name="revision">Null for the disk.</param>
-    /// <param name="source">Name of the GitSource; null to take it from Git.</param>
+    /// <param name="revision">Null for the working tree.</param>
+    /// <param name="source">The name of the GitSource; null to derive it from the repository.</param>
     public static async Task<(ManifestInput Input, Revision Revision)> ReadAsync(
-        CliServices services, string[] paths, string? revision, string? source, ReadSettings settings, CancellationToken cancellationToken)
+        CliServices services,
+        string[] paths,
+        string? revision,
+        string? source,
+        ReadSettings settings,
+        CancellationToken cancellationToken
+    )
     {
         if (revision is null)
         {
             var input = await new ManifestFiles(services, settings).ReadAsync(paths, cancellationToken);
-            // What lies on the disk would be committed now, and exceptions from rules end.
+            // Rule exceptions expire, so validate the working tree as if it were committed now.
             var commit = WorkingTree.CommitOf(FolderOf(services, paths[0]), source);
             return (input, RevisionOf(input, commit with { Time = services.Time.GetUtcNow() }, settings));
         }
 
-        if (paths.Contains(ManifestFiles.Input))
-            throw new CliException("--revision and standard input (-) do not go together");
+        if (paths.Contains(ManifestFiles.StandardInput))
+            throw new CliException("--revision cannot be used with standard input (-)");
         using var committed = CommittedFiles.Open(services.FullPath(paths[0]), revision);
-        var found = committed.Read(services, paths, settings, cancellationToken);
-        return (found, RevisionOf(found, committed.Commit(source), settings));
+        var committedInput = committed.Read(services, paths, settings, cancellationToken);
+        return (committedInput, RevisionOf(committedInput, committed.Commit(source), settings));
     }
 
     private static Revision RevisionOf(ManifestInput input, Commit commit, ReadSettings settings) =>
@@ -35,9 +43,9 @@ internal static class DesiredInput
     /// <summary>Returns the folder that names the source: the working directory for standard input.</summary>
     private static string FolderOf(CliServices services, string path)
     {
-        if (path == ManifestFiles.Input)
+        if (path == ManifestFiles.StandardInput)
             return services.WorkingDirectory;
-        var full = services.FullPath(path);
-        return File.Exists(full) ? Path.GetDirectoryName(full)! : full;
+        var fullPath = services.FullPath(path);
+        return File.Exists(fullPath) ? Path.GetDirectoryName(fullPath)! : fullPath;
     }
 }

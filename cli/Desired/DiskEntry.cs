@@ -10,20 +10,23 @@ internal sealed class DiskEntry(DiskTree tree, DiskEntry? parent, FileSystemInfo
 
     public override string? Id => null;
 
-    public override long Size => Attempt(() => ((FileInfo)info).Length, 0);
+    public override long Size => TryRead(() => ((FileInfo)info).Length, 0);
 
     public override string LinkTarget => info.LinkTarget!.Replace(System.IO.Path.DirectorySeparatorChar, '/');
 
-    public override byte[] Read() => Attempt(() => File.ReadAllBytes(info.FullName), []);
+    public override byte[] Read() => TryRead(() => File.ReadAllBytes(info.FullName), []);
 
-    public override IReadOnlyList<RepositoryEntry> Children() => Attempt<IReadOnlyList<RepositoryEntry>>(
-        () =>
-        [
-            .. ((DirectoryInfo)info).EnumerateFileSystemInfos()
-                .OrderBy(child => child.Name, StringComparer.Ordinal)
-                .Select(Wrap),
-        ],
-        []);
+    public override IReadOnlyList<RepositoryEntry> Children() =>
+        TryRead<IReadOnlyList<RepositoryEntry>>(
+            () =>
+                [
+                    .. ((DirectoryInfo)info)
+                        .EnumerateFileSystemInfos()
+                        .OrderBy(child => child.Name, StringComparer.Ordinal)
+                        .Select(Wrap),
+                ],
+            []
+        );
 
     public override RepositoryEntry? Child(string childName)
     {
@@ -39,7 +42,7 @@ internal sealed class DiskEntry(DiskTree tree, DiskEntry? parent, FileSystemInfo
         var childKind = child switch
         {
             { LinkTarget: not null } => EntryKind.Link,
-            DirectoryInfo folder => Attempt(() => IsSubmodule(folder), false) ? EntryKind.Submodule : EntryKind.Folder,
+            DirectoryInfo folder => TryRead(() => IsSubmodule(folder), false) ? EntryKind.Submodule : EntryKind.Folder,
             _ => EntryKind.File,
         };
         return new DiskEntry(tree, this, child, childKind);
@@ -55,7 +58,7 @@ internal sealed class DiskEntry(DiskTree tree, DiskEntry? parent, FileSystemInfo
         return File.Exists(link) && File.ReadAllText(link).Contains("/.git/modules/", StringComparison.Ordinal);
     }
 
-    private T Attempt<T>(Func<T> read, T empty)
+    private T TryRead<T>(Func<T> read, T fallback)
     {
         try
         {
@@ -64,7 +67,7 @@ internal sealed class DiskEntry(DiskTree tree, DiskEntry? parent, FileSystemInfo
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             tree.Unreadable.Add($"{DisplayPath}: {failure.Message}");
-            return empty;
+            return fallback;
         }
     }
 }

@@ -5,17 +5,24 @@ using GitOpsKafka.Reconciler.Rendering;
 
 namespace GitOpsKafka.Cli.Desired;
 
-/// <summary>What was found at the paths that the user named. Immutable.</summary>
-/// <param name="Files">Read, whether sound or not.</param>
-/// <param name="Problems">What is wrong with folders and files before any YAML is read.</param>
-/// <param name="Warnings">Likewise, but not in the way.</param>
-/// <param name="Unreadable">Paths that are not there or cannot be read: what they hold is unknown.</param>
+/// <summary>The contents of the paths that the user named. Immutable.</summary>
+/// <param name="Files">The files that were read, valid or not.</param>
+/// <param name="Problems">The errors in folders and files that were found before any YAML was parsed.</param>
+/// <param name="Warnings">The warnings that were found before any YAML was parsed.</param>
+/// <param name="Unreadable">
+/// A message for each path that is missing or unreadable. The contents of these paths are unknown.
+/// </param>
 /// <param name="IsWhole">
-/// Whole folders or standard input were read, so what is not among them is taken not to exist.
+/// Whether whole folders or standard input were read. If so, a resource that is not in the input is assumed not to
+/// exist.
 /// </param>
 internal sealed record ManifestInput(
-    ImmutableArray<ManifestFile> Files, ImmutableArray<ManifestError> Problems, ImmutableArray<ManifestError> Warnings,
-    ImmutableArray<string> Unreadable, bool IsWhole)
+    ImmutableArray<ManifestFile> Files,
+    ImmutableArray<ManifestError> Problems,
+    ImmutableArray<ManifestError> Warnings,
+    ImmutableArray<string> Unreadable,
+    bool IsWhole
+)
 {
     /// <summary>The kustomizations and charts. Each successful render is one of the <see cref="Files"/>.</summary>
     public ImmutableArray<RenderedFolder> Renders { get; init; } = [];

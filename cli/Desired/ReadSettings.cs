@@ -18,10 +18,15 @@ internal sealed record ReadSettings(string? Namespace, HelmOptions Helm)
     /// <summary>Reads folders of one repository with the reconciler's reader and its default limits.</summary>
     /// <param name="root">The full path of the repository root.</param>
     public ManifestInput Read(
-        CliServices services, string root, IReadOnlyList<RepositoryEntry> folders, CancellationToken cancellationToken)
+        CliServices services,
+        string root,
+        IReadOnlyList<RepositoryEntry> folders,
+        CancellationToken cancellationToken
+    )
     {
         var valuesFiles = Helm.ValuesFileList.Select(file =>
-            Path.GetRelativePath(root, services.FullPath(file)).Replace(Path.DirectorySeparatorChar, '/'));
+            Path.GetRelativePath(root, services.FullPath(file)).Replace(Path.DirectorySeparatorChar, '/')
+        );
         var options = new GitSourceOptions
         {
             DefaultNamespace = Namespace,
@@ -35,12 +40,15 @@ internal sealed record ReadSettings(string? Namespace, HelmOptions Helm)
             },
         };
         ApplyLimits(options, services);
-        var reading = Reconciler.ReconcilerServices.Reading() with
+        var reading = Reconciler.ReconcilerServices.CreateReading() with
         {
             TooLarge = folders[0] is DiskEntry ? (file, size) => ManifestFile.TooLarge(file, size, Limits) : null,
         };
-        var content = new SourceReader<ManifestFile>(options, reading)
-            .Read(folders, isTrusted: true, cancellationToken);
+        var content = new SourceReader<ManifestFile>(options, reading).Read(
+            folders,
+            isTrusted: true,
+            cancellationToken
+        );
         return new ManifestInput([.. content.Files], [.. content.Errors], [.. content.Warnings], [], IsWhole: true)
         {
             Renders = [.. content.Renders],
@@ -53,16 +61,18 @@ internal sealed record ReadSettings(string? Namespace, HelmOptions Helm)
     {
         if (services.Environment("Git__RenderTimeout") is { Length: > 0 } time)
         {
-            options.RenderTimeout = TimeSpan.TryParse(time, out var timeout) && timeout > TimeSpan.Zero
-                ? timeout
-                : throw new CliException($"Git__RenderTimeout={time}: expected a duration such as 00:02:00");
+            options.RenderTimeout =
+                TimeSpan.TryParse(time, out var timeout) && timeout > TimeSpan.Zero
+                    ? timeout
+                    : throw new CliException($"Git__RenderTimeout={time}: expected a duration such as 00:02:00");
         }
 
         if (services.Environment("Git__MaxRenderMemoryBytes") is { Length: > 0 } memory)
         {
-            options.MaxRenderMemoryBytes = long.TryParse(memory, out var bytes) && bytes > 0
-                ? bytes
-                : throw new CliException($"Git__MaxRenderMemoryBytes={memory}: expected a number of bytes");
+            options.MaxRenderMemoryBytes =
+                long.TryParse(memory, out var bytes) && bytes > 0
+                    ? bytes
+                    : throw new CliException($"Git__MaxRenderMemoryBytes={memory}: expected a number of bytes");
         }
     }
 }

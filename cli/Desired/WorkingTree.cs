@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Git;
 using LibGit2Sharp;
@@ -6,40 +6,70 @@ using Commit = GitOpsKafka.Platform.Planning.Commit;
 
 namespace GitOpsKafka.Cli.Desired;
 
-/// <summary>A folder as if it were committed: where it comes from, as far as Git knows it.</summary>
+/// <summary>
+/// Describes a folder as if it were committed, with the origin and commit details that Git has for it.
+/// </summary>
 internal static class WorkingTree
 {
     private const string SourceNamespace = "gitopskafka";
 
-    private static readonly string Uncommitted = new('0', 40);
+    private static readonly string UncommittedSha = new('0', 40);
 
-    /// <param name="folder">Full path; need not be there.</param>
-    /// <param name="source">Name of the GitSource, with <c>NAMESPACE/</c> in front where it is stored; null to take it from the remote <c>origin</c>, else from the folder.</param>
+    /// <param name="folder">A full path, which does not have to exist.</param>
+    /// <param name="source">
+    /// The name of the GitSource, prefixed with <c>NAMESPACE/</c> if it is a resource in the cluster. Null derives the
+    /// name from the remote <c>origin</c>, or else from the folder.
+    /// </param>
     public static Commit CommitOf(string folder, string? source)
     {
         if (OpenRepository(folder) is not { } repository)
-            return Commit(source ?? NameOf(folder), folder, "", Uncommitted, "", DateTimeOffset.UnixEpoch);
+            return Commit(source ?? NameOf(folder), folder, "", UncommittedSha, "", DateTimeOffset.UnixEpoch);
         using (repository)
             return CommitOf(repository, repository.Head.Tip, source);
     }
 
-    /// <param name="commit">Null before the first commit.</param>
+    /// <param name="commit">Null if the repository has no commits.</param>
     public static Commit CommitOf(Repository repository, LibGit2Sharp.Commit? commit, string? source)
     {
-        var url = GitUrl.Strip(repository.Network.Remotes["origin"]?.Url ?? repository.Info.WorkingDirectory ?? repository.Info.Path);
+        var url = GitUrl.Strip(
+            repository.Network.Remotes["origin"]?.Url ?? repository.Info.WorkingDirectory ?? repository.Info.Path
+        );
         return commit is null
-            ? Commit(source ?? NameOf(url), url, repository.Head.FriendlyName, Uncommitted, "", DateTimeOffset.UnixEpoch)
-            : Commit(source ?? NameOf(url), url, repository.Head.FriendlyName, commit.Sha, $"{commit.Author.Name} <{commit.Author.Email}>", commit.Committer.When);
+            ? Commit(
+                source ?? NameOf(url),
+                url,
+                repository.Head.FriendlyName,
+                UncommittedSha,
+                "",
+                DateTimeOffset.UnixEpoch
+            )
+            : Commit(
+                source ?? NameOf(url),
+                url,
+                repository.Head.FriendlyName,
+                commit.Sha,
+                $"{commit.Author.Name} <{commit.Author.Email}>",
+                commit.Committer.When
+            );
     }
 
-    /// <returns>The folder from the root of its repository; empty for the root, and where there is no repository.</returns>
-    public static string PlaceOf(string folder)
+    /// <summary>
+    /// Returns the path of a folder relative to the root of its repository. The path is empty for the root, and for a
+    /// folder outside any repository.
+    /// </summary>
+    public static string RelativePathOf(string folder)
     {
         using var repository = OpenRepository(folder);
-        return repository?.Info.WorkingDirectory is { } root && Path.GetRelativePath(root, folder) is not "." and var place ? place : "";
+        return
+            repository?.Info.WorkingDirectory is { } root
+            && Path.GetRelativePath(root, folder) is not "." and var relativePath
+            ? relativePath
+            : "";
     }
 
-    /// <summary>Null where there is no repository, or none that can be read: then the folder is planned all the same.</summary>
+    /// <summary>
+    /// Returns null if the folder is not in a readable repository. The folder can still be planned in that case.
+    /// </summary>
     private static Repository? OpenRepository(string folder)
     {
         try
@@ -52,11 +82,19 @@ internal static class WorkingTree
         }
     }
 
-    private static Commit Commit(string source, string repository, string branch, string sha, string author, DateTimeOffset time) =>
-        new(KeyOf(source), repository, branch, sha, author, author, "working tree", time, 0);
+    private static Commit Commit(
+        string source,
+        string repository,
+        string branch,
+        string sha,
+        string author,
+        DateTimeOffset time
+    ) => new(KeyOf(source), repository, branch, sha, author, author, "working tree", time, 0);
 
     private static ResourceKey KeyOf(string source) =>
-        source.Split('/') is [var @namespace, var name] ? ResourceKey.Of(GitSource.KindName, @namespace, name) : ResourceKey.Of(GitSource.KindName, SourceNamespace, source);
+        source.Split('/') is [var @namespace, var name]
+            ? ResourceKey.Of(GitSource.KindName, @namespace, name)
+            : ResourceKey.Of(GitSource.KindName, SourceNamespace, source);
 
-    private static string NameOf(string place) => GitUrl.Parse(place.Replace(':', '/')).Name;
+    private static string NameOf(string location) => GitUrl.Parse(location.Replace(':', '/')).Name;
 }

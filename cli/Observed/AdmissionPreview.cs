@@ -5,24 +5,37 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Observed;
 
-/// <summary>What the webhook will say to the changes of a plan: the rules that look at old and new together. Pure.</summary>
+/// <summary>
+/// Predicts which changes of a plan the webhook will deny, by running the rules that compare the live resource with the
+/// desired one. Pure.
+/// </summary>
 internal static class AdmissionPreview
 {
-    public static IEnumerable<string> Refusals(Plan plan, Revision revision, ObservedState observed)
+    public static IEnumerable<string> Denials(Plan plan, Revision revision, ObservedState observed)
     {
-        var neighbours = new KnownNeighbours(revision.Resources.Values.Select(desired => desired.Value), isComplete: true);
+        var related = new RelatedResourceSet(
+            revision.Resources.Values.Select(desired => desired.Value),
+            isComplete: true
+        );
         return from change in plan.Changes
-               where change.Blocked is null
-               let old = Stored(change.Key, observed)
-               where old is not null
-               from denial in RuleSet.Judge(new RuleInput(old, change.Desired?.Value, neighbours) { Time = revision.Commit.Time }).Denials
-               select $"{change.Key}: {denial}";
+            where change.Blocked is null
+            let old = FindLive(change.Key, observed)
+            where old is not null
+            from denial in RuleSet
+                .Validate(new RuleInput(old, change.Desired?.Value, related) { Time = revision.Commit.Time })
+                .Denials
+            select $"{change.Key}: {denial}";
     }
 
-    /// <summary>Null when there is none, or when this version cannot read it: then the webhook decides.</summary>
-    private static Resource? Stored(ResourceKey key, ObservedState observed)
+    /// <summary>
+    /// Returns the live resource, or null if it does not exist or this version cannot parse it. In that case, the
+    /// decision is left to the webhook.
+    /// </summary>
+    private static Resource? FindLive(ResourceKey key, ObservedState observed)
     {
         var kind = ResourceKinds.Get(key.Kind);
-        return observed.Find(ResourceKinds.ObjectOf(key)) is { } live && JsonManifest.Check(kind, live.Json).IsEmpty ? ResourceJson.Read(kind, live.Json) : null;
+        return observed.Find(ResourceKinds.ObjectOf(key)) is { } live && JsonManifest.Check(kind, live.Json).IsEmpty
+            ? ResourceJson.Read(kind, live.Json)
+            : null;
     }
 }

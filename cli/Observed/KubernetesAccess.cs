@@ -2,7 +2,9 @@ using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Cli.Observed;
 
-/// <summary>An API server, and the namespace that its context names (asked for only when needed).</summary>
+/// <summary>
+/// A Kubernetes client and the namespace of its context. The namespace is resolved only when it is needed.
+/// </summary>
 internal sealed class KubernetesAccess(IKubernetesApi api, Func<string> currentNamespace) : IDisposable
 {
     public IKubernetesApi Api => api;

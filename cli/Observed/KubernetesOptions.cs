@@ -2,11 +2,20 @@ using System.CommandLine;
 
 namespace GitOpsKafka.Cli.Observed;
 
-/// <summary>The options that name an API server.</summary>
+/// <summary>The flags that select a Kubernetes API server.</summary>
 internal sealed class KubernetesOptions
 {
-    private readonly Option<string?> _kubeconfig = CommonOptions.Text("--kubeconfig", "Kubeconfig file. By default KUBECONFIG, then ~/.kube/config, then the service account of the pod.", "FILE");
-    private readonly Option<string?> _context = CommonOptions.Text("--context", "Context in the kubeconfig. By default its current one.", "NAME");
+    private readonly Option<string?> _kubeconfig = CommonOptions.Text(
+        "--kubeconfig",
+        "Path to the kubeconfig file. Defaults to $KUBECONFIG, then ~/.kube/config, then the service "
+            + "account of the pod.",
+        "FILE"
+    );
+    private readonly Option<string?> _context = CommonOptions.Text(
+        "--context",
+        "The name of the kubeconfig context to use. Defaults to the current context.",
+        "NAME"
+    );
 
     public void AddTo(Command command)
     {
@@ -14,12 +23,12 @@ internal sealed class KubernetesOptions
         command.Add(_context);
     }
 
-    /// <exception cref="CliException">The file that was named is not there.</exception>
+    /// <exception cref="CliException">The kubeconfig file does not exist.</exception>
     public KubernetesTarget Read(ParseResult parsed, CliServices services)
     {
-        var path = parsed.GetValue(_kubeconfig) is { } named ? services.FullPath(named) : null;
+        var path = parsed.GetValue(_kubeconfig) is { } file ? services.FullPath(file) : null;
         return path is null || File.Exists(path)
             ? new KubernetesTarget(path, parsed.GetValue(_context))
-            : throw new CliException($"--kubeconfig {path}: there is no such file");
+            : throw new CliException($"--kubeconfig {path}: no such file");
     }
 }

@@ -1,5 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Cluster.Bus;
+using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -9,9 +9,11 @@ namespace GitOpsKafka.Cli.Observed;
 /// Retries the reads of a command that fail with a transient Kafka error. A command queries Kafka only once, unlike the
 /// reconciler and the worker, which have retry loops of their own. Owns <paramref name="admins"/>. Thread-safe.
 /// </summary>
-internal sealed class RetryingKafkaAdmins(IKafkaAdmins admins, TimeProvider time) : IKafkaAdmins, IDisposable
+internal sealed class RetryingKafkaAdmins(IKafkaAdminProvider admins, TimeProvider time)
+    : IKafkaAdminProvider,
+        IDisposable
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan TransientErrorTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>Short, because a cluster's Service is often unreachable from the machine that runs the CLI.</summary>
@@ -19,33 +21,37 @@ internal sealed class RetryingKafkaAdmins(IKafkaAdmins admins, TimeProvider time
 
     public IKafkaAdmin For(ResourceKey cluster) => new RetryingAdmin(admins.For(cluster), time);
 
-    public ISchemaRegistry Registry(ResourceKey registry) => admins.Registry(registry);
+    public ISchemaRegistry ForRegistry(ResourceKey registry) => admins.ForRegistry(registry);
 
     public void Dispose() => (admins as IDisposable)?.Dispose();
 
-    private static TimeSpan RetryTimeout(KafkaAdminException failure) => failure switch
-    {
-        { IsRefusal: true } => TimeSpan.Zero,
-        { Code: null } => NoResponseTimeout,
-        { Code: { } code } => TransientErrors.Contains((ErrorCode)code) ? TransientErrorTimeout : TimeSpan.Zero,
-    };
+    private static TimeSpan RetryTimeout(KafkaAdminException failure) =>
+        failure switch
+        {
+            { IsRejection: true } => TimeSpan.Zero,
+            { Code: null } => NoResponseTimeout,
+            { Code: { } code } => TransientErrors.Contains((ErrorCode)code) ? TransientErrorTimeout : TimeSpan.Zero,
+        };
 
-    private sealed class RetryingAdmin(IKafkaAdmin admin, TimeProvider time) : RelayedKafkaAdmin
+    private sealed class RetryingAdmin(IKafkaAdmin admin, TimeProvider time) : DelegatingKafkaAdmin
     {
         protected override async Task<T> CallAsync<T>(
-            KafkaCall call, Func<IKafkaAdmin, Task<T>> ask, CancellationToken cancellationToken)
+            KafkaCall call,
+            Func<IKafkaAdmin, Task<T>> invoke,
+            CancellationToken cancellationToken
+        )
         {
             var started = time.GetTimestamp();
             while (true)
             {
                 try
                 {
-                    return await ask(admin);
+                    return await invoke(admin);
                 }
                 catch (KafkaAdminException failure)
                     when (!call.IsWrite && time.GetElapsedTime(started) < RetryTimeout(failure))
                 {
-                    await Task.Delay(Pause, time, cancellationToken);
+                    await Task.Delay(RetryDelay, time, cancellationToken);
                 }
             }
         }

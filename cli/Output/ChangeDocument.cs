@@ -1,14 +1,14 @@
 using System.Text.Json;
-using GitOpsKafka.Cli.Trail;
+using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Output;
 
-/// <summary>One change of the trail, for programs. Names are stable.</summary>
-/// <param name="Outcome">applied, failed, superseded, unchanged, blocked, retrying or open.</param>
-/// <param name="Events">Null in lists.</param>
+/// <summary>The JSON and YAML form of a change in the audit log. The property names are a stable interface.</summary>
+/// <param name="Outcome">One of applied, failed, superseded, unchanged, blocked, retrying and open.</param>
+/// <param name="Events">Null in the output of <c>audit list</c>.</param>
 internal sealed record ChangeDocument(
     string ChangeId,
     ResourceKey Resource,
@@ -20,15 +20,28 @@ internal sealed record ChangeDocument(
     double? DurationMs,
     IEnumerable<FieldDelta> Deltas,
     IEnumerable<EffectData> Effects,
-    IEnumerable<ChangeDocument.Entry>? Events)
+    IEnumerable<ChangeDocument.Entry>? Events
+)
 {
-    public static ChangeDocument Of(ChangeStory story, IEnumerable<TrailEntry>? events = null) => new(
-        story.History.ChangeId, story.History.Resource, story.Time, story.Operation, story.Cause, story.Outcome, story.Remark, story.Duration?.TotalMilliseconds, story.Deltas, story.Effects,
-        events?.Select(Entry.Of));
+    public static ChangeDocument Of(ChangeSummary change, IEnumerable<AuditLogEntry>? events = null) =>
+        new(
+            change.History.ChangeId,
+            change.History.Resource,
+            change.Time,
+            change.Operation,
+            change.Cause,
+            change.Outcome,
+            change.Remark,
+            change.Duration?.TotalMilliseconds,
+            change.Deltas,
+            change.Effects,
+            events?.Select(Entry.Of)
+        );
 
-    /// <param name="Event">The event as published.</param>
+    /// <param name="Event">The event exactly as it was published.</param>
     internal sealed record Entry(int Partition, long Offset, JsonElement Event)
     {
-        public static Entry Of(TrailEntry entry) => new(entry.Record.Partition, entry.Record.Offset, JsonElement.Parse(entry.Record.Bytes.Span));
+        public static Entry Of(AuditLogEntry entry) =>
+            new(entry.Record.Partition, entry.Record.Offset, JsonElement.Parse(entry.Record.Bytes.Span));
     }
 }

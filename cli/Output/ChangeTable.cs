@@ -1,36 +1,50 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Cli.Trail;
+using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Cli.Output;
 
-/// <summary>Changes, one a line. Pure.</summary>
+/// <summary>Formats changes as a table with one row each. Pure.</summary>
 internal static class ChangeTable
 {
     private const string Unknown = "?";
 
-    public static IEnumerable<StyledLine> Lines(IEnumerable<ChangeStory> stories) =>
-        new TextTable("Time", "Change", "Resource", "Operation", "Commit", "Author", "Outcome", "Took", "Remark").Lines([.. stories.Select(Row)]);
+    public static IEnumerable<StyledLine> Lines(IEnumerable<ChangeSummary> changes) =>
+        new TextTable(
+            "Time",
+            "Change",
+            "Resource",
+            "Operation",
+            "Commit",
+            "Author",
+            "Outcome",
+            "Duration",
+            "Message"
+        ).Lines([.. changes.Select(Row)]);
 
-    private static ImmutableArray<StyledText> Row(ChangeStory story) =>
-    [
-        Durations.Time(story.Time),
-        EventText.ShortId(story.History.ChangeId),
-        story.History.Resource.ToString(),
-        story.Operation is { } operation ? PlanPrinter.Word(operation) : Unknown,
-        story.Cause is { IsHandApplied: true } ? "-" : story.Cause?.Commit.ShortSha ?? Unknown,
-        story.Cause is { } cause ? Who(cause) : Unknown,
-        new StyledText(story.Outcome, story.Tone),
-        story.Duration is { } duration ? Durations.Short(duration) : "-",
-        story.Remark ?? "",
-    ];
+    private static ImmutableArray<StyledText> Row(ChangeSummary change) =>
+        [
+            Durations.FormatTime(change.Time),
+            EventText.ShortId(change.History.ChangeId),
+            change.History.Resource.ToString(),
+            change.Operation is { } operation ? PlanPrinter.OperationName(operation) : Unknown,
+            change.Cause is { IsHandApplied: true } ? "-" : change.Cause?.Commit.ShortSha ?? Unknown,
+            change.Cause is { } cause ? AuthorOf(cause) : Unknown,
+            new StyledText(change.Outcome, change.Tone),
+            change.Duration is { } duration ? Durations.Format(duration) : "-",
+            change.Remark ?? "",
+        ];
 
-    /// <summary>Who changed the cluster, where that is the cause: the author of the commit did nothing.</summary>
-    private static string Who(CauseData cause) => cause.Kind switch
-    {
-        "drift" => $"drift: {EventText.Managers(cause.Managers)}",
-        "kubectl" => $"by hand: {EventText.Managers(cause.Managers)}",
-        _ => EventText.Author(cause.Commit),
-    };
+    /// <summary>
+    /// Returns the author of a change. For drift and manual changes, this is the field manager, because the author of
+    /// the commit did not cause the change.
+    /// </summary>
+    private static string AuthorOf(CauseData cause) =>
+        cause.Kind switch
+        {
+            "drift" => $"drift: {EventText.Managers(cause.Managers)}",
+            "kubectl" => $"manual: {EventText.Managers(cause.Managers)}",
+            _ => EventText.Author(cause.Commit),
+        };
 }

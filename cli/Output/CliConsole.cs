@@ -3,13 +3,19 @@ using Spectre.Console;
 namespace GitOpsKafka.Cli.Output;
 
 /// <summary>
-/// Standard output for data, standard error for notes. Colours only where they are shown to a person; characters that steer a terminal
-/// are written visibly, for texts come from repositories and topics that others write to. Not thread-safe.
+/// Writes data to standard output and diagnostics to standard error. It uses color only on a terminal. It escapes
+/// terminal control characters, because the text comes from repositories and topics that other people can write to. Not
+/// thread-safe.
 /// </summary>
-internal sealed class CliConsole(TextWriter output, TextWriter error, bool isOutputColoured = false, bool isErrorColoured = false)
+internal sealed class CliConsole(
+    TextWriter output,
+    TextWriter error,
+    bool isOutputColored = false,
+    bool isErrorColored = false
+)
 {
-    private readonly IAnsiConsole? _output = isOutputColoured ? Ansi(output) : null;
-    private readonly IAnsiConsole? _error = isErrorColoured ? Ansi(error) : null;
+    private readonly IAnsiConsole? _output = isOutputColored ? CreateAnsiConsole(output) : null;
+    private readonly IAnsiConsole? _error = isErrorColored ? CreateAnsiConsole(error) : null;
 
     public TextWriter Output => output;
 
@@ -17,9 +23,16 @@ internal sealed class CliConsole(TextWriter output, TextWriter error, bool isOut
 
     public static CliConsole OfProcess()
     {
-        // https://no-color.org: any value that is not empty.
-        var isWanted = string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR")) && Environment.GetEnvironmentVariable("TERM") != "dumb";
-        return new CliConsole(Console.Out, Console.Error, isWanted && !Console.IsOutputRedirected, isWanted && !Console.IsErrorRedirected);
+        // Any non-empty value of NO_COLOR disables color: https://no-color.org.
+        var isColorEnabled =
+            string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR"))
+            && Environment.GetEnvironmentVariable("TERM") != "dumb";
+        return new CliConsole(
+            Console.Out,
+            Console.Error,
+            isColorEnabled && !Console.IsOutputRedirected,
+            isColorEnabled && !Console.IsErrorRedirected
+        );
     }
 
     public void Write(StyledLine line) => Write(output, _output, line);
@@ -30,28 +43,31 @@ internal sealed class CliConsole(TextWriter output, TextWriter error, bool isOut
             Write(line);
     }
 
-    /// <summary>Text for programs, as it is; a line feed is added where there is none.</summary>
+    /// <summary>Writes machine-readable text without escaping it, and adds a final newline if it has none.</summary>
     public void WriteData(string text) => output.Write(text.EndsWith('\n') ? text : text + "\n");
 
     public void Note(StyledLine line) => Write(error, _error, line);
 
     public void Note(string text) => Note(StyledLine.Plain(text));
 
-    public void Warn(string text) => Note(StyledLine.Of(("warning: ", Tone.Doubtful), (text, Tone.Plain)));
+    public void Warn(string text) => Note(StyledLine.Of(("warning: ", Tone.Warning), (text, Tone.Plain)));
 
     private static void Write(TextWriter writer, IAnsiConsole? ansi, StyledLine line)
     {
         if (ansi is not null)
-            ansi.Write(new ColouredLine(line));
+            ansi.Write(new ColoredLine(line));
         else
-            writer.Write(VisibleText.Of(line.ToString()) + "\n");
+            writer.Write(TerminalText.Escape(line.ToString()) + "\n");
     }
 
-    private static IAnsiConsole Ansi(TextWriter writer) => AnsiConsole.Create(new AnsiConsoleSettings
-    {
-        Out = new AnsiConsoleOutput(writer),
-        Ansi = AnsiSupport.Yes,
-        ColorSystem = ColorSystemSupport.Standard,
-        Interactive = InteractionSupport.No,
-    });
+    private static IAnsiConsole CreateAnsiConsole(TextWriter writer) =>
+        AnsiConsole.Create(
+            new AnsiConsoleSettings
+            {
+                Out = new AnsiConsoleOutput(writer),
+                Ansi = AnsiSupport.Yes,
+                ColorSystem = ColorSystemSupport.Standard,
+                Interactive = InteractionSupport.No,
+            }
+        );
 }

@@ -5,20 +5,26 @@ using GitOpsKafka.Cli.Desired;
 namespace GitOpsKafka.Cli.Output;
 
 /// <summary>
-/// Names problems so that the same one is known again in another revision: by file, resource, field and rule, never by line. Equal ones
-/// are counted. Not thread-safe; lives for one report.
+/// Computes fingerprints that identify the same problem across revisions. A fingerprint depends on the file, resource,
+/// field and rule, never on the line. Identical problems are numbered. Not thread-safe; used for one report.
 /// </summary>
-internal sealed class Fingerprints(CheckedManifests found)
+internal sealed class Fingerprints(ManifestReport report)
 {
-    private readonly Dictionary<string, int> _seen = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _counts = new(StringComparer.Ordinal);
 
-    /// <summary><c>8d969eef6ecad3c2:1</c>.</summary>
+    /// <summary>Returns the fingerprint of the next problem, such as <c>8d969eef6ecad3c2:1</c>.</summary>
     public string Next(Problem problem)
     {
-        var subject = string.Join('\n', problem.Error.File, found.DocumentOf(problem)?.Name, problem.Error.Path, problem.Error.RuleId);
+        var subject = string.Join(
+            '\n',
+            problem.Error.File,
+            report.DocumentOf(problem)?.Name,
+            problem.Error.Path,
+            problem.Error.RuleId
+        );
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(subject)).AsSpan(0, 8));
-        var count = _seen.GetValueOrDefault(hash) + 1;
-        _seen[hash] = count;
+        var count = _counts.GetValueOrDefault(hash) + 1;
+        _counts[hash] = count;
         return $"{hash}:{count}";
     }
 }

@@ -3,8 +3,17 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Output;
 
-/// <summary>A plan for programs. Names are stable; values that may be secrets are left out.</summary>
-internal sealed record PlanDocument(string PlanId, ResourceKey Source, string Commit, string Summary, IEnumerable<PlanDocument.Entry> Changes)
+/// <summary>
+/// The JSON and YAML form of a plan. The property names are a stable interface. Values that may be secrets are
+/// redacted.
+/// </summary>
+internal sealed record PlanDocument(
+    string PlanId,
+    ResourceKey Source,
+    string Commit,
+    string Summary,
+    IEnumerable<PlanDocument.Entry> Changes
+)
 {
     /// <summary>How many documents belong to other tools.</summary>
     public int Skipped { get; init; }
@@ -12,7 +21,13 @@ internal sealed record PlanDocument(string PlanId, ResourceKey Source, string Co
     public IEnumerable<OutstandingEntry> Outstanding { get; init; } = [];
 
     public static PlanDocument Of(Plan plan, Revision revision) =>
-        new(plan.Id, revision.Commit.Source, revision.Commit.Sha, PlanPrinter.Summary(plan), plan.Changes.Select(Entry.Of))
+        new(
+            plan.Id,
+            revision.Commit.Source,
+            revision.Commit.Sha,
+            PlanPrinter.Summary(plan),
+            plan.Changes.Select(Entry.Of)
+        )
         {
             Skipped = revision.Skipped,
             Outstanding = plan.Outstanding.Select(OutstandingEntry.Of),
@@ -24,13 +39,14 @@ internal sealed record PlanDocument(string PlanId, ResourceKey Source, string Co
         OutstandingState State,
         string? Reason,
         string? Message,
-        IEnumerable<PlannedEffect> Effects)
+        IEnumerable<PlannedEffect> Effects
+    )
     {
         public static OutstandingEntry Of(OutstandingWork work) =>
             new(work.Key, work.State, work.Reason, work.Message, work.Effects.Select(PlannedEffect.Of));
     }
 
-    /// <param name="Managers">Who changed the cluster, when that is the cause.</param>
+    /// <param name="Managers">The field managers that caused the drift; null if the change has another cause.</param>
     internal sealed record Entry(
         string ChangeId,
         ResourceKey Resource,
@@ -40,17 +56,20 @@ internal sealed record PlanDocument(string PlanId, ResourceKey Source, string Co
         IEnumerable<string>? Managers,
         IEnumerable<FieldDelta> Deltas,
         IEnumerable<PlannedEffect> Effects,
-        BlockReason? Blocked)
+        BlockReason? Blocked
+    )
     {
-        public static Entry Of(Change change) => new(
-            change.Id,
-            change.Key,
-            change.Operation,
-            change.Risk,
-            change.Desired is { Location.Length: > 0 } desired ? desired.Location : null,
-            change.Cause is Cause.FromDrift drift ? drift.Managers : null,
-            change.Deltas.Select(Redaction.Of),
-            change.Effects.Select(PlannedEffect.Of),
-            change.Blocked);
+        public static Entry Of(Change change) =>
+            new(
+                change.Id,
+                change.Key,
+                change.Operation,
+                change.Risk,
+                change.Desired is { Location.Length: > 0 } desired ? desired.Location : null,
+                change.Cause is Cause.FromDrift drift ? drift.Managers : null,
+                change.Deltas.Select(Redaction.Of),
+                change.Effects.Select(PlannedEffect.Of),
+                change.Blocked
+            );
     }
 }

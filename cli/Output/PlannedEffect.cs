@@ -1,12 +1,16 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Cli.Output;
 
-/// <summary>What a plan would do, for programs. Names are stable.</summary>
-/// <param name="Moves">Every partition whose replicas move, with the reason; null where none does, and where Kafka was not asked.</param>
+/// <summary>The JSON and YAML form of a planned effect. The property names are a stable interface.</summary>
+/// <param name="Moves">
+/// The partitions whose replicas move, each with the reason; null if none moves or Kafka was not queried.
+/// </param>
 internal sealed record PlannedEffect(string Kind, string Summary, RiskClass Risk, ImmutableArray<PartitionMove>? Moves)
 {
     public static PlannedEffect Of(Effect effect)
@@ -15,10 +19,11 @@ internal sealed record PlannedEffect(string Kind, string Summary, RiskClass Risk
         return new PlannedEffect(kind, summary, risk, PlanOf(effect) is { IsEmpty: false } plan ? plan.Moves : null);
     }
 
-    private static MovePlan? PlanOf(Effect effect) => effect switch
-    {
-        Effect.MovePartitions moves => moves.Plan,
-        Effect.ChangeReplication change => change.Plan,
-        _ => null,
-    };
+    private static MovePlan? PlanOf(Effect effect) =>
+        effect switch
+        {
+            ClusterEffect.MovePartitions moves => moves.Plan,
+            TopicEffect.ChangeReplication change => change.Plan,
+            _ => null,
+        };
 }

@@ -5,7 +5,10 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Output;
 
-/// <summary>Stored resources of one kind as rows: the columns that kubectl shows, then the state in words.</summary>
+/// <summary>
+/// Formats the live resources of one kind as a table: the columns that kubectl shows, followed by the state and its
+/// message.
+/// </summary>
 internal sealed class ResourceTable
 {
     private readonly ResourceKind _kind;
@@ -17,13 +20,20 @@ internal sealed class ResourceTable
     public ResourceTable(ResourceKind kind, bool hasNamespace, bool isWide, TimeProvider time)
     {
         (_kind, _hasNamespace, _isWide, _time) = (kind, hasNamespace, isWide, time);
-        _table = new TextTable([.. hasNamespace ? ["Namespace"] : Array.Empty<string>(), "Name", .. kind.Columns.Select(column => column.Name), .. isWide ? ["Source", "Commit", "Change"] : Array.Empty<string>(), "State", "Message"]);
+        _table = new TextTable([
+            .. hasNamespace ? ["Namespace"] : Array.Empty<string>(),
+            "Name",
+            .. kind.Columns.Select(column => column.Name),
+            .. isWide ? ["Source", "Commit", "Change"] : Array.Empty<string>(),
+            "State",
+            "Message",
+        ]);
     }
 
     public IEnumerable<StyledLine> Lines(IEnumerable<KubeObject> objects) => _table.Lines([.. objects.Select(Cells)]);
 
-    /// <summary>One more row in the widths of <see cref="Lines"/>.</summary>
-    /// <param name="state">In place of what the object itself says.</param>
+    /// <summary>Formats an additional row with the column widths of <see cref="Lines"/>.</summary>
+    /// <param name="state">Overrides the state that is derived from the object.</param>
     public StyledLine Row(KubeObject live, StyledText? state = null)
     {
         var cells = Cells(live);
@@ -38,21 +48,31 @@ internal sealed class ResourceTable
             .. _hasNamespace ? [live.Key.Namespace] : Array.Empty<StyledText>(),
             live.Key.Name,
             .. _kind.Columns.Select(column => (StyledText)Column(live, column)),
-            .. _isWide ? Origin(live) : [],
-            new StyledText(state.Word, state.Tone),
+            .. _isWide ? OriginCells(live) : [],
+            new StyledText(state.Name, state.Tone),
             state.Message,
         ];
     }
 
-    private string Column(KubeObject live, PrinterColumn column) => (column.Type, ColumnPath.Read(live.Json, column.JsonPath)) switch
-    {
-        (_, "") => "<none>",
-        ("date", var text) => DateTimeOffset.TryParse(text, out var time) ? Durations.Short(_time.GetUtcNow() - time) : text,
-        (_, var text) => text,
-    };
+    private string Column(KubeObject live, PrinterColumn column) =>
+        (column.Type, ColumnPath.Read(live.Json, column.JsonPath)) switch
+        {
+            (_, "") => "<none>",
+            ("date", var text) => DateTimeOffset.TryParse(text, out var time)
+                ? Durations.Format(_time.GetUtcNow() - time)
+                : text,
+            (_, var text) => text,
+        };
 
-    private static StyledText[] Origin(KubeObject live) =>
-        [live.Label(Marks.Source) ?? "<none>", Short(live.Annotation(Marks.Commit)), Short(live.Annotation(Marks.Change))];
+    private static StyledText[] OriginCells(KubeObject live) =>
+        [
+            live.Label(MetadataKeys.Source) ?? "<none>",
+            ShortHash(live.Annotation(MetadataKeys.Commit)),
+            ShortHash(live.Annotation(MetadataKeys.Change)),
+        ];
 
-    private static string Short(string? hash) => hash is null ? "<none>" : hash.Length > 8 ? hash[..8] : hash;
+    private static string ShortHash(string? hash) =>
+        hash is null ? "<none>"
+        : hash.Length > 8 ? hash[..8]
+        : hash;
 }

@@ -13,7 +13,8 @@ internal static class SarifMessage
         // Most field paths have brackets, and some viewers show the backslashes, so only a possible link is escaped.
         if (!text.Contains("](", StringComparison.Ordinal))
             return escaped;
-        return escaped.Replace(@"\", @"\\", StringComparison.Ordinal)
+        return escaped
+            .Replace(@"\", @"\\", StringComparison.Ordinal)
             .Replace("[", @"\[", StringComparison.Ordinal)
             .Replace("]", @"\]", StringComparison.Ordinal);
     }

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Cli.Output;
 
-/// <summary>One line of text with tones. Immutable.</summary>
+/// <summary>A line of text whose parts each have a tone. Immutable.</summary>
 internal sealed record StyledLine(ImmutableArray<StyledText> Parts)
 {
     public static StyledLine Empty { get; } = new([]);
@@ -25,13 +25,13 @@ internal sealed record StyledText(string Text, Tone Tone)
     public static implicit operator StyledText(string text) => new(text, Tone.Plain);
 }
 
-/// <summary>What a text means; the console gives it a colour.</summary>
+/// <summary>The semantic style of a piece of text. The console maps it to a color.</summary>
 internal enum Tone
 {
     Plain,
     Strong,
     Faint,
-    Good,
-    Doubtful,
-    Bad,
+    Success,
+    Warning,
+    Error,
 }

@@ -2,7 +2,10 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Cli.Output;
 
-/// <summary>Columns as kubectl prints them: capital headers, three spaces between, nothing after the last. Pure.</summary>
+/// <summary>
+/// Formats a table as kubectl does: uppercase headers, three spaces between columns, and no padding after the last
+/// column. Pure.
+/// </summary>
 internal sealed class TextTable(params ReadOnlySpan<string> headers)
 {
     private const string Gap = "   ";
@@ -10,12 +13,26 @@ internal sealed class TextTable(params ReadOnlySpan<string> headers)
     private readonly ImmutableArray<string> _headers = [.. headers];
     private int[]? _widths;
 
-    /// <summary>The header and the rows. Later rows, given to <see cref="Row"/>, keep these widths.</summary>
+    /// <summary>
+    /// Formats the header and the rows. Rows that are later passed to <see cref="Row"/> use the same column widths.
+    /// </summary>
     public IEnumerable<StyledLine> Lines(IReadOnlyList<ImmutableArray<StyledText>> rows)
     {
-        _widths = [.. _headers.Select((header, column) => rows.Select(row => row[column].Text.Length).Prepend(header.Length).Max())];
-        return rows.Select(Row).Prepend(Row([.. _headers.Select(header => new StyledText(header.ToUpperInvariant(), Tone.Strong))]));
+        _widths =
+        [
+            .. _headers.Select(
+                (header, column) => rows.Select(row => row[column].Text.Length).Prepend(header.Length).Max()
+            ),
+        ];
+        return rows.Select(Row)
+            .Prepend(Row([.. _headers.Select(header => new StyledText(header.ToUpperInvariant(), Tone.Strong))]));
     }
 
-    public StyledLine Row(ImmutableArray<StyledText> cells) => new([.. cells.Select((cell, column) => column == cells.Length - 1 ? cell : cell with { Text = cell.Text.PadRight(_widths![column]) + Gap })]);
+    public StyledLine Row(ImmutableArray<StyledText> cells) =>
+        new([
+            .. cells.Select(
+                (cell, column) =>
+                    column == cells.Length - 1 ? cell : cell with { Text = cell.Text.PadRight(_widths![column]) + Gap }
+            ),
+        ]);
 }

@@ -1,6 +1,6 @@
-using GitOpsKafka.Cluster.Bus;
-using GitOpsKafka.Cluster.Hosting;
-using GitOpsKafka.Cluster.Kubernetes;
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Worker;
@@ -9,21 +9,28 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Cli.Run;
 
-/// <summary>Reconciler and worker in one process, with one producer on the trail. Kubernetes and Kafka are the caller's to register.</summary>
+/// <summary>
+/// Registers the reconciler and the worker in one process, where they share one event producer. The caller registers
+/// the Kubernetes and Kafka clients.
+/// </summary>
 internal static class AllInOne
 {
-    public static IServiceCollection AddAllInOne(this IServiceCollection services, IConfiguration settings) => services
-        .AddKubernetesWatches()
-        .AddBus(settings.GetSection("Bus"))
-        .AddEventPublisher(new PublisherName("gitopskafka", "/gitopskafka"))
-        .AddReconciler(settings)
-        .AddWorker(settings)
-        .AddSingleton(provider => new ReadinessCheck("reconciler", provider.GetRequiredService<ReconcileLoop>().WhyNotReady));
+    public static IServiceCollection AddAllInOne(this IServiceCollection services, IConfiguration configuration) =>
+        services
+            .AddKubernetesWatches()
+            .AddBus(configuration.GetSection("Bus"))
+            .AddEventPublisher(new PublisherName("gitopskafka", "/gitopskafka"))
+            .AddReconciler(configuration)
+            .AddWorker(configuration)
+            .AddSingleton(provider => new ReadinessCheck(
+                "reconciler",
+                provider.GetRequiredService<ReconcileLoop>().WhyNotReady
+            ));
 
-    /// <summary>The settings under <c>Bus</c> that reach a bus in this process.</summary>
-    public static Dictionary<string, string?> SettingsOf(BusOptions bus)
+    /// <summary>Converts event topic options to the configuration keys of the <c>Bus</c> section.</summary>
+    public static Dictionary<string, string?> ConfigurationOf(BusOptions bus)
     {
-        var settings = new Dictionary<string, string?>(StringComparer.Ordinal)
+        var configuration = new Dictionary<string, string?>(StringComparer.Ordinal)
         {
             ["Bus:BootstrapServers"] = bus.BootstrapServers,
             ["Bus:Topic"] = bus.Topic,
@@ -31,7 +38,7 @@ internal static class AllInOne
             ["Bus:CreateTopic"] = bus.CreateTopic.ToString(),
         };
         foreach (var (name, value) in bus.Kafka)
-            settings[$"Bus:Kafka:{name}"] = value;
-        return settings;
+            configuration[$"Bus:Kafka:{name}"] = value;
+        return configuration;
     }
 }

@@ -1,39 +1,62 @@
 using System.CommandLine;
-using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Run;
 
-/// <summary><c>gitopskafka run</c>: reconciler, worker and webhook in one process, for small installations and development.</summary>
+/// <summary>
+/// <c>gitopskafka run</c> runs the reconciler, the worker and the webhook in one process, for development and small
+/// installations.
+/// </summary>
 internal static class RunCommand
 {
-    private static readonly HelpNotes Notes = new(
+    private static readonly HelpSections Help = new(
         """
+        # Reconcile a repository, and store the audit log in an existing Kafka cluster
         gitopskafka run --repo https://git.example.com/platform.git --bootstrap kafka:9092
-        gitopskafka run --repo . --context kind-dev       # a working copy, with a trail that is kept only while it runs
+
+        # Reconcile a local repository, with an in-memory audit log
+        gitopskafka run --repo . --context kind-dev
+
+        # Connect to a managed cluster through a forwarded port
         gitopskafka run --repo . --kafka KafkaCluster/streaming/orders=localhost:9092
+
+        # Receive push webhooks from a Git server
         gitopskafka run --repo . --urls http://0.0.0.0:8080 --hook-secret-file hook-secret
+
+        # Also serve the admission webhook
         gitopskafka run --repo . --webhook-certificate-file tls.crt --webhook-key-file tls.key
         """,
         """
-        0  stopped by Ctrl+C or SIGTERM
-        2  bad usage, or it could not run
-        """);
+        0  Stopped by Ctrl+C or SIGTERM
+        2  Invalid usage, or a component failed
+        """
+    );
 
     public static Command Create(CliServices services)
     {
         var options = new RunOptions();
-        var command = new NotedCommand("run", "Follow a repository and drive the cluster of the current kubeconfig, all in this process.", Notes);
+        var command = new DocumentedCommand(
+            "run",
+            "Reconcile a repository with the cluster of the current context, running all components in this process.",
+            Help
+        );
         options.AddTo(command);
-        command.SetAction(async (parsed, cancellationToken) =>
-        {
-            using var run = RunSettings.Read(options, parsed, services);
-            if (run.IsTrailEmbedded)
-                services.Console.Warn("no --bootstrap: the trail is kept by brokers in this process and is gone when it ends");
-            await using var host = new RunHost(run, services, parsed.GetValue<bool>(CommonOptions.VerboseName));
-            await host.RunAsync(cancellationToken);
-            return ExitCode.Fine;
-        });
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                using var settings = RunSettings.Read(options, parsed, services);
+                if (settings.IsEventTopicEmbedded)
+                    services.Console.Warn(
+                        "--bootstrap is not set, so the audit log is kept in memory and is lost when this process exits"
+                    );
+                await using var host = new RunHost(
+                    settings,
+                    services,
+                    parsed.GetValue<bool>(CommonOptions.VerboseName)
+                );
+                await host.RunAsync(cancellationToken);
+                return ExitCode.Success;
+            }
+        );
         return command;
     }
 }

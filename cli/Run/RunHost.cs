@@ -1,8 +1,8 @@
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Cluster.Bus;
-using GitOpsKafka.Cluster.Hosting;
-using GitOpsKafka.Cluster.Kafka;
-using GitOpsKafka.Cluster.Kubernetes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Reconciler.Hooks;
 using GitOpsKafka.Webhook.Serving;
@@ -17,40 +17,54 @@ using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Cli.Run;
 
-/// <summary>Runs reconciler, worker and, if it is asked for, the webhook, and prints every event that is put on the trail.</summary>
-/// <param name="isVerbose">Logs tell where in the program something failed.</param>
-internal sealed class RunHost(RunSettings run, CliServices services, bool isVerbose) : IAsyncDisposable
+/// <summary>
+/// Runs the reconciler, the worker and optionally the webhook, and prints every event that is published to the event
+/// topic.
+/// </summary>
+/// <param name="isVerbose">Whether log entries include stack traces.</param>
+internal sealed class RunHost(RunSettings settings, CliServices services, bool isVerbose) : IAsyncDisposable
 {
-    private readonly WebApplication _host = Build(run, isVerbose);
-    private readonly WebApplication? _webhook = run.Webhook.Count == 0 ? null : WebhookHost.Create([.. run.Webhook]);
+    private readonly WebApplication _host = Build(settings, isVerbose);
+    private readonly WebApplication? _webhook =
+        settings.WebhookArguments.Count == 0 ? null : WebhookHost.Create([.. settings.WebhookArguments]);
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var started = services.Time.GetUtcNow();
         await StartAsync(cancellationToken);
-        var reader = _host.Services.GetRequiredService<TrailReader>();
-        services.Console.Note($"following {run.Values["Git:Url"]}; health and metrics at {_host.Urls.First()}; Ctrl+C stops");
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _host.Lifetime.ApplicationStopping);
+        var reader = _host.Services.GetRequiredService<AuditLogReader>();
+        services.Console.Note(
+            $"tracking {settings.Values["Git:Url"]}; serving health checks and metrics at "
+                + $"{_host.Urls.First()}; press Ctrl+C to stop"
+        );
+        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(
+            cancellationToken,
+            _host.Lifetime.ApplicationStopping
+        );
         try
         {
             // A start time needs no request, and a following reader retries transient errors without a limit. So an
             // unavailable event topic delays the output and does not stop the reconciler and the worker.
-            TrailStart start = run.IsTrailEmbedded ? new TrailStart.Beginning() : new TrailStart.Since(started);
-            await foreach (var record in reader.ReadAsync(start, follow: true, ended.Token))
+            AuditLogStart start = settings.IsEventTopicEmbedded
+                ? new AuditLogStart.Beginning()
+                : new AuditLogStart.Since(started);
+            await foreach (var record in reader.ReadAsync(start, follow: true, stopping.Token))
             {
                 if (EventCodec.Decode(record.Bytes) is DecodedEvent.Known known)
                     services.Console.Write(EventLine.Of(known.Envelope));
             }
         }
-        catch (OperationCanceledException) when (ended.IsCancellationRequested)
-        {
-        }
+        catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
 
-        var failed = _host.Services.GetServices<IHostedService>().OfType<BackgroundService>().Select(service => service.ExecuteTask?.Exception).FirstOrDefault(failure => failure is not null);
+        var crash = _host
+            .Services.GetServices<IHostedService>()
+            .OfType<BackgroundService>()
+            .Select(service => service.ExecuteTask?.Exception)
+            .FirstOrDefault(failure => failure is not null);
         await _host.StopAsync(CancellationToken.None);
         await (_webhook?.StopAsync(CancellationToken.None) ?? Task.CompletedTask);
-        if (failed is not null)
-            throw new CliException(failed.GetBaseException().Message, failed);
+        if (crash is not null)
+            throw new CliException(crash.GetBaseException().Message, crash);
     }
 
     public async ValueTask DisposeAsync()
@@ -64,29 +78,34 @@ internal sealed class RunHost(RunSettings run, CliServices services, bool isVerb
     {
         try
         {
-            // First, and stopped last: all that the worker writes is judged.
+            // The webhook starts first and stops last, so that it validates every write of the worker.
             await (_webhook?.StartAsync(cancellationToken) ?? Task.CompletedTask);
             await _host.StartAsync(cancellationToken);
         }
-        catch (OptionsValidationException mistakes)
+        catch (OptionsValidationException invalid)
         {
-            throw new CliException(string.Join("\n", mistakes.Failures), mistakes);
+            throw new CliException(string.Join("\n", invalid.Failures), invalid);
         }
     }
 
-    private static WebApplication Build(RunSettings run, bool isVerbose)
+    private static WebApplication Build(RunSettings settings, bool isVerbose)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
-        builder.WebHost.UseKestrelCore().UseUrls(run.Urls);
-        builder.Configuration.AddInMemoryCollection(run.Values);
-        builder.Logging
-            .AddConsole(console => (console.FormatterName, console.LogToStandardErrorThreshold) = (isVerbose ? ConsoleFormatterNames.Simple : TerseFormatter.Id, LogLevel.Trace))
+        builder.WebHost.UseKestrelCore().UseUrls(settings.Urls);
+        builder.Configuration.AddInMemoryCollection(settings.Values);
+        builder
+            .Logging.AddConsole(console =>
+                (console.FormatterName, console.LogToStandardErrorThreshold) = (
+                    isVerbose ? ConsoleFormatterNames.Simple : TerseFormatter.Id,
+                    LogLevel.Trace
+                )
+            )
             .AddConsoleFormatter<TerseFormatter, ConsoleFormatterOptions>()
             .SetMinimumLevel(LogLevel.Warning)
-            // What ends the process is told once, as its last line.
+            // The CLI prints a fatal error once, as its last line.
             .AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.None);
-        builder.Services
-            .AddRoutingCore()
+        builder
+            .Services.AddRoutingCore()
             .AddSingleton(TimeProvider.System)
             .AddKubernetes(builder.Configuration.GetSection("Kubernetes").Bind)
             .AddKafkaAdmins(builder.Configuration.GetSection("Kafka").Bind)

@@ -2,7 +2,7 @@
 rule_files: [rules.yaml]
 evaluation_interval: 1m
 tests:
-  - name: Two workers tell of a cluster that loses brokers one after the other, and of another of that name which is well
+  - name: Two workers report a cluster that loses brokers one by one, and a healthy cluster with the same name
     interval: 1m
     input_series:
       - {series: 'gitopskafka_cluster_partitions{instance="worker-0",namespace="streaming",cluster="orders",state="offline"}', values: '0x9 3x30'}
@@ -20,31 +20,31 @@ tests:
           - exp_labels: {severity: critical, namespace: streaming, cluster: orders}
             exp_annotations:
               summary: 3 partitions of KafkaCluster streaming/orders have no leader
-              description: They can be neither read nor written. Condition PartitionsHealthy names them, status.nodes the brokers that are down.
+              description: Clients cannot read from or write to these partitions. The PartitionsHealthy condition lists the partitions, and status.nodes shows which brokers are down.
       - eval_time: 7m
         alertname: KafkaPartitionsUnderMinimumInSync
         exp_alerts:
           - exp_labels: {severity: critical, namespace: streaming, cluster: orders}
             exp_annotations:
-              summary: 5 partitions of KafkaCluster streaming/orders refuse producers
-              description: Fewer replicas are in sync than min.insync.replicas, so nobody can write with acks=all. Condition PartitionsHealthy names them, status.nodes the brokers that are down.
+              summary: 5 partitions of KafkaCluster streaming/orders reject writes with acks=all
+              description: These partitions have fewer in-sync replicas than min.insync.replicas. The PartitionsHealthy condition lists the partitions, and status.nodes shows which brokers are down.
       - {eval_time: 29m, alertname: KafkaReplicasMissing, exp_alerts: []}
       - eval_time: 30m
         alertname: KafkaReplicasMissing
         exp_alerts:
           - exp_labels: {severity: warning, namespace: streaming, cluster: orders}
             exp_annotations:
-              summary: 7 partitions of KafkaCluster streaming/orders lack a replica
-              description: One more loss may stop them. Condition PartitionsHealthy names them, status.nodes the brokers that are down.
+              summary: 7 partitions of KafkaCluster streaming/orders are under-replicated
+              description: Another broker failure could make these partitions unavailable. The PartitionsHealthy condition lists the partitions, and status.nodes shows which brokers are down.
       - eval_time: 30m
         alertname: KafkaNodesNotReady
         exp_alerts:
           - exp_labels: {severity: warning, namespace: streaming, cluster: orders}
             exp_annotations:
               summary: 1 nodes of KafkaCluster streaming/orders are not ready
-              description: Condition Ready says what they wait for.
+              description: The Ready condition shows what the nodes are waiting for.
 
-  - name: All brokers of a cluster are away, and those of a new one have yet to come
+  - name: All brokers of one cluster are unreachable, and a new cluster is still starting
     interval: 1m
     input_series:
       - {series: 'gitopskafka_cluster_partitions{namespace="streaming",cluster="orders",state="all"}', values: '40x9 stale'}
@@ -57,10 +57,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: streaming, cluster: orders}
             exp_annotations:
-              summary: No broker of KafkaCluster streaming/orders answers
-              description: None is ready, or the worker does not reach them. Conditions Ready and PartitionsHealthy say which.
+              summary: No broker of KafkaCluster streaming/orders is responding
+              description: No broker is ready, or the worker cannot reach the brokers. Check the Ready and PartitionsHealthy conditions.
 
-  - name: Controllers restart one after the other, and later one is lost
+  - name: The controllers go through a rolling restart, and one is lost later
     interval: 1m
     input_series:
       - {series: 'gitopskafka_cluster_condition{namespace="streaming",cluster="orders",condition="QuorumHealthy",status="False"}', values: '0x4 1x3 0x9 1x20'}
@@ -71,8 +71,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: streaming, cluster: orders}
             exp_annotations:
-              summary: The metadata quorum of KafkaCluster streaming/orders cannot spare a voter, or has no majority
-              description: Without a majority no partition gets another leader, and no topic or setting changes. Condition QuorumHealthy names the voters that lack.
+              summary: The metadata quorum of KafkaCluster streaming/orders has no majority or cannot tolerate the loss of another voter
+              description: Without a majority, Kafka cannot elect partition leaders or change topics and configuration. The QuorumHealthy condition lists the missing voters.
 
   - name: A disk fills up, and a certificate is not renewed
     interval: 1m
@@ -88,17 +88,17 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: streaming, cluster: orders, node: orders-brokers-1}
             exp_annotations:
-              summary: The disk of streaming/orders-brokers-1 is used to 93%
-              description: A broker whose disk is full ends. Let the volumes of KafkaCluster orders grow (spec.brokers.storage), or shorten the retention of large topics.
+              summary: The disk of streaming/orders-brokers-1 is 93% full
+              description: A broker shuts down when its disk is full. Expand the volumes of KafkaCluster orders (spec.brokers.storage), or reduce the retention of large topics.
       - eval_time: 15m
         alertname: KafkaNeedsCare
         exp_alerts:
           - exp_labels: {severity: warning, namespace: streaming, cluster: orders, condition: CertificatesHealthy}
             exp_annotations:
               summary: CertificatesHealthy of KafkaCluster streaming/orders is False
-              description: Its message says what to do before it becomes an outage.
+              description: Follow the message of the condition to prevent an outage.
 
-  - name: Two workers tell of topics that stay unready, of a user that is unready for a while, and of a cluster whose nodes restart
+  - name: Two workers report topics that stay unready, a temporarily unready user, and a cluster in a rolling restart
     interval: 1m
     input_series:
       - {series: 'gitopskafka_resources{instance="worker-0",kind="KafkaTopic",ready="false"}', values: '2x40'}
@@ -114,9 +114,9 @@ tests:
           - exp_labels: {severity: warning, kind: KafkaTopic}
             exp_annotations:
               summary: 2 resources of kind KafkaTopic are not ready
-              description: Kafka or Kubernetes refuses them, or what they need is not there. "gitopskafka get -A" lists them, and condition Ready of each says why.
+              description: Kafka or Kubernetes rejected these resources, or a dependency is missing. List them with "gitopskafka get -A", and check the Ready condition of each.
 
-  - name: All is well, also where there is no cluster yet
+  - name: No alert fires for a healthy installation without clusters
     interval: 1m
     input_series:
       - {series: 'gitopskafka_loop_failures_total{loop="HealthLoop"}', values: '0x60'}
@@ -131,7 +131,7 @@ tests:
     promql_expr_test:
       - {expr: 'ALERTS', eval_time: 50m, exp_samples: []}
 
-  - name: Nothing runs
+  - name: No process is running
     interval: 1m
     input_series: []
     promql_expr_test:
@@ -141,7 +141,7 @@ tests:
           - {labels: '{alertname="GitOpsKafkaWorkerGone",severity="critical"}', value: 1}
           - {labels: '{alertname="GitOpsKafkaReconcilerGone",severity="warning"}', value: 1}
 
-  - name: The worker is gone, and all else is not well
+  - name: The worker is down, and the other processes are unhealthy
     interval: 1m
     input_series:
       - {series: 'gitopskafka_loop_failures_total{loop="HealthLoop"}', values: '0x9 stale'}

@@ -3,9 +3,17 @@ using System.Globalization;
 
 namespace GitOpsKafka.Platform.Balancing;
 
-/// <summary>What a plan is for. Nothing to drain and nothing to fill asks for a rebalance of all brokers. Immutable.</summary>
-/// <param name="Drain">Brokers that must hold no replica afterwards: scale in. Only what they hold moves, and what a hard goal needs.</param>
-/// <param name="Fill">Brokers that get their share: scale out. Only they receive, but for what must leave a drained broker.</param>
+/// <summary>
+/// The purpose of a move plan. A request with no brokers to drain or fill rebalances all brokers. Immutable.
+/// </summary>
+/// <param name="Drain">
+/// The brokers that must hold no replicas afterward (scale-in). Only their replicas move, plus those that a hard goal
+/// requires.
+/// </param>
+/// <param name="Fill">
+/// The brokers that receive their share of replicas (scale-out). Other brokers receive only replicas that must leave a
+/// drained broker.
+/// </param>
 public sealed record BalanceRequest(ImmutableSortedSet<int> Drain, ImmutableSortedSet<int> Fill)
 {
     private const string All = "all";
@@ -14,8 +22,8 @@ public sealed record BalanceRequest(ImmutableSortedSet<int> Drain, ImmutableSort
 
     public bool IsRebalance => Drain.IsEmpty && Fill.IsEmpty;
 
-    /// <summary>Reads <c>all</c>, <c>drain=3</c>, <c>fill=4,5</c>, or <c>drain=3;fill=4,5</c>.</summary>
-    /// <returns>Null when it is none of these.</returns>
+    /// <summary>Parses <c>all</c>, <c>drain=3</c>, <c>fill=4,5</c> or <c>drain=3;fill=4,5</c>.</summary>
+    /// <returns>Null if the text has none of these forms.</returns>
     public static BalanceRequest? Parse(string text)
     {
         if (text == All)
@@ -25,10 +33,10 @@ public sealed record BalanceRequest(ImmutableSortedSet<int> Drain, ImmutableSort
         {
             switch (part.Split('='))
             {
-                case ["drain", var brokers] when request.Drain.IsEmpty && Ids(brokers) is { } drain:
+                case ["drain", var brokers] when request.Drain.IsEmpty && ParseIds(brokers) is { } drain:
                     request = request with { Drain = drain };
                     break;
-                case ["fill", var brokers] when request.Fill.IsEmpty && Ids(brokers) is { } fill:
+                case ["fill", var brokers] when request.Fill.IsEmpty && ParseIds(brokers) is { } fill:
                     request = request with { Fill = fill };
                     break;
                 default:
@@ -39,13 +47,22 @@ public sealed record BalanceRequest(ImmutableSortedSet<int> Drain, ImmutableSort
         return request;
     }
 
-    /// <summary>As <see cref="Parse"/> reads it.</summary>
+    /// <summary>Formats the request in the syntax that <see cref="Parse"/> accepts.</summary>
     public override string ToString() =>
-        IsRebalance ? All : string.Join(';', new[] { ("drain", Drain), ("fill", Fill) }.Where(part => !part.Item2.IsEmpty).Select(part => $"{part.Item1}={string.Join(',', part.Item2)}"));
+        IsRebalance
+            ? All
+            : string.Join(
+                ';',
+                new[] { ("drain", Drain), ("fill", Fill) }
+                    .Where(part => !part.Item2.IsEmpty)
+                    .Select(part => $"{part.Item1}={string.Join(',', part.Item2)}")
+            );
 
-    private static ImmutableSortedSet<int>? Ids(string text)
+    private static ImmutableSortedSet<int>? ParseIds(string text)
     {
-        var ids = text.Split(',').Select(word => int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var id) ? id : -1).ToImmutableSortedSet();
+        var ids = text.Split(',')
+            .Select(token => int.TryParse(token, NumberStyles.None, CultureInfo.InvariantCulture, out var id) ? id : -1)
+            .ToImmutableSortedSet();
         return ids.Contains(-1) ? null : ids;
     }
 }

@@ -1,19 +1,28 @@
 namespace GitOpsKafka.Platform.Balancing;
 
 /// <summary>
-/// How far from its share a broker may be before a goal moves anything, as a part of the share, 0 or more. Counts are then made even; bytes
-/// and rates come within half of it, so that they do not leave it again at once. Immutable.
+/// How far a broker may deviate from its share before a goal moves anything, as a fraction of the share (0 or more).
+/// Once a goal acts, it makes counts even and brings bytes and rates within half of the tolerance, so that they do not
+/// exceed it again immediately. Immutable.
 /// </summary>
 public sealed record BalanceTolerance
 {
     public static BalanceTolerance Default { get; } = new();
 
-    /// <summary>Of replicas, leaders, and replicas of one topic; never less than one. Without effect on what is asked to be drained or filled. Default 0.1.</summary>
+    /// <summary>
+    /// The tolerance for the number of replicas, of leaders, and of replicas of one topic. A deviation of one is always
+    /// tolerated. It does not apply to a request that drains or fills brokers. The default is 0.1.
+    /// </summary>
     public double Counts { get; init; } = 0.1;
 
-    /// <summary>Of bytes on disk. Default 0.2: they come and go with retention.</summary>
+    /// <summary>
+    /// The tolerance for bytes on disk. The default is 0.2, because disk usage fluctuates with retention.
+    /// </summary>
     public double Bytes { get; init; } = 0.2;
 
-    /// <summary>Of bytes per second that leaders serve; never less than 1 MiB/s. Default 0.2.</summary>
+    /// <summary>
+    /// The tolerance for the bytes per second that leaders serve. A deviation of 1 MiB/s is always tolerated. The
+    /// default is 0.2.
+    /// </summary>
     public double BytesPerSecond { get; init; } = 0.2;
 }

@@ -2,35 +2,55 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Platform.Balancing;
 
-/// <summary>Where replicas should live, and how to get there with least movement. Pure.</summary>
+/// <summary>
+/// Computes the desired replica placement and the plan that reaches it with the least data movement. Pure.
+/// </summary>
 public static class Balancer
 {
-    /// <summary>Soft goals that move replicas, in order: each leaves those before it as well met as they are.</summary>
-    private static readonly Func<MoveDraft, bool>[] ReplicaGoals = [ReplicaGoal.Improve, TopicGoal.Improve, DiskGoal.Improve];
-
-    /// <summary>Soft goals that only change the order of replicas; they come last because they can hinder nothing and cost no copy.</summary>
-    private static readonly Func<MoveDraft, bool>[] LeaderGoals = [LeaderGoal.Improve, LeaderExchange.SpreadTopics, LeaderExchange.EvenRates];
+    /// <summary>The soft goals that move replicas, in priority order. No goal makes an earlier goal worse.</summary>
+    private static readonly Func<MoveDraft, bool>[] ReplicaGoals =
+    [
+        ReplicaGoal.Improve,
+        TopicGoal.Improve,
+        DiskGoal.Improve,
+    ];
 
     /// <summary>
-    /// Hard goals first: no replica on a drained broker, replicas of a partition on different brokers and in as many racks as possible,
-    /// no disk beyond its capacity. Then the soft ones, as far as the hard ones allow. Planned again once all is moved, the plan is empty.
+    /// The soft goals that only reorder replicas. They run last because they copy no data and cannot affect the other
+    /// goals.
+    /// </summary>
+    private static readonly Func<MoveDraft, bool>[] LeaderGoals =
+    [
+        LeaderGoal.Improve,
+        LeaderExchange.SpreadTopics,
+        LeaderExchange.BalanceRates,
+    ];
+
+    /// <summary>
+    /// Plans the moves for a request. The hard goals come first: no replica stays on a drained broker, the replicas of
+    /// a partition are on different brokers and in as many racks as possible, and no disk exceeds its capacity. The
+    /// soft goals follow as far as the hard goals allow. Planning again after all moves are complete returns an empty
+    /// plan.
     /// </summary>
     public static MovePlan Plan(Placement placement, BalanceRequest request, BalanceTolerance tolerance)
     {
         var draft = new MoveDraft(placement, request, tolerance);
-        if (ByTopic(HardGoals.TooManyReplicas(draft)) is { IsEmpty: false } misfits)
-            return new MovePlan([], misfits);
-        if (ByTopic(HardGoals.Drain(draft)) is { IsEmpty: false } homeless)
-            return new MovePlan([], homeless);
-        var blocked = ByTopic([.. HardGoals.SpreadOverRacks(draft), .. HardGoals.MakeRoom(draft)]);
-        UntilSettled(draft, ReplicaGoals);
-        draft.KeepLeaders();
-        UntilSettled(draft, LeaderGoals);
+        if (DistinctByTopic(HardGoals.CheckReplicationFactors(draft)) is { IsEmpty: false } overReplicated)
+            return new MovePlan([], overReplicated);
+        if (DistinctByTopic(HardGoals.Drain(draft)) is { IsEmpty: false } undrainable)
+            return new MovePlan([], undrainable);
+        var blocked = DistinctByTopic([.. HardGoals.SpreadOverRacks(draft), .. HardGoals.RelieveFullDisks(draft)]);
+        ImproveUntilStable(draft, ReplicaGoals);
+        draft.RestoreOriginalLeaders();
+        ImproveUntilStable(draft, LeaderGoals);
         return new MovePlan([.. draft.Moves()], blocked);
     }
 
-    /// <summary>What a later goal moves may give an earlier one a chance that it did not have.</summary>
-    private static void UntilSettled(MoveDraft draft, Func<MoveDraft, bool>[] goals)
+    /// <summary>
+    /// Repeats the goals until none changes anything, because a later goal's moves may enable an earlier goal to
+    /// improve further.
+    /// </summary>
+    private static void ImproveUntilStable(MoveDraft draft, Func<MoveDraft, bool>[] goals)
     {
         bool hasChanged;
         do
@@ -38,10 +58,13 @@ public static class Balancer
             hasChanged = false;
             foreach (var improve in goals)
                 hasChanged |= improve(draft);
-        }
-        while (hasChanged);
+        } while (hasChanged);
     }
 
-    private static ImmutableArray<BlockedTopic> ByTopic(IEnumerable<BlockedTopic> blocked) =>
-        [.. blocked.DistinctBy(topic => topic.Topic, StringComparer.Ordinal).OrderBy(topic => topic.Topic, StringComparer.Ordinal)];
+    private static ImmutableArray<BlockedTopic> DistinctByTopic(IEnumerable<BlockedTopic> blocked) =>
+        [
+            .. blocked
+                .DistinctBy(topic => topic.Topic, StringComparer.Ordinal)
+                .OrderBy(topic => topic.Topic, StringComparer.Ordinal),
+        ];
 }

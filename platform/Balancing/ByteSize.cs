@@ -1,12 +1,12 @@
 namespace GitOpsKafka.Platform.Balancing;
 
-/// <summary>Amounts of bytes for people.</summary>
+/// <summary>Formats byte counts for display.</summary>
 public static class ByteSize
 {
     private static readonly string[] Units = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"];
 
-    /// <summary><c>12.3 GiB</c>.</summary>
-    public static string Print(double bytes)
+    /// <summary>Formats a byte count with a binary unit, such as <c>12.3 GiB</c>.</summary>
+    public static string Format(double bytes)
     {
         var unit = 0;
         for (; bytes >= 1024 && unit < Units.Length - 1; unit++)

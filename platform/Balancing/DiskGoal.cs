@@ -1,46 +1,66 @@
 namespace GitOpsKafka.Platform.Balancing;
 
-/// <summary>Bytes on disk come within tolerance by exchanging large replicas for small ones; counts of replicas stay as even as they are.</summary>
+/// <summary>
+/// Brings disk usage within the tolerance by swapping large replicas for small ones. Replica counts do not become less
+/// even.
+/// </summary>
 internal static class DiskGoal
 {
-    /// <returns>Whether anything moved.</returns>
+    /// <returns>Whether any replica moved.</returns>
     public static bool Improve(MoveDraft draft)
     {
-        var isDue = draft.IsDue(broker => draft.Now.Bytes[broker], draft.ByteShare, draft.Tolerance.Bytes, least: 0);
-        var stuck = new HashSet<(int, int)>();
+        var isDue = draft.NeedsBalancing(
+            broker => draft.Current.Bytes[broker],
+            draft.ByteShare,
+            draft.Tolerance.Bytes,
+            minDeviation: 0
+        );
+        var exhaustedPairs = new HashSet<(int, int)>();
         var moved = false;
-        while (Step(draft, isDue, stuck))
+        while (TryImproveOnce(draft, isDue, exhaustedPairs))
             moved = true;
         return moved;
     }
 
-    private static bool Step(MoveDraft draft, bool isDue, HashSet<(int From, int To)> stuck)
+    private static bool TryImproveOnce(MoveDraft draft, bool isDue, HashSet<(int From, int To)> exhaustedPairs)
     {
-        bool IsFar(int broker) => Math.Abs(draft.ByteSurplus(broker)) > draft.ByteShare(broker) * draft.Tolerance.Bytes / 2;
-        var above = draft.Index.Open.Where(broker => draft.ByteSurplus(broker) > 0).OrderByDescending(draft.ByteSurplus).ThenBy(broker => broker);
-        var below = draft.Index.Open.Where(broker => draft.ByteSurplus(broker) < 0).OrderBy(draft.ByteSurplus).ThenBy(broker => broker).ToList();
-        foreach (var from in above)
+        bool IsOutsideTarget(int broker) =>
+            Math.Abs(draft.ByteSurplus(broker)) > draft.ByteShare(broker) * draft.Tolerance.Bytes / 2;
+        var overloaded = draft
+            .Index.EligibleBrokers.Where(broker => draft.ByteSurplus(broker) > 0)
+            .OrderByDescending(draft.ByteSurplus)
+            .ThenBy(broker => broker);
+        var underloaded = draft
+            .Index.EligibleBrokers.Where(broker => draft.ByteSurplus(broker) < 0)
+            .OrderBy(draft.ByteSurplus)
+            .ThenBy(broker => broker)
+            .ToList();
+        foreach (var from in overloaded)
         {
-            foreach (var to in below.Where(to => (IsFar(from) || IsFar(to)) && !stuck.Contains((from, to))))
+            foreach (
+                var to in underloaded.Where(to =>
+                    (IsOutsideTarget(from) || IsOutsideTarget(to)) && !exhaustedPairs.Contains((from, to))
+                )
+            )
             {
-                if (ByteExchange.Find(draft, from, to, isDue) is { } found)
+                if (ByteExchange.Find(draft, from, to, isDue) is { } swap)
                 {
-                    Exchange(draft, found, from, to);
+                    Exchange(draft, swap, from, to);
                     return true;
                 }
 
-                stuck.Add((from, to));
+                exhaustedPairs.Add((from, to));
             }
         }
 
         return false;
     }
 
-    private static void Exchange(MoveDraft draft, (int Large, int? Small) found, int from, int to)
+    private static void Exchange(MoveDraft draft, (int Large, int? Small) swap, int from, int to)
     {
-        var reason = Reasons.Bytes(draft, from, to);
-        draft.Move(found.Large, from, to, reason);
-        if (found.Small is { } small)
+        var reason = MoveReasons.Bytes(draft, from, to);
+        draft.Move(swap.Large, from, to, reason);
+        if (swap.Small is { } small)
             draft.Move(small, to, from, reason);
     }
 }

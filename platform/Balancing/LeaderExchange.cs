@@ -1,27 +1,37 @@
 namespace GitOpsKafka.Platform.Balancing;
 
-/// <summary>Goals that exchange the leadership of two partitions: each broker leads as many as before, and no byte is copied.</summary>
+/// <summary>
+/// The goals that swap the leaders of two partitions. Each broker leads as many partitions as before, and no data is
+/// copied.
+/// </summary>
 internal static class LeaderExchange
 {
-    /// <summary>Bytes per second. Less is no load for any broker: in an idle cluster leaders stay where they are.</summary>
-    private const int LeastRate = 1 << 20;
+    /// <summary>
+    /// The smallest significant rate, in bytes per second. A lower rate is negligible for any broker, so the leaders of
+    /// an idle cluster do not move.
+    /// </summary>
+    private const int MinRate = 1 << 20;
 
     /// <summary>
-    /// Part of the tolerance that an exchange must bring. Clients of both partitions are interrupted by it: where one partition alone is too much for a
-    /// broker, it would else give away hundreds of others that are hardly written to.
+    /// The minimum gain of a swap, as a fraction of the tolerance. A swap interrupts the clients of both partitions.
+    /// Without this minimum, a broker that is overloaded by a single partition would hand off hundreds of nearly idle
+    /// partitions.
     /// </summary>
-    private const double LeastGain = 0.005;
+    private const double MinGainFraction = 0.005;
 
-    /// <summary>No broker leads much more of one topic than its share.</summary>
-    /// <returns>Whether anything changed.</returns>
+    /// <summary>Swaps leaders so that no broker leads much more than its share of one topic.</summary>
+    /// <returns>Whether any leader changed.</returns>
     public static bool SpreadTopics(MoveDraft draft)
     {
         var changed = false;
         for (var topic = 0; topic < draft.Index.Topics.Length; topic++)
         {
-            foreach (var from in draft.Index.Open)
+            foreach (var from in draft.Index.EligibleBrokers)
             {
-                while (draft.IsCrowded(draft.Now.TopicLeaders(topic, from), draft.TopicLeaderShare(topic)) && SpreadTopic(draft, topic, from))
+                while (
+                    draft.ExceedsTopicShare(draft.Current.TopicLeaders(topic, from), draft.TopicLeaderShare(topic))
+                    && TrySpreadTopic(draft, topic, from)
+                )
                     changed = true;
             }
         }
@@ -29,73 +39,137 @@ internal static class LeaderExchange
         return changed;
     }
 
-    /// <summary>What clients write comes within tolerance on each broker.</summary>
-    /// <returns>Whether anything changed.</returns>
-    public static bool EvenRates(MoveDraft draft)
+    /// <summary>Swaps leaders to bring the write rate of each broker within the tolerance.</summary>
+    /// <returns>Whether any leader changed.</returns>
+    public static bool BalanceRates(MoveDraft draft)
     {
-        if (!draft.IsDue(broker => draft.Now.Rate[broker], _ => draft.RateShare, draft.Tolerance.BytesPerSecond, LeastRate))
+        if (
+            !draft.NeedsBalancing(
+                broker => draft.Current.Rate[broker],
+                _ => draft.RateShare,
+                draft.Tolerance.BytesPerSecond,
+                MinRate
+            )
+        )
             return false;
         var share = draft.RateShare;
-        var tolerated = Math.Max(LeastRate, share * draft.Tolerance.BytesPerSecond);
-        var stuck = new HashSet<(int, int)>();
+        var tolerated = Math.Max(MinRate, share * draft.Tolerance.BytesPerSecond);
+        var exhaustedPairs = new HashSet<(int, int)>();
         var changed = false;
-        while (EvenRate(draft, share, tolerated, stuck))
+        while (TryBalanceRateOnce(draft, share, tolerated, exhaustedPairs))
             changed = true;
         return changed;
     }
 
-    /// <summary>Partitions that the one leads and the other could.</summary>
-    public static IEnumerable<int> Led(MoveDraft draft, int leader, int follower) =>
-        draft.Now.Hosted(leader).Where(partition => draft.Now.Replicas(partition)[0] == leader && draft.Now.Holds(partition, follower));
+    /// <summary>
+    /// Returns the partitions that <paramref name="leader"/> leads and that have a replica on
+    /// <paramref name="follower"/>.
+    /// </summary>
+    public static IEnumerable<int> TransferablePartitions(MoveDraft draft, int leader, int follower) =>
+        draft
+            .Current.PartitionsOn(leader)
+            .Where(partition =>
+                draft.Current.Replicas(partition)[0] == leader && draft.Current.HasReplica(partition, follower)
+            );
 
-    /// <summary>Whether one leader more would be too many of its topic.</summary>
-    public static bool WouldCrowd(MoveDraft draft, int partition, int broker) =>
-        draft.Index.Topic[partition] is var topic && draft.IsCrowded(draft.Now.TopicLeaders(topic, broker) + 1, draft.TopicLeaderShare(topic));
+    /// <summary>
+    /// Returns whether one more leader of the partition's topic would exceed the broker's tolerated share.
+    /// </summary>
+    public static bool WouldExceedTopicShare(MoveDraft draft, int partition, int broker) =>
+        draft.Index.Topic[partition] is var topic
+        && draft.ExceedsTopicShare(draft.Current.TopicLeaders(topic, broker) + 1, draft.TopicLeaderShare(topic));
 
-    private static bool SpreadTopic(MoveDraft draft, int topic, int from)
+    private static bool TrySpreadTopic(MoveDraft draft, int topic, int from)
     {
-        var reason = Reasons.TopicLeaders(draft, topic, from);
-        foreach (var to in draft.Index.Open.OrderBy(to => draft.Now.TopicLeaders(topic, to)).ThenBy(to => to))
+        var reason = MoveReasons.TopicLeaders(draft, topic, from);
+        foreach (
+            var to in draft.Index.EligibleBrokers.OrderBy(to => draft.Current.TopicLeaders(topic, to)).ThenBy(to => to)
+        )
         {
-            var mine = Led(draft, from, to).Where(partition => draft.Index.Topic[partition] == topic && !WouldCrowd(draft, partition, to)).Take(1).ToList();
-            var theirs = Led(draft, to, from).Where(partition => draft.Index.Topic[partition] != topic && !WouldCrowd(draft, partition, from)).Take(1).ToList();
-            if (mine is not [var one] || theirs is not [var other])
+            var outgoing = TransferablePartitions(draft, from, to)
+                .Where(partition =>
+                    draft.Index.Topic[partition] == topic && !WouldExceedTopicShare(draft, partition, to)
+                )
+                .Take(1)
+                .ToList();
+            var incoming = TransferablePartitions(draft, to, from)
+                .Where(partition =>
+                    draft.Index.Topic[partition] != topic && !WouldExceedTopicShare(draft, partition, from)
+                )
+                .Take(1)
+                .ToList();
+            if (outgoing is not [var outgoingPartition] || incoming is not [var incomingPartition])
                 continue;
-            Exchange(draft, one, from, other, to, reason);
+            Exchange(draft, outgoingPartition, from, incomingPartition, to, reason);
             return true;
         }
 
         return false;
     }
 
-    /// <param name="stuck">Brokers that found nothing to exchange, and are not looked at again: one that nobody can relieve would else be tried before every other.</param>
-    private static bool EvenRate(MoveDraft draft, double share, double tolerated, HashSet<(int From, int To)> stuck)
+    /// <param name="exhaustedPairs">
+    /// The broker pairs that have nothing to swap and are not tried again. Otherwise a broker that cannot be relieved
+    /// would be retried before every other broker.
+    /// </param>
+    private static bool TryBalanceRateOnce(
+        MoveDraft draft,
+        double share,
+        double tolerated,
+        HashSet<(int From, int To)> exhaustedPairs
+    )
     {
-        double Surplus(int broker) => draft.Now.Rate[broker] - share;
-        bool IsFar(int broker) => Math.Abs(Surplus(broker)) > tolerated / 2;
-        var above = draft.Index.Open.Where(broker => Surplus(broker) > 0).OrderByDescending(Surplus).ThenBy(broker => broker);
-        var below = draft.Index.Open.Where(broker => Surplus(broker) < 0).OrderBy(Surplus).ThenBy(broker => broker).ToList();
-        var least = tolerated * LeastGain;
-        foreach (var from in above)
+        double Surplus(int broker) => draft.Current.Rate[broker] - share;
+        bool IsOutsideTarget(int broker) => Math.Abs(Surplus(broker)) > tolerated / 2;
+        var overloaded = draft
+            .Index.EligibleBrokers.Where(broker => Surplus(broker) > 0)
+            .OrderByDescending(Surplus)
+            .ThenBy(broker => broker);
+        var underloaded = draft
+            .Index.EligibleBrokers.Where(broker => Surplus(broker) < 0)
+            .OrderBy(Surplus)
+            .ThenBy(broker => broker)
+            .ToList();
+        var minGain = tolerated * MinGainFraction;
+        foreach (var from in overloaded)
         {
-            foreach (var to in below.Where(to => (IsFar(from) || IsFar(to)) && !stuck.Contains((from, to))))
+            foreach (
+                var to in underloaded.Where(to =>
+                    (IsOutsideTarget(from) || IsOutsideTarget(to)) && !exhaustedPairs.Contains((from, to))
+                )
+            )
             {
-                if (RateExchange.Find(draft, from, to, Math.Max(least, Math.Min(Surplus(from), -Surplus(to))), least) is { } found)
+                if (
+                    RateExchange.Find(
+                        draft,
+                        from,
+                        to,
+                        Math.Max(minGain, Math.Min(Surplus(from), -Surplus(to))),
+                        minGain
+                    ) is
+                    { } swap
+                )
                 {
-                    Exchange(draft, found.Fast, from, found.Slow, to, Reasons.Rate(draft, from, to));
+                    Exchange(draft, swap.Fast, from, swap.Slow, to, MoveReasons.Rate(draft, from, to));
                     return true;
                 }
 
-                stuck.Add((from, to));
+                exhaustedPairs.Add((from, to));
             }
         }
 
         return false;
     }
 
-    private static void Exchange(MoveDraft draft, int one, int from, int other, int to, string reason)
+    private static void Exchange(
+        MoveDraft draft,
+        int outgoingPartition,
+        int from,
+        int incomingPartition,
+        int to,
+        string reason
+    )
     {
-        draft.Lead(one, to, reason);
-        draft.Lead(other, from, reason);
+        draft.SetLeader(outgoingPartition, to, reason);
+        draft.SetLeader(incomingPartition, from, reason);
     }
 }

@@ -1,31 +1,44 @@
 namespace GitOpsKafka.Platform.Balancing;
 
 /// <summary>
-/// Every broker leads as many partitions as the others, as far as its replicas allow: along a chain of partitions leadership goes from
-/// who leads more to who leads fewer until no chain is left (the optimal semi-matching of Harvey et al., 2003). No byte is copied.
+/// Gives every broker the same number of leaders, as far as its replicas allow. Leadership shifts along a chain of
+/// partitions from a broker with more leaders to one with fewer, until no such chain is left (the optimal semi-matching
+/// of Harvey et al., 2003). No data is copied.
 /// </summary>
 internal static class LeaderGoal
 {
-    /// <returns>Whether anything changed.</returns>
+    /// <returns>Whether any leader changed.</returns>
     public static bool Improve(MoveDraft draft)
     {
-        if (!draft.IsDue(broker => draft.Now.Leaders[broker], _ => draft.LeaderShare, draft.Tolerance.Counts, least: 1))
+        if (
+            !draft.NeedsBalancing(
+                broker => draft.Current.Leaders[broker],
+                _ => draft.LeaderShare,
+                draft.Tolerance.Counts,
+                minDeviation: 1
+            )
+        )
             return false;
         var graph = new LeaderGraph(draft);
         var changed = false;
-        while (Pass(draft, graph))
+        while (RunPass(draft, graph))
             changed = true;
         return changed;
     }
 
-    private static bool Pass(MoveDraft draft, LeaderGraph graph)
+    private static bool RunPass(MoveDraft draft, LeaderGraph graph)
     {
         var changed = false;
-        foreach (var from in draft.Index.Open.OrderByDescending(broker => draft.Now.Leaders[broker]).ThenBy(broker => broker).ToList())
+        foreach (
+            var from in draft
+                .Index.EligibleBrokers.OrderByDescending(broker => draft.Current.Leaders[broker])
+                .ThenBy(broker => broker)
+                .ToList()
+        )
         {
-            while (graph.Chain(from) is { } chain)
+            while (graph.FindChain(from) is { } chain)
             {
-                graph.Shift(chain);
+                graph.ShiftLeadership(chain);
                 changed = true;
             }
         }

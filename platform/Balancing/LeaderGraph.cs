@@ -1,67 +1,88 @@
 namespace GitOpsKafka.Platform.Balancing;
 
-/// <summary>Which broker could hand leadership to which: one that holds a replica of a partition which the other leads. For one thread.</summary>
+/// <summary>
+/// A graph with an edge from each broker to the brokers that can take over leadership from it, because they hold a
+/// replica of a partition that it leads. Not thread-safe.
+/// </summary>
 internal sealed class LeaderGraph
 {
     private readonly MoveDraft _draft;
-    private readonly int[,] _shared;
+    private readonly int[,] _edgeCounts;
 
     public LeaderGraph(MoveDraft draft)
     {
         _draft = draft;
-        _shared = new int[draft.Index.BrokerIds.Length, draft.Index.BrokerIds.Length];
+        _edgeCounts = new int[draft.Index.BrokerIds.Length, draft.Index.BrokerIds.Length];
         for (var partition = 0; partition < draft.Index.Partitions.Length; partition++)
-            Count(partition, 1);
+            UpdateEdges(partition, 1);
     }
 
-    /// <summary>The shortest chain from a broker to the one that leads fewest; null when nobody within reach leads at least two fewer.</summary>
-    public List<int>? Chain(int from)
+    /// <summary>
+    /// Returns the shortest chain from a broker to the reachable broker with the fewest leaders, or null if no
+    /// reachable broker has at least two leaders fewer.
+    /// </summary>
+    public List<int>? FindChain(int from)
     {
-        var before = new Dictionary<int, int> { [from] = -1 };
+        var predecessors = new Dictionary<int, int> { [from] = -1 };
         var queue = new Queue<int>([from]);
-        var fewest = from;
+        var leastLoaded = from;
         while (queue.TryDequeue(out var broker))
         {
-            if (_draft.Now.Leaders[broker] < _draft.Now.Leaders[fewest])
-                fewest = broker;
-            foreach (var next in _draft.Index.Open)
+            if (_draft.Current.Leaders[broker] < _draft.Current.Leaders[leastLoaded])
+                leastLoaded = broker;
+            foreach (var next in _draft.Index.EligibleBrokers)
             {
-                if (_shared[broker, next] > 0 && before.TryAdd(next, broker))
+                if (_edgeCounts[broker, next] > 0 && predecessors.TryAdd(next, broker))
                     queue.Enqueue(next);
             }
         }
 
-        if (_draft.Now.Leaders[from] - _draft.Now.Leaders[fewest] < 2)
+        if (_draft.Current.Leaders[from] - _draft.Current.Leaders[leastLoaded] < 2)
             return null;
         var chain = new List<int>();
-        for (var broker = fewest; broker >= 0; broker = before[broker])
+        for (var broker = leastLoaded; broker >= 0; broker = predecessors[broker])
             chain.Add(broker);
         chain.Reverse();
         return chain;
     }
 
-    /// <summary>The first leads one partition less, the last one more.</summary>
-    public void Shift(List<int> chain)
+    /// <summary>
+    /// Shifts leadership along the chain, so that the first broker leads one partition fewer and the last broker one
+    /// more.
+    /// </summary>
+    public void ShiftLeadership(List<int> chain)
     {
-        var reason = Reasons.Leaders(_draft, chain[0], chain[^1]);
-        for (var place = chain.Count - 2; place >= 0; place--)
+        var reason = MoveReasons.Leaders(_draft, chain[0], chain[^1]);
+        for (var position = chain.Count - 2; position >= 0; position--)
         {
-            var partition = Best(chain[place], chain[place + 1]);
-            Count(partition, -1);
-            _draft.Lead(partition, chain[place + 1], reason);
-            Count(partition, 1);
+            var partition = ChoosePartition(chain[position], chain[position + 1]);
+            UpdateEdges(partition, -1);
+            _draft.SetLeader(partition, chain[position + 1], reason);
+            UpdateEdges(partition, 1);
         }
     }
 
-    /// <summary>Of the topic that the one leads most more of than the other.</summary>
-    private int Best(int from, int to) => _draft.Now.Hosted(from)
-        .Where(partition => _draft.Now.Replicas(partition)[0] == from && _draft.Now.Holds(partition, to))
-        .MinBy(partition => (_draft.Now.TopicLeaders(_draft.Index.Topic[partition], to) - _draft.Now.TopicLeaders(_draft.Index.Topic[partition], from), partition));
+    /// <summary>
+    /// Chooses a partition of the topic in which the source broker's leader count exceeds the target broker's the most.
+    /// </summary>
+    private int ChoosePartition(int from, int to) =>
+        _draft
+            .Current.PartitionsOn(from)
+            .Where(partition =>
+                _draft.Current.Replicas(partition)[0] == from && _draft.Current.HasReplica(partition, to)
+            )
+            .MinBy(partition =>
+                (
+                    _draft.Current.TopicLeaders(_draft.Index.Topic[partition], to)
+                        - _draft.Current.TopicLeaders(_draft.Index.Topic[partition], from),
+                    partition
+                )
+            );
 
-    private void Count(int partition, int one)
+    private void UpdateEdges(int partition, int delta)
     {
-        var replicas = _draft.Now.Replicas(partition);
-        for (var place = 1; place < replicas.Length; place++)
-            _shared[replicas[0], replicas[place]] += one;
+        var replicas = _draft.Current.Replicas(partition);
+        for (var position = 1; position < replicas.Length; position++)
+            _edgeCounts[replicas[0], replicas[position]] += delta;
     }
 }

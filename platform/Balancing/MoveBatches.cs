@@ -3,64 +3,88 @@ using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Balancing;
 
-/// <summary>Splits a plan into batches that are small enough to be throttled and to be given up. Pure.</summary>
+/// <summary>Splits a plan into batches that are small enough to throttle and to cancel. Pure.</summary>
 public static class MoveBatches
 {
     /// <summary>
-    /// Small moves come first, so that brokers are relieved early; one that would be too much for a broker lets those of other brokers go
-    /// before it. What copies nothing comes last: preferred leaders are only changed where data is in place. And it comes at once, however
-    /// much it is: leaders are exchanged for each other, and a plan made anew after half of an exchange may take it back, again and again.
+    /// Splits the moves into batches. Small moves come first, so that brokers are relieved early. A move that would
+    /// overload a broker lets the moves of other brokers go first. Moves that copy nothing come last, so that preferred
+    /// leaders change only when the data is in place. They form one batch of any size, because leaders are swapped in
+    /// pairs, and a plan that is recomputed after half of a swap could undo it repeatedly.
     /// </summary>
-    /// <returns>Every move exactly once.</returns>
-    public static ImmutableArray<MoveBatch> Of(ImmutableArray<PartitionMove> moves, BatchLimits limits)
+    /// <returns>Batches that contain every move exactly once.</returns>
+    public static ImmutableArray<MoveBatch> Split(ImmutableArray<PartitionMove> moves, BatchLimits limits)
     {
         var batches = ImmutableArray.CreateBuilder<MoveBatch>();
-        var waiting = moves.OrderBy(move => move.Added.IsEmpty).ThenBy(move => move.Bytes).ThenBy(move => move.Topic, StringComparer.Ordinal).ThenBy(move => move.Partition).ToList();
-        while (waiting.Count > 0)
-            batches.Add(Take(waiting, limits));
+        var pending = moves
+            .OrderBy(move => move.Added.IsEmpty)
+            .ThenBy(move => move.Bytes)
+            .ThenBy(move => move.Topic, StringComparer.Ordinal)
+            .ThenBy(move => move.Partition)
+            .ToList();
+        while (pending.Count > 0)
+            batches.Add(TakeBatch(pending, limits));
         return batches.ToImmutable();
     }
 
-    private static MoveBatch Take(List<PartitionMove> waiting, BatchLimits limits)
+    private static MoveBatch TakeBatch(List<PartitionMove> pending, BatchLimits limits)
     {
-        var taken = ImmutableArray.CreateBuilder<PartitionMove>();
+        var batch = ImmutableArray.CreateBuilder<PartitionMove>();
         var inFlight = new Dictionary<int, long>();
-        var isCopying = !waiting[0].Added.IsEmpty;
-        var most = isCopying ? Math.Max(1, limits.Moves) : int.MaxValue;
-        waiting.RemoveAll(move =>
+        var isCopying = !pending[0].Added.IsEmpty;
+        var maxMoves = isCopying ? Math.Max(1, limits.Moves) : int.MaxValue;
+        pending.RemoveAll(move =>
         {
-            if (taken.Count >= most || move.Added.IsEmpty == isCopying || !Fits(move, inFlight, limits))
+            if (batch.Count >= maxMoves || move.Added.IsEmpty == isCopying || !Fits(move, inFlight, limits))
                 return false;
-            foreach (var (broker, bytes) in Load(move))
+            foreach (var (broker, bytes) in TransferLoad(move))
                 inFlight[broker] = inFlight.GetValueOrDefault(broker) + bytes;
-            taken.Add(move);
+            batch.Add(move);
             return true;
         });
-        return new MoveBatch(taken.ToImmutable());
+        return new MoveBatch(batch.ToImmutable());
     }
 
-    /// <summary>A move that alone is more than the limit goes where its brokers have nothing else to copy.</summary>
+    /// <summary>
+    /// Returns whether the move fits into the batch. A move that exceeds the limit by itself fits if its brokers have
+    /// nothing else to copy.
+    /// </summary>
     private static bool Fits(PartitionMove move, Dictionary<int, long> inFlight, BatchLimits limits) =>
-        Load(move).All(load => inFlight.GetValueOrDefault(load.Broker) is var bytes && (bytes == 0 || bytes + load.Bytes <= limits.BytesPerBroker));
+        TransferLoad(move)
+            .All(load =>
+                inFlight.GetValueOrDefault(load.Broker) is var bytes
+                && (bytes == 0 || bytes + load.Bytes <= limits.BytesPerBroker)
+            );
 
-    /// <summary>The leader sends to each new replica.</summary>
-    private static IEnumerable<(int Broker, long Bytes)> Load(PartitionMove move) => move.Added.IsEmpty
-        ? []
-        : move.Added.Select(broker => (broker, move.Bytes / move.Added.Length)).Prepend((move.From[0], move.Bytes));
+    /// <summary>
+    /// Returns the bytes that each broker transfers for a move. The leader sends the data to each new replica.
+    /// </summary>
+    private static IEnumerable<(int Broker, long Bytes)> TransferLoad(PartitionMove move) =>
+        move.Added.IsEmpty
+            ? []
+            : move.Added.Select(broker => (broker, move.Bytes / move.Added.Length)).Prepend((move.From[0], move.Bytes));
 }
 
-/// <summary>How much may be under way at once. Immutable.</summary>
-/// <param name="Moves">Partitions that one batch copies, 1 or more.</param>
-/// <param name="BytesPerBroker">That one broker sends or receives within one batch. A single larger move is still made, alone on its brokers.</param>
+/// <summary>The limits on concurrent moves. Immutable.</summary>
+/// <param name="Moves">The maximum number of partitions that one batch copies, 1 or more.</param>
+/// <param name="BytesPerBroker">
+/// The maximum number of bytes that one broker sends or receives in one batch. A single larger move still runs, alone
+/// on its brokers.
+/// </param>
 public sealed record BatchLimits(int Moves, long BytesPerBroker);
 
-/// <summary>Moves that are under way at once. Immutable.</summary>
-/// <param name="Moves">Never empty; either all copy something or none does.</param>
+/// <summary>The moves that run concurrently. Immutable.</summary>
+/// <param name="Moves">Never empty. Either all moves copy data or none does.</param>
 public sealed record MoveBatch(ImmutableArray<PartitionMove> Moves)
 {
     public long Bytes => Moves.Sum(move => move.Bytes);
 
-    /// <summary>The moves that have begun when Kafka was asked for all and found these faults.</summary>
-    public ImmutableArray<PartitionMove> Without(ImmutableArray<PartitionFault> faults) =>
-        [.. Moves.ExceptBy(faults.Select(fault => fault.Partition), move => new PartitionId(move.Topic, move.Partition))];
+    /// <summary>Returns the moves that started, given the errors that Kafka returned for the batch.</summary>
+    public ImmutableArray<PartitionMove> ExceptFailed(ImmutableArray<PartitionError> errors) =>
+        [
+            .. Moves.ExceptBy(errors.Select(error => error.Partition), move => new PartitionId(
+                move.Topic,
+                move.Partition
+            )),
+        ];
 }

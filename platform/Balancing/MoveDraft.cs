@@ -1,34 +1,35 @@
 namespace GitOpsKafka.Platform.Balancing;
 
-/// <summary>A plan in the making: what the goals work on. For one thread.</summary>
+/// <summary>The mutable plan that the goals work on. Not thread-safe.</summary>
 internal sealed class MoveDraft
 {
-    private readonly Dictionary<(int Partition, int Home), string> _departures = [];
-    private readonly Dictionary<int, (int Before, string Reason)> _reorders = [];
+    private readonly Dictionary<(int Partition, int Home), string> _moveReasons = [];
+    private readonly Dictionary<int, (int Before, string Reason)> _leaderChanges = [];
     private readonly int[] _topicReplicas;
     private readonly int[] _topicPartitions;
-    private readonly double _replicas;
-    private readonly double _bytes;
+    private readonly double _totalReplicas;
+    private readonly double _totalBytes;
     private readonly bool _isRebalance;
     private readonly bool _mayCopy;
 
     public MoveDraft(Placement placement, BalanceRequest request, BalanceTolerance tolerance)
     {
         Index = new PlacementIndex(placement, request);
-        Start = new Assignment(Index);
-        Now = new Assignment(Index);
-        Shares = ReplicaShares.Of(Index);
-        Replicas = Index.Origin.Sum(replicas => replicas.Length);
+        Initial = new Assignment(Index);
+        Current = new Assignment(Index);
+        Shares = ReplicaShares.Compute(Index);
+        ReplicaCount = Index.OriginalReplicas.Sum(replicas => replicas.Length);
         Tolerance = tolerance;
-        _replicas = Shares.Sum();
+        _totalReplicas = Shares.Sum();
         _topicReplicas = new int[Index.Topics.Length];
         _topicPartitions = new int[Index.Topics.Length];
         for (var partition = 0; partition < Index.Partitions.Length; partition++)
         {
-            var replicas = Index.Origin[partition].Count(Index.IsShared);
+            var replicas = Index.OriginalReplicas[partition].Count(Index.CountsTowardShares);
             _topicReplicas[Index.Topic[partition]] += replicas;
-            _topicPartitions[Index.Topic[partition]] += Index.Origin[partition] is [var leader, ..] && Index.IsShared(leader) ? 1 : 0;
-            _bytes += (double)Index.Bytes[partition] * replicas;
+            _topicPartitions[Index.Topic[partition]] +=
+                Index.OriginalReplicas[partition] is [var leader, ..] && Index.CountsTowardShares(leader) ? 1 : 0;
+            _totalBytes += (double)Index.Bytes[partition] * replicas;
         }
 
         _isRebalance = request.IsRebalance;
@@ -37,118 +38,177 @@ internal sealed class MoveDraft
 
     public PlacementIndex Index { get; }
 
-    /// <summary>As it is; never changed.</summary>
-    public Assignment Start { get; }
+    /// <summary>The assignment before any move. It never changes.</summary>
+    public Assignment Initial { get; }
 
-    /// <summary>As it will be.</summary>
-    public Assignment Now { get; }
+    /// <summary>The assignment after the moves that are planned so far.</summary>
+    public Assignment Current { get; }
 
-    /// <summary>Of all partitions together.</summary>
-    public int Replicas { get; }
+    /// <summary>The total number of replicas of all partitions.</summary>
+    public int ReplicaCount { get; }
 
-    /// <summary>Replicas that each broker should hold.</summary>
+    /// <summary>The number of replicas that each broker should hold.</summary>
     public double[] Shares { get; }
 
     public BalanceTolerance Tolerance { get; }
 
-    /// <summary>What is asked for is done to the end; what nobody asked for is left alone within tolerance.</summary>
-    /// <param name="value">Of each broker.</param>
-    /// <param name="share">What each broker should have.</param>
-    /// <param name="least">A distance that is always tolerated.</param>
-    public bool IsDue(Func<int, double> value, Func<int, double> share, double tolerance, double least) =>
-        !_isRebalance || Index.Open.Any(broker => Math.Abs(value(broker) - share(broker)) > Math.Max(least, tolerance * share(broker)));
+    /// <summary>
+    /// Returns whether a goal must act. A request to drain or fill brokers is always completed. A rebalance acts only
+    /// if a broker is outside the tolerance.
+    /// </summary>
+    /// <param name="value">Returns the current value of a broker.</param>
+    /// <param name="share">Returns the desired value of a broker.</param>
+    /// <param name="minDeviation">The deviation that is always tolerated.</param>
+    public bool NeedsBalancing(
+        Func<int, double> value,
+        Func<int, double> share,
+        double tolerance,
+        double minDeviation
+    ) =>
+        !_isRebalance
+        || Index.EligibleBrokers.Any(broker =>
+            Math.Abs(value(broker) - share(broker)) > Math.Max(minDeviation, tolerance * share(broker))
+        );
 
-    /// <summary>Replicas of a topic that a broker should hold.</summary>
-    public double TopicShare(int topic, int broker) => _topicReplicas[topic] * Shares[broker] / _replicas;
+    /// <summary>Returns the number of replicas of a topic that a broker should hold.</summary>
+    public double TopicShare(int topic, int broker) => _topicReplicas[topic] * Shares[broker] / _totalReplicas;
 
-    /// <summary>Partitions of a topic that a broker should lead.</summary>
-    public double TopicLeaderShare(int topic) => (double)_topicPartitions[topic] / Index.Open.Length;
+    /// <summary>Returns the number of partitions of a topic that each broker should lead.</summary>
+    public double TopicLeaderShare(int topic) => (double)_topicPartitions[topic] / Index.EligibleBrokers.Length;
 
-    /// <summary>Partitions that a broker should lead.</summary>
-    public double LeaderShare => (double)Index.Open.Sum(broker => Now.Leaders[broker]) / Index.Open.Length;
+    /// <summary>The number of partitions that each broker should lead.</summary>
+    public double LeaderShare =>
+        (double)Index.EligibleBrokers.Sum(broker => Current.Leaders[broker]) / Index.EligibleBrokers.Length;
 
-    /// <summary>Bytes per second that a broker should serve.</summary>
-    public double RateShare => (double)Index.Open.Sum(broker => Now.Rate[broker]) / Index.Open.Length;
+    /// <summary>The bytes per second that each broker should serve.</summary>
+    public double RateShare =>
+        (double)Index.EligibleBrokers.Sum(broker => Current.Rate[broker]) / Index.EligibleBrokers.Length;
 
-    /// <summary>Bytes that a broker should hold: as many as go with its share of replicas.</summary>
-    public double ByteShare(int broker) => _bytes * Shares[broker] / _replicas;
+    /// <summary>Returns the bytes that a broker should hold, in proportion to its share of the replicas.</summary>
+    public double ByteShare(int broker) => _totalBytes * Shares[broker] / _totalReplicas;
 
-    /// <summary>Bytes that a broker holds beyond its share; negative when it lacks some.</summary>
-    public double ByteSurplus(int broker) => Now.Bytes[broker] - ByteShare(broker);
+    /// <summary>
+    /// Returns the bytes that a broker holds above its share. The result is negative if the broker is below its share.
+    /// </summary>
+    public double ByteSurplus(int broker) => Current.Bytes[broker] - ByteShare(broker);
 
-    /// <summary>Whether that many replicas, or leaders, of one topic are more than a broker's share and what is tolerated.</summary>
-    public bool IsCrowded(int count, double share) => count > Math.Ceiling(share - 1e-6) + Math.Max(1, Tolerance.Counts * share);
+    /// <summary>
+    /// Returns whether a count of one topic's replicas or leaders exceeds a broker's share plus the tolerance.
+    /// </summary>
+    public bool ExceedsTopicShare(int count, double share) =>
+        count > Math.Ceiling(share - 1e-6) + Math.Max(1, Tolerance.Counts * share);
 
-    /// <summary>How many replicas a broker holds beyond its share; negative when it lacks some.</summary>
-    public double Surplus(int broker) => Now.Count(broker) - Shares[broker];
+    /// <summary>
+    /// Returns the number of replicas that a broker holds above its share. The result is negative if the broker is
+    /// below its share.
+    /// </summary>
+    public double ReplicaSurplus(int broker) => Current.ReplicaCount(broker) - Shares[broker];
 
-    /// <summary>Whether counts of replicas stay as even as they are when one more goes from the one to the other.</summary>
-    public bool MayHoldMore(int from, int to) => Surplus(from) - Surplus(to) > 1 - 1e-6;
+    /// <summary>
+    /// Returns whether one replica can move between the brokers without making the replica counts less even.
+    /// </summary>
+    public bool CanTransferReplica(int from, int to) => ReplicaSurplus(from) - ReplicaSurplus(to) > 1 - 1e-6;
 
-    /// <summary>Whether a soft goal may move this replica. While brokers are drained only, it may but send elsewhere what moves anyway.</summary>
-    public bool MayMove(int partition, int from, int to, bool isDue) =>
-        ((isDue && _mayCopy) || Now.Copies(partition, from, to) <= 0) && Receives(partition, to) && Now.Fits(partition, from, to);
+    /// <summary>
+    /// Returns whether a soft goal may move this replica. If the request only drains brokers, a soft goal may only
+    /// redirect replicas that move anyway.
+    /// </summary>
+    public bool CanMove(int partition, int from, int to, bool isDue) =>
+        ((isDue && _mayCopy) || Current.AddedCopies(partition, from, to) <= 0)
+        && CanReceive(partition, to)
+        && Current.CanMove(partition, from, to);
 
-    /// <summary>Replicas on a broker that a soft goal may exchange for others. While brokers are filled or drained only what moves anyway: no exchange copies more.</summary>
-    public List<int> Exchangeable(int broker, bool isDue) =>
-        isDue && _isRebalance ? [.. Now.Hosted(broker)] : [.. Now.Hosted(broker).Where(partition => !Now.IsHome(partition, broker))];
+    /// <summary>
+    /// Returns the replicas on a broker that a soft goal may swap. If the request fills or drains brokers, these are
+    /// only the replicas that move anyway, so that a swap adds no copies.
+    /// </summary>
+    public List<int> ExchangeablePartitions(int broker, bool isDue) =>
+        isDue && _isRebalance
+            ? [.. Current.PartitionsOn(broker)]
+            : [.. Current.PartitionsOn(broker).Where(partition => !Current.IsOriginalBroker(partition, broker))];
 
-    /// <summary>Whether an exchangeable replica may go to the other's broker.</summary>
-    public bool MayExchange(int partition, int from, int to) => Receives(partition, to) && Now.Fits(partition, from, to);
+    /// <summary>Returns whether a swappable replica may move to the other broker.</summary>
+    public bool CanExchange(int partition, int from, int to) =>
+        CanReceive(partition, to) && Current.CanMove(partition, from, to);
 
-    /// <param name="reason">Not what is told when another replica of the partition comes home instead: that one's reason holds for both.</param>
+    /// <param name="reason">
+    /// The reason for the move. It is ignored if the replica moves to a broker that another replica of the partition
+    /// has left: the reason of that earlier move then applies to both.
+    /// </param>
     public void Move(int partition, int from, int to, string reason)
     {
-        if (Now.IsHome(partition, from))
-            _departures[(partition, from)] = Now.IsHome(partition, to) && _departures.Remove((partition, to), out var earlier) ? earlier : reason;
-        Now.Move(partition, from, to);
+        if (Current.IsOriginalBroker(partition, from))
+            _moveReasons[(partition, from)] =
+                Current.IsOriginalBroker(partition, to) && _moveReasons.Remove((partition, to), out var earlier)
+                    ? earlier
+                    : reason;
+        Current.Move(partition, from, to);
     }
 
-    public void Lead(int partition, int broker, string reason)
+    public void SetLeader(int partition, int broker, string reason)
     {
-        var before = _reorders.TryGetValue(partition, out var earlier) ? earlier.Before : Now.Replicas(partition)[0];
-        _reorders[partition] = (before, reason);
-        Now.Lead(partition, broker);
+        var before = _leaderChanges.TryGetValue(partition, out var earlier)
+            ? earlier.Before
+            : Current.Replicas(partition)[0];
+        _leaderChanges[partition] = (before, reason);
+        Current.SetLeader(partition, broker);
     }
 
-    /// <summary>A preferred leader that stays, leads: replicas that come and go may have taken its place.</summary>
-    public void KeepLeaders()
+    /// <summary>
+    /// Restores each preferred leader that keeps its replica, because moves may have put another replica in the first
+    /// position.
+    /// </summary>
+    public void RestoreOriginalLeaders()
     {
         for (var partition = 0; partition < Index.Partitions.Length; partition++)
         {
-            if (Index.Origin[partition] is [var leader, ..] && Now.Replicas(partition)[0] != leader && Now.Holds(partition, leader) && !_reorders.ContainsKey(partition))
-                Now.Lead(partition, leader);
+            if (
+                Index.OriginalReplicas[partition] is [var leader, ..]
+                && Current.Replicas(partition)[0] != leader
+                && Current.HasReplica(partition, leader)
+                && !_leaderChanges.ContainsKey(partition)
+            )
+                Current.SetLeader(partition, leader);
         }
     }
 
-    /// <summary>Every partition whose replicas or leader are not what they were.</summary>
-    public IEnumerable<PartitionMove> Moves() => Enumerable.Range(0, Index.Partitions.Length).Select(ToMove).OfType<PartitionMove>();
+    /// <summary>Returns a move for every partition whose replicas or preferred leader changed.</summary>
+    public IEnumerable<PartitionMove> Moves() =>
+        Enumerable.Range(0, Index.Partitions.Length).Select(ToMove).OfType<PartitionMove>();
 
-    private bool Receives(int partition, int to) => Index.IsFilled[to] || Now.IsHome(partition, to);
+    private bool CanReceive(int partition, int to) => Index.IsFillTarget[to] || Current.IsOriginalBroker(partition, to);
 
     private PartitionMove? ToMove(int partition)
     {
-        var from = Index.Origin[partition];
-        var to = InOrder(from, Now.Replicas(partition));
+        var from = Index.OriginalReplicas[partition];
+        var to = PreserveOrder(from, Current.Replicas(partition));
         if (to.AsSpan().SequenceEqual(from))
             return null;
-        var reasons = from.Except(to).Select(home => _departures[(partition, home)]);
-        if (_reorders.TryGetValue(partition, out var reorder) && reorder.Before != to[0])
-            reasons = reasons.Append(reorder.Reason);
+        var reasons = from.Except(to).Select(originalBroker => _moveReasons[(partition, originalBroker)]);
+        if (_leaderChanges.TryGetValue(partition, out var leaderChange) && leaderChange.Before != to[0])
+            reasons = reasons.Append(leaderChange.Reason);
         var placed = Index.Partitions[partition];
         return new PartitionMove(
-            placed.Topic, placed.Id, placed.Replicas, [.. to.Select(broker => Index.BrokerIds[broker])],
-            Index.Bytes[partition] * to.Except(from).Count(), string.Join("; ", reasons.Distinct(StringComparer.Ordinal)));
+            placed.Topic,
+            placed.Id,
+            placed.Replicas,
+            [.. to.Select(broker => Index.BrokerIds[broker])],
+            Index.Bytes[partition] * to.Except(from).Count(),
+            string.Join("; ", reasons.Distinct(StringComparer.Ordinal))
+        );
     }
 
-    /// <summary>Only the first place means something; the others are as they were, and what is new fills the gaps.</summary>
-    private static int[] InOrder(int[] from, ReadOnlySpan<int> to)
+    /// <summary>
+    /// Orders the new replica list. Only the first position has a meaning, so the other replicas keep their positions
+    /// and new replicas fill the gaps.
+    /// </summary>
+    private static int[] PreserveOrder(int[] from, ReadOnlySpan<int> to)
     {
         if (to.IsEmpty)
             return [];
         var leader = to[0];
-        var rest = new Queue<int>(to.ToArray().Where(broker => broker != leader && !from.AsSpan(1).Contains(broker)));
+        var added = new Queue<int>(to.ToArray().Where(broker => broker != leader && !from.AsSpan(1).Contains(broker)));
         int[] kept = [.. to.ToArray().Where(broker => broker != leader)];
-        return [leader, .. from.Skip(1).Select(broker => kept.Contains(broker) ? broker : rest.Dequeue())];
+        return [leader, .. from.Skip(1).Select(broker => kept.Contains(broker) ? broker : added.Dequeue())];
     }
 }

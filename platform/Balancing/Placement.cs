@@ -2,38 +2,60 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Platform.Balancing;
 
-/// <summary>Where the replicas of a Kafka cluster live. Order means nothing. Immutable.</summary>
+/// <summary>
+/// The placement of the replicas in a Kafka cluster. The order of the lists is irrelevant. Immutable.
+/// </summary>
 /// <param name="Brokers">
-/// Brokers that can hold replicas, each id once. A replica on a broker that is not among them stays where it is, and is nobody's share.
+/// The brokers that can hold replicas, with unique IDs. A replica on any other broker stays there and counts toward no
+/// broker's share.
 /// </param>
-/// <param name="Partitions">All partitions of all topics, internal ones too, each once.</param>
+/// <param name="Partitions">Every partition of every topic exactly once, including internal topics.</param>
 public sealed record Placement(ImmutableArray<PlacementBroker> Brokers, ImmutableArray<PlacedPartition> Partitions)
 {
-    /// <summary>The placement once all moves are done.</summary>
+    /// <summary>Returns the placement after all moves of the plan are complete.</summary>
     public Placement After(MovePlan plan)
     {
         var moved = plan.Moves.ToDictionary(move => (move.Topic, move.Partition), move => move.To);
-        return this with { Partitions = [.. Partitions.Select(partition => moved.TryGetValue((partition.Topic, partition.Id), out var to) ? partition with { Replicas = to } : partition)] };
+        return this with
+        {
+            Partitions =
+            [
+                .. Partitions.Select(partition =>
+                    moved.TryGetValue((partition.Topic, partition.Id), out var to)
+                        ? partition with
+                        {
+                            Replicas = to,
+                        }
+                        : partition
+                ),
+            ],
+        };
     }
 }
 
 /// <summary>A broker that can hold replicas. Immutable.</summary>
-/// <param name="Rack"><c>broker.rack</c>. All brokers that have none count as one rack, as where Kafka itself places replicas.</param>
+/// <param name="Rack">
+/// The value of <c>broker.rack</c>. All brokers without a rack count as one rack, as in Kafka's own replica placement.
+/// </param>
 public sealed record PlacementBroker(int Id, string? Rack)
 {
-    /// <summary>Bytes that replicas may take in all its log directories together; null for no limit. What shall stay free is taken off by the caller.</summary>
+    /// <summary>
+    /// The bytes that replicas may use across all log directories, or null for no limit. The caller subtracts any space
+    /// that must stay free.
+    /// </summary>
     public long? Capacity { get; init; }
 }
 
-/// <summary>A partition and where its replicas are. Immutable.</summary>
+/// <summary>A partition and the brokers that hold its replicas. Immutable.</summary>
 /// <param name="Replicas">
-/// Broker ids, each once; the first is the preferred leader. Of a partition that is being reassigned: the replicas that it shall have.
+/// The unique broker IDs, with the preferred leader first. For a partition that is being reassigned, these are the
+/// target replicas.
 /// </param>
 public sealed record PlacedPartition(string Topic, int Id, ImmutableArray<int> Replicas)
 {
-    /// <summary>Of one replica; null when not known, which counts as nothing.</summary>
+    /// <summary>The size of one replica. Null means unknown and counts as 0.</summary>
     public long? Bytes { get; init; }
 
-    /// <summary>What clients write to its leader; null when not known, which counts as nothing.</summary>
+    /// <summary>The rate at which clients write to the leader. Null means unknown and counts as 0.</summary>
     public long? BytesPerSecond { get; init; }
 }

@@ -2,43 +2,71 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Platform.Balancing;
 
-/// <summary>Finds two partitions that exchange their leaders so that what both brokers serve comes nearer to their share.</summary>
+/// <summary>
+/// Finds two partitions whose leaders can be swapped so that the write rates of both brokers get closer to their share.
+/// </summary>
 internal static class RateExchange
 {
-    /// <summary>Of what one broker serves more than the other, at most so much goes: a partition that is too much for any broker would else go to and fro with each rebalance.</summary>
-    private const double MostOfDifference = 0.9;
+    /// <summary>
+    /// The largest fraction of the rate difference between two brokers that one swap may transfer. Otherwise a
+    /// partition that overloads any broker would move back and forth with each rebalance.
+    /// </summary>
+    private const double MaxDifferenceFraction = 0.9;
 
-    /// <param name="from">Serves more than its share.</param>
-    /// <param name="to">Serves less.</param>
-    /// <param name="wanted">Bytes per second that should go from the one to the other; no less than the least.</param>
-    /// <param name="least">Bytes per second that must go; more than 0.</param>
-    /// <returns>Those whose difference is nearest to what is wanted; null when no exchange brings the brokers that much nearer to each other.</returns>
-    public static (int Fast, int Slow)? Find(MoveDraft draft, int from, int to, double wanted, double least)
+    /// <param name="from">A broker that serves more than its share.</param>
+    /// <param name="to">A broker that serves less than its share.</param>
+    /// <param name="targetRate">
+    /// The bytes per second that should move between the brokers, at least <paramref name="minGain"/>.
+    /// </param>
+    /// <param name="minGain">The bytes per second that must move, greater than 0.</param>
+    /// <returns>
+    /// The two partitions whose rate difference is closest to the target, or null if no swap achieves the minimum gain.
+    /// </returns>
+    public static (int Fast, int Slow)? Find(MoveDraft draft, int from, int to, double targetRate, double minGain)
     {
         var (rates, topics) = (draft.Index.Rate, draft.Index.Topic);
-        var most = MostOfDifference * (draft.Now.Rate[from] - draft.Now.Rate[to]);
-        int[] slow = [.. LeaderExchange.Led(draft, to, from).OrderBy(partition => rates[partition]).ThenBy(partition => partition)];
-        int[] free = [.. slow.Where(partition => !LeaderExchange.WouldCrowd(draft, partition, from))];
-        // Brokers that exchange partitions of one topic lead as many of it as before.
-        var byTopic = slow.GroupBy(partition => topics[partition]).ToDictionary(topic => topic.Key, topic => topic.ToArray());
-        (double Misfit, int Fast, int Slow) best = (double.MaxValue, 0, 0);
-        foreach (var fast in LeaderExchange.Led(draft, from, to))
+        var maxGain = MaxDifferenceFraction * (draft.Current.Rate[from] - draft.Current.Rate[to]);
+        int[] slow =
+        [
+            .. LeaderExchange
+                .TransferablePartitions(draft, to, from)
+                .OrderBy(partition => rates[partition])
+                .ThenBy(partition => partition),
+        ];
+        int[] unconstrained =
+        [
+            .. slow.Where(partition => !LeaderExchange.WouldExceedTopicShare(draft, partition, from)),
+        ];
+        // Swapping two partitions of the same topic does not change either broker's leader count for that topic.
+        var byTopic = slow.GroupBy(partition => topics[partition])
+            .ToDictionary(topic => topic.Key, topic => topic.ToArray());
+        (double Deviation, int Fast, int Slow) best = (double.MaxValue, 0, 0);
+        foreach (var fast in LeaderExchange.TransferablePartitions(draft, from, to))
         {
-            var ideal = rates[fast] - wanted;
-            int[] others = LeaderExchange.WouldCrowd(draft, fast, to) ? [] : Nearest(free, rates, ideal);
+            var ideal = rates[fast] - targetRate;
+            int[] others = LeaderExchange.WouldExceedTopicShare(draft, fast, to)
+                ? []
+                : Nearest(unconstrained, rates, ideal);
             foreach (var other in others.Concat(Nearest(byTopic.GetValueOrDefault(topics[fast], []), rates, ideal)))
             {
                 var gain = rates[fast] - rates[other];
-                if (gain >= least && gain <= most && (Math.Abs(gain - wanted), fast, other) is var pair && pair.CompareTo(best) < 0)
+                if (
+                    gain >= minGain
+                    && gain <= maxGain
+                    && (Math.Abs(gain - targetRate), fast, other) is var pair
+                    && pair.CompareTo(best) < 0
+                )
                     best = pair;
             }
         }
 
-        return best.Misfit < double.MaxValue ? (best.Fast, best.Slow) : null;
+        return best.Deviation < double.MaxValue ? (best.Fast, best.Slow) : null;
     }
 
-    /// <summary>The next on either side of a rate: where these two do not serve, no other does.</summary>
-    /// <param name="sorted">By rate.</param>
+    /// <summary>
+    /// Returns the closest partition on each side of a rate. If neither of the two is suitable, no other partition is.
+    /// </summary>
+    /// <param name="sorted">The partitions, sorted by rate.</param>
     private static int[] Nearest(int[] sorted, ImmutableArray<long> rates, double rate)
     {
         var (low, high) = (0, sorted.Length);

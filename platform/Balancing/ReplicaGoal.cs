@@ -1,39 +1,58 @@
 namespace GitOpsKafka.Platform.Balancing;
 
-/// <summary>Every broker holds its share of replicas. Each move goes from one above its share to one below: none is wasted.</summary>
+/// <summary>
+/// Gives every broker its share of the replicas. Each move goes from a broker above its share to one below, so no move
+/// is wasted.
+/// </summary>
 internal static class ReplicaGoal
 {
-    // Shares are quotients; counts are whole.
-    private const double Rounding = 1e-6;
+    // Absorbs rounding errors, because shares are fractions and counts are integers.
+    private const double Epsilon = 1e-6;
 
-    /// <returns>Whether anything moved.</returns>
+    /// <returns>Whether any replica moved.</returns>
     public static bool Improve(MoveDraft draft)
     {
-        var isDue = draft.IsDue(broker => draft.Now.Count(broker), broker => draft.Shares[broker], draft.Tolerance.Counts, least: 1);
-        var stuck = new HashSet<(int, int)>();
+        var isDue = draft.NeedsBalancing(
+            broker => draft.Current.ReplicaCount(broker),
+            broker => draft.Shares[broker],
+            draft.Tolerance.Counts,
+            minDeviation: 1
+        );
+        var exhaustedPairs = new HashSet<(int, int)>();
         var moved = false;
-        while (Step(draft, isDue, stuck))
+        while (TryImproveOnce(draft, isDue, exhaustedPairs))
             moved = true;
         return moved;
     }
 
-    private static bool Step(MoveDraft draft, bool isDue, HashSet<(int From, int To)> stuck)
+    private static bool TryImproveOnce(MoveDraft draft, bool isDue, HashSet<(int From, int To)> exhaustedPairs)
     {
-        var above = draft.Index.Open.Where(broker => draft.Surplus(broker) > Rounding).OrderByDescending(draft.Surplus).ThenBy(broker => broker);
-        var below = draft.Index.Open.Where(broker => draft.Surplus(broker) < -Rounding).OrderBy(draft.Surplus).ThenBy(broker => broker).ToList();
-        foreach (var from in above)
+        var overloaded = draft
+            .Index.EligibleBrokers.Where(broker => draft.ReplicaSurplus(broker) > Epsilon)
+            .OrderByDescending(draft.ReplicaSurplus)
+            .ThenBy(broker => broker);
+        var underloaded = draft
+            .Index.EligibleBrokers.Where(broker => draft.ReplicaSurplus(broker) < -Epsilon)
+            .OrderBy(draft.ReplicaSurplus)
+            .ThenBy(broker => broker)
+            .ToList();
+        foreach (var from in overloaded)
         {
-            foreach (var to in below.TakeWhile(to => draft.Surplus(from) - draft.Surplus(to) > 1 + Rounding))
+            foreach (
+                var to in underloaded.TakeWhile(to =>
+                    draft.ReplicaSurplus(from) - draft.ReplicaSurplus(to) > 1 + Epsilon
+                )
+            )
             {
-                if (stuck.Contains((from, to)))
+                if (exhaustedPairs.Contains((from, to)))
                     continue;
-                if (Best(draft, from, to, isDue) is { } partition)
+                if (ChoosePartition(draft, from, to, isDue) is { } partition)
                 {
-                    draft.Move(partition, from, to, Reasons.Replicas(draft, from, to));
+                    draft.Move(partition, from, to, MoveReasons.Replicas(draft, from, to));
                     return true;
                 }
 
-                stuck.Add((from, to));
+                exhaustedPairs.Add((from, to));
             }
         }
 
@@ -41,31 +60,42 @@ internal static class ReplicaGoal
     }
 
     /// <summary>
-    /// What need not be copied comes first, then what spreads its topic, then what brings the bytes of both brokers nearest to theirs.
+    /// Chooses the replica to move. It prefers a replica that needs no additional copy, then one that spreads its
+    /// topic, then one that brings the disk usage of both brokers closest to their shares.
     /// </summary>
-    private static int? Best(MoveDraft draft, int from, int to, bool isDue)
+    private static int? ChoosePartition(MoveDraft draft, int from, int to, bool isDue)
     {
-        var wanted = WantedBytes(draft, from, to);
+        var targetBytes = TargetReplicaSize(draft, from, to);
         (int Order, double Misfit, int Partition)? best = null;
-        foreach (var partition in draft.Now.Hosted(from))
+        foreach (var partition in draft.Current.PartitionsOn(from))
         {
             var topic = draft.Index.Topic[partition];
-            var crowding = 2 - Math.Clamp(draft.Now.TopicReplicas(topic, from) - draft.Now.TopicReplicas(topic, to), 0, 2);
-            var rank = (Order: (3 * draft.Now.Copies(partition, from, to)) + crowding, Misfit: Math.Abs(draft.Index.Bytes[partition] - wanted), partition);
-            if (best is { } known && (rank.Order > known.Order || (rank.Order == known.Order && rank.CompareTo(known) > 0)))
+            var crowding =
+                2 - Math.Clamp(draft.Current.TopicReplicas(topic, from) - draft.Current.TopicReplicas(topic, to), 0, 2);
+            var rank = (
+                Order: (3 * draft.Current.AddedCopies(partition, from, to)) + crowding,
+                Misfit: Math.Abs(draft.Index.Bytes[partition] - targetBytes),
+                partition
+            );
+            if (
+                best is { } bestSoFar
+                && (rank.Order > bestSoFar.Order || (rank.Order == bestSoFar.Order && rank.CompareTo(bestSoFar) > 0))
+            )
                 continue;
-            if (draft.MayMove(partition, from, to, isDue))
+            if (draft.CanMove(partition, from, to, isDue))
                 best = rank;
         }
 
         return best?.Partition;
     }
 
-    /// <summary>What each replica must be large, on average, so that the bytes above and below the shares go with the replicas.</summary>
-    private static double WantedBytes(MoveDraft draft, int from, int to)
+    /// <summary>
+    /// Returns the average replica size at which balancing the replica counts also balances the bytes.
+    /// </summary>
+    private static double TargetReplicaSize(MoveDraft draft, int from, int to)
     {
-        var give = draft.ByteSurplus(from) / Math.Max(1, draft.Surplus(from));
-        var take = -draft.ByteSurplus(to) / Math.Max(1, -draft.Surplus(to));
-        return (give + take) / 2;
+        var excessPerReplica = draft.ByteSurplus(from) / Math.Max(1, draft.ReplicaSurplus(from));
+        var deficitPerReplica = -draft.ByteSurplus(to) / Math.Max(1, -draft.ReplicaSurplus(to));
+        return (excessPerReplica + deficitPerReplica) / 2;
     }
 }

@@ -1,46 +1,58 @@
 namespace GitOpsKafka.Platform.Balancing;
 
 /// <summary>
-/// How many replicas each broker should hold: as many as the others, as far as racks allow. Where every partition needs a replica in
-/// each rack, a rack of one broker holds as much as a rack of five.
+/// Computes how many replicas each broker should hold: the same number as the others, as far as the racks allow. If
+/// every partition needs a replica in each rack, a rack with one broker holds as many replicas as a rack with five.
 /// </summary>
 internal static class ReplicaShares
 {
-    /// <summary>By broker; 0 for those that may hold nothing.</summary>
-    public static double[] Of(PlacementIndex index)
+    /// <summary>Returns the share of each broker, which is 0 for a broker that may hold no replicas.</summary>
+    public static double[] Compute(PlacementIndex index)
     {
-        var racks = index.Open.GroupBy(broker => index.Rack[broker]).Select(rack => new RackShare([.. rack])).ToList();
+        var racks = index
+            .EligibleBrokers.GroupBy(broker => index.Rack[broker])
+            .Select(rack => new RackShare([.. rack]))
+            .ToList();
         var total = 0;
-        foreach (var replicas in index.Origin)
+        foreach (var replicas in index.OriginalReplicas)
         {
-            var count = replicas.Count(index.IsShared);
+            var count = replicas.Count(index.CountsTowardShares);
             total += count;
             foreach (var rack in racks)
-                rack.Bound(count, racks.Count);
+                rack.AddPartition(count, racks.Count);
         }
 
-        Fill(racks, total);
+        Distribute(racks, total);
         var shares = new double[index.BrokerIds.Length];
         foreach (var (rack, broker) in racks.SelectMany(rack => rack.Brokers.Select(broker => (rack, broker))))
             shares[broker] = rack.Share / rack.Brokers.Length;
         return shares;
     }
 
-    /// <summary>Racks that would get less than they must, or more than they can, are settled first; the others share the rest by their brokers.</summary>
-    private static void Fill(List<RackShare> racks, double rest)
+    /// <summary>
+    /// Distributes the replicas over the racks. Racks that would fall below their minimum or exceed their maximum are
+    /// settled first. The other racks divide the rest in proportion to their brokers.
+    /// </summary>
+    private static void Distribute(List<RackShare> racks, double remaining)
     {
-        var open = racks.ToList();
-        while (open.Count > 0)
+        var unsettled = racks.ToList();
+        while (unsettled.Count > 0)
         {
-            var level = rest / open.Sum(rack => rack.Brokers.Length);
-            foreach (var rack in open)
-                rack.Share = Math.Clamp(level * rack.Brokers.Length, rack.Least, rack.Most);
-            var over = open.Sum(rack => rack.Share) - rest;
-            if (Math.Abs(over) < 1e-6)
+            var perBroker = remaining / unsettled.Sum(rack => rack.Brokers.Length);
+            foreach (var rack in unsettled)
+                rack.Share = Math.Clamp(perBroker * rack.Brokers.Length, rack.Min, rack.Max);
+            var excess = unsettled.Sum(rack => rack.Share) - remaining;
+            if (Math.Abs(excess) < 1e-6)
                 return;
-            var settled = open.Where(rack => over > 0 ? rack.Share > level * rack.Brokers.Length : rack.Share < level * rack.Brokers.Length).ToList();
-            rest -= settled.Sum(rack => rack.Share);
-            open.RemoveAll(settled.Contains);
+            var settled = unsettled
+                .Where(rack =>
+                    excess > 0
+                        ? rack.Share > perBroker * rack.Brokers.Length
+                        : rack.Share < perBroker * rack.Brokers.Length
+                )
+                .ToList();
+            remaining -= settled.Sum(rack => rack.Share);
+            unsettled.RemoveAll(settled.Contains);
         }
     }
 
@@ -48,16 +60,16 @@ internal static class ReplicaShares
     {
         public int[] Brokers => brokers;
 
-        public int Least { get; private set; }
+        public int Min { get; private set; }
 
-        public int Most { get; private set; }
+        public int Max { get; private set; }
 
         public double Share { get; set; }
 
-        public void Bound(int replicas, int racks)
+        public void AddPartition(int replicas, int racks)
         {
-            Least += replicas >= racks ? 1 : 0;
-            Most += Math.Min(brokers.Length, Math.Max(Math.Min(1, replicas), replicas - racks + 1));
+            Min += replicas >= racks ? 1 : 0;
+            Max += Math.Min(brokers.Length, Math.Max(Math.Min(1, replicas), replicas - racks + 1));
         }
     }
 }

@@ -1,17 +1,23 @@
 namespace GitOpsKafka.Platform.Balancing;
 
-/// <summary>No broker holds much more of one topic than its share; counts of replicas stay as even as they are.</summary>
+/// <summary>
+/// Moves replicas so that no broker holds much more than its share of one topic. Replica counts do not become less
+/// even.
+/// </summary>
 internal static class TopicGoal
 {
-    /// <returns>Whether anything moved.</returns>
+    /// <returns>Whether any replica moved.</returns>
     public static bool Improve(MoveDraft draft)
     {
         var moved = false;
         for (var topic = 0; topic < draft.Index.Topics.Length; topic++)
         {
-            foreach (var from in draft.Index.Open)
+            foreach (var from in draft.Index.EligibleBrokers)
             {
-                while (draft.IsCrowded(draft.Now.TopicReplicas(topic, from), draft.TopicShare(topic, from)) && Step(draft, topic, from))
+                while (
+                    draft.ExceedsTopicShare(draft.Current.TopicReplicas(topic, from), draft.TopicShare(topic, from))
+                    && TryImproveOnce(draft, topic, from)
+                )
                     moved = true;
             }
         }
@@ -19,39 +25,72 @@ internal static class TopicGoal
         return moved;
     }
 
-    /// <summary>Whether one replica more would be too many of its topic.</summary>
-    public static bool WouldCrowd(MoveDraft draft, int partition, int broker) =>
-        draft.Index.Topic[partition] is var topic && draft.IsCrowded(draft.Now.TopicReplicas(topic, broker) + 1, draft.TopicShare(topic, broker));
+    /// <summary>
+    /// Returns whether one more replica of the partition's topic would exceed the broker's tolerated share.
+    /// </summary>
+    public static bool WouldExceedTopicShare(MoveDraft draft, int partition, int broker) =>
+        draft.Index.Topic[partition] is var topic
+        && draft.ExceedsTopicShare(draft.Current.TopicReplicas(topic, broker) + 1, draft.TopicShare(topic, broker));
 
-    private static bool Step(MoveDraft draft, int topic, int from)
+    private static bool TryImproveOnce(MoveDraft draft, int topic, int from)
     {
-        var mine = draft.Exchangeable(from, isDue: true).FindAll(partition => draft.Index.Topic[partition] == topic);
-        if (mine.Count == 0)
+        var candidates = draft
+            .ExchangeablePartitions(from, isDue: true)
+            .FindAll(partition => draft.Index.Topic[partition] == topic);
+        if (candidates.Count == 0)
             return false;
-        var reason = Reasons.TopicReplicas(draft, topic, from);
-        var brokers = draft.Index.Open.Where(to => !WouldCrowd(draft, mine[0], to)).OrderBy(to => draft.Now.TopicReplicas(topic, to)).ThenBy(draft.Surplus).ThenBy(to => to);
+        var reason = MoveReasons.TopicReplicas(draft, topic, from);
+        var brokers = draft
+            .Index.EligibleBrokers.Where(to => !WouldExceedTopicShare(draft, candidates[0], to))
+            .OrderBy(to => draft.Current.TopicReplicas(topic, to))
+            .ThenBy(draft.ReplicaSurplus)
+            .ThenBy(to => to);
         foreach (var to in brokers)
         {
-            if (Cheapest(draft, mine.Where(partition => draft.MayExchange(partition, from, to)), from, to) is not { } one)
+            if (
+                FindCheapest(draft, candidates.Where(partition => draft.CanExchange(partition, from, to)), from, to)
+                is not { } outgoing
+            )
                 continue;
-            var other = draft.MayHoldMore(from, to) ? null : Counterpart(draft, topic, from, to);
-            if (other is null && !draft.MayHoldMore(from, to))
+            var counterpart = draft.CanTransferReplica(from, to) ? null : FindCounterpart(draft, topic, from, to);
+            if (counterpart is null && !draft.CanTransferReplica(from, to))
                 continue;
-            draft.Move(one, from, to, reason);
-            if (other is { } back)
-                draft.Move(back, to, from, reason);
+            draft.Move(outgoing, from, to, reason);
+            if (counterpart is { } incoming)
+                draft.Move(incoming, to, from, reason);
             return true;
         }
 
         return false;
     }
 
-    /// <summary>What comes back in exchange; it must not crowd another topic instead.</summary>
-    private static int? Counterpart(MoveDraft draft, int topic, int from, int to) => Cheapest(
-        draft,
-        draft.Exchangeable(to, isDue: true).Where(partition => draft.Index.Topic[partition] != topic && !WouldCrowd(draft, partition, from) && draft.MayExchange(partition, to, from)),
-        to, from);
+    /// <summary>
+    /// Returns the replica that moves in the opposite direction. It must not push another topic over its share.
+    /// </summary>
+    private static int? FindCounterpart(MoveDraft draft, int topic, int from, int to) =>
+        FindCheapest(
+            draft,
+            draft
+                .ExchangeablePartitions(to, isDue: true)
+                .Where(partition =>
+                    draft.Index.Topic[partition] != topic
+                    && !WouldExceedTopicShare(draft, partition, from)
+                    && draft.CanExchange(partition, to, from)
+                ),
+            to,
+            from
+        );
 
-    private static int? Cheapest(MoveDraft draft, IEnumerable<int> partitions, int from, int to) =>
-        partitions.Select(partition => (Copies: draft.Now.Copies(partition, from, to), Bytes: draft.Index.Bytes[partition], Partition: (int?)partition)).Order().FirstOrDefault().Partition;
+    private static int? FindCheapest(MoveDraft draft, IEnumerable<int> partitions, int from, int to) =>
+        partitions
+            .Select(partition =>
+                (
+                    Copies: draft.Current.AddedCopies(partition, from, to),
+                    Bytes: draft.Index.Bytes[partition],
+                    Partition: (int?)partition
+                )
+            )
+            .Order()
+            .FirstOrDefault()
+            .Partition;
 }

@@ -3,25 +3,43 @@ using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Balancing;
 
-/// <summary>How fast partitions are written to, told from how their replicas grow. Pure.</summary>
+/// <summary>Estimates the write rate of each partition from the growth of its replicas. Pure.</summary>
 public static class WriteRates
 {
-    /// <summary>At least so long apart are the two looks: a shorter burst would pass for a rate.</summary>
-    public static TimeSpan Period { get; } = TimeSpan.FromSeconds(10);
+    /// <summary>
+    /// The minimum time between the two samples. Over a shorter time, a burst would be mistaken for the sustained rate.
+    /// </summary>
+    public static TimeSpan MinSampleInterval { get; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>Of what the replicas of a partition have grown by, the upper median counts: retention may have shortened one of them meanwhile, or one may catch up.</summary>
-    /// <param name="elapsed">Between the two views; more than nothing.</param>
-    /// <returns>Bytes per second, 0 or more. Without partitions that have shrunk, or that no broker tells of in both views.</returns>
-    public static ImmutableDictionary<PartitionId, long> Between(KafkaPlacementView before, KafkaPlacementView after, TimeSpan elapsed)
+    /// <summary>
+    /// Computes the rates from the upper median of the growth of each partition's replicas, because retention may have
+    /// truncated one replica and another may be catching up.
+    /// </summary>
+    /// <param name="elapsed">The time between the two views, greater than zero.</param>
+    /// <returns>
+    /// The bytes per second, 0 or more. Partitions that shrank, or that no broker reported in both views, are omitted.
+    /// </returns>
+    public static ImmutableDictionary<PartitionId, long> Between(
+        KafkaPlacementView before,
+        KafkaPlacementView after,
+        TimeSpan elapsed
+    )
     {
-        var copied = before.Moving.SelectMany(move => move.Adding.Select(broker => (broker, move.Partition))).ToHashSet();
-        var now = MoveFigures.Sizes(after.LogDirs);
+        var copying = before
+            .Reassignments.SelectMany(move => move.Adding.Select(broker => (broker, move.Partition)))
+            .ToHashSet();
+        var laterSizes = RemainingMoves.ReplicaSizes(after.LogDirs);
         var rates = ImmutableDictionary.CreateBuilder<PartitionId, long>();
-        foreach (var replicas in MoveFigures.Sizes(before.LogDirs))
+        foreach (var replicas in RemainingMoves.ReplicaSizes(before.LogDirs))
         {
             var growths = replicas
-                .Where(replica => !copied.Contains((replica.Broker, replica.Partition)))
-                .Join(now[replicas.Key], then => then.Broker, later => later.Broker, (then, later) => later.Bytes - then.Bytes)
+                .Where(replica => !copying.Contains((replica.Broker, replica.Partition)))
+                .Join(
+                    laterSizes[replicas.Key],
+                    earlier => earlier.Broker,
+                    later => later.Broker,
+                    (earlier, later) => later.Bytes - earlier.Bytes
+                )
                 .Order()
                 .ToArray();
             if (growths.Length > 0 && growths[growths.Length / 2] is >= 0 and var growth)

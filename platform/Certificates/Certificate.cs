@@ -4,7 +4,9 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace GitOpsKafka.Platform.Certificates;
 
-/// <summary>The public facts of one X.509 certificate. Two are equal when their bytes are. Immutable.</summary>
+/// <summary>
+/// The public data of one X.509 certificate. Two instances are equal if their bytes are equal. Immutable.
+/// </summary>
 public sealed record Certificate
 {
     private Certificate(X509Certificate2 certificate)
@@ -16,56 +18,62 @@ public sealed record Certificate
         NotBefore = new DateTimeOffset(certificate.NotBefore.ToUniversalTime());
         NotAfter = new DateTimeOffset(certificate.NotAfter.ToUniversalTime());
         PublicKey = Convert.ToHexString(certificate.PublicKey.ExportSubjectPublicKeyInfo());
-        KeyId = Extension<X509SubjectKeyIdentifierExtension>(certificate)?.SubjectKeyIdentifier ?? new X509SubjectKeyIdentifierExtension(certificate.PublicKey, critical: false).SubjectKeyIdentifier!;
-        IssuerKeyId = Extension<X509AuthorityKeyIdentifierExtension>(certificate)?.KeyIdentifier is { } issuer ? Convert.ToHexString(issuer.Span) : null;
-        var constraints = Extension<X509BasicConstraintsExtension>(certificate);
-        IsAuthority = constraints?.CertificateAuthority ?? false;
-        MaySignAuthorities = IsAuthority && (!constraints!.HasPathLengthConstraint || constraints.PathLengthConstraint > 0);
-        MaySign = Extension<X509KeyUsageExtension>(certificate)?.KeyUsages.HasFlag(X509KeyUsageFlags.KeyCertSign) ?? false;
-        Names = NamesOf(certificate);
+        KeyId = FindExtension<X509SubjectKeyIdentifierExtension>(certificate)?.SubjectKeyIdentifier
+            ?? new X509SubjectKeyIdentifierExtension(certificate.PublicKey, critical: false).SubjectKeyIdentifier!;
+        IssuerKeyId = FindExtension<X509AuthorityKeyIdentifierExtension>(certificate)?.KeyIdentifier is { } issuer
+            ? Convert.ToHexString(issuer.Span)
+            : null;
+        var constraints = FindExtension<X509BasicConstraintsExtension>(certificate);
+        IsCa = constraints?.CertificateAuthority ?? false;
+        CanSignCas = IsCa && (!constraints!.HasPathLengthConstraint || constraints.PathLengthConstraint > 0);
+        CanSign = FindExtension<X509KeyUsageExtension>(certificate)?.KeyUsages.HasFlag(X509KeyUsageFlags.KeyCertSign)
+            ?? false;
+        Names = ReadAlternativeNames(certificate);
     }
 
-    /// <summary>The certificate alone, ending with a line feed.</summary>
+    /// <summary>The certificate without its chain, ending with a line feed.</summary>
     public string Pem { get; }
 
-    /// <summary>SHA-256 of the certificate, hexadecimal.</summary>
+    /// <summary>The SHA-256 hash of the certificate, in hexadecimal.</summary>
     public string Thumbprint { get; }
 
     public string Subject { get; }
 
     public string Issuer { get; }
 
-    /// <summary>Issuer and subject have the same name: a root.</summary>
+    /// <summary>Whether the issuer and the subject have the same name, as in a root certificate.</summary>
     public bool IsSelfIssued { get; }
 
     public DateTimeOffset NotBefore { get; }
 
     public DateTimeOffset NotAfter { get; }
 
-    /// <summary>SubjectPublicKeyInfo, hexadecimal.</summary>
+    /// <summary>The SubjectPublicKeyInfo, in hexadecimal.</summary>
     public string PublicKey { get; }
 
-    /// <summary>Subject key identifier, hexadecimal; computed where the certificate has none.</summary>
+    /// <summary>The subject key identifier, in hexadecimal. It is computed if the certificate has none.</summary>
     public string KeyId { get; }
 
-    /// <summary>Authority key identifier, hexadecimal; null where there is none.</summary>
+    /// <summary>The key identifier of the issuing CA, in hexadecimal, or null if the certificate has none.</summary>
     public string? IssuerKeyId { get; }
 
-    public bool IsAuthority { get; }
+    public bool IsCa { get; }
 
-    /// <summary>It may issue certificates of other authorities: its path length allows one between.</summary>
-    public bool MaySignAuthorities { get; }
+    /// <summary>
+    /// Whether the certificate may issue CA certificates, because its path length allows an intermediate CA.
+    /// </summary>
+    public bool CanSignCas { get; }
 
-    /// <summary>Its key usage has keyCertSign.</summary>
-    public bool MaySign { get; }
+    /// <summary>Whether the key usage includes keyCertSign.</summary>
+    public bool CanSign { get; }
 
-    /// <summary>Alternative names, DNS names and addresses, sorted (ordinal).</summary>
+    /// <summary>The subject alternative names (DNS names and IP addresses), in ordinal order.</summary>
     public ImmutableArray<string> Names { get; }
 
-    public TimeSpan Life => NotAfter - NotBefore;
+    public TimeSpan Lifetime => NotAfter - NotBefore;
 
-    /// <summary>All certificates in the text, in its order. Other PEM blocks are passed over.</summary>
-    /// <exception cref="CryptographicException">A block that says it is a certificate is none.</exception>
+    /// <summary>Returns all certificates in the PEM text, in order. Other PEM blocks are skipped.</summary>
+    /// <exception cref="CryptographicException">A certificate block does not contain a valid certificate.</exception>
     public static ImmutableArray<Certificate> ReadAll(string pem)
     {
         var found = ImmutableArray.CreateBuilder<Certificate>();
@@ -73,15 +81,20 @@ public sealed record Certificate
         {
             if (rest[block.Label] is not "CERTIFICATE")
                 continue;
-            using var certificate = X509CertificateLoader.LoadCertificate(Convert.FromBase64String(rest[block.Base64Data].ToString()));
+            using var certificate = X509CertificateLoader.LoadCertificate(
+                Convert.FromBase64String(rest[block.Base64Data].ToString())
+            );
             found.Add(new Certificate(certificate));
         }
 
         return found.DrainToImmutable();
     }
 
-    /// <summary>As <see cref="ReadAll"/>; empty for text that cannot be read: what we stored ourselves is then made anew.</summary>
-    public static ImmutableArray<Certificate> ReadKnown(string? pem)
+    /// <summary>
+    /// Reads certificates like <see cref="ReadAll"/>, but returns an empty list for unreadable text, so that a damaged
+    /// generated certificate is regenerated.
+    /// </summary>
+    public static ImmutableArray<Certificate> ReadAllOrEmpty(string? pem)
     {
         try
         {
@@ -99,12 +112,19 @@ public sealed record Certificate
 
     public override string ToString() => $"{Subject} until {NotAfter:yyyy-MM-ddTHH:mm:ssZ}";
 
-    internal static Certificate Of(X509Certificate2 certificate) => new(certificate);
+    internal static Certificate From(X509Certificate2 certificate) => new(certificate);
 
-    private static T? Extension<T>(X509Certificate2 certificate)
+    private static T? FindExtension<T>(X509Certificate2 certificate)
         where T : X509Extension => certificate.Extensions.OfType<T>().FirstOrDefault();
 
-    private static ImmutableArray<string> NamesOf(X509Certificate2 certificate) => Extension<X509SubjectAlternativeNameExtension>(certificate) is { } names
-        ? [.. names.EnumerateDnsNames().Concat(names.EnumerateIPAddresses().Select(address => address.ToString())).Order(StringComparer.Ordinal)]
-        : [];
+    private static ImmutableArray<string> ReadAlternativeNames(X509Certificate2 certificate) =>
+        FindExtension<X509SubjectAlternativeNameExtension>(certificate) is { } names
+            ?
+            [
+                .. names
+                    .EnumerateDnsNames()
+                    .Concat(names.EnumerateIPAddresses().Select(address => address.ToString()))
+                    .Order(StringComparer.Ordinal),
+            ]
+            : [];
 }

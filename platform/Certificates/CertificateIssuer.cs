@@ -5,7 +5,10 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace GitOpsKafka.Platform.Certificates;
 
-/// <summary>Issues the certificates of nodes and clients, each with a new ECDSA P-256 key. Takes randomness from the system, and nothing else.</summary>
+/// <summary>
+/// Issues node and client certificates, each with a new ECDSA P-256 key. Its only impurity is the system's random
+/// number generator.
+/// </summary>
 public static class CertificateIssuer
 {
     private static readonly Oid ServerAuthentication = new("1.3.6.1.5.5.7.3.1");
@@ -13,43 +16,101 @@ public static class CertificateIssuer
     private static readonly Oid ClientAuthentication = new("1.3.6.1.5.5.7.3.2");
 
     /// <summary>
-    /// For a node, as server and as client of other nodes. The subject is the pod's name alone and never changes: Kafka refuses to load a
-    /// keystore with another one while it runs.
+    /// Issues a node certificate, which the node uses as a server and as a client of other nodes. The subject is only
+    /// the pod name and never changes, because a running Kafka node rejects a keystore with a different subject.
     /// </summary>
-    /// <param name="vouching">Sent along, see <see cref="CertificateAuthority.Vouch"/>.</param>
-    public static IssuedCertificate ForNode(CertificateAuthority authority, Certificate? vouching, NodeNames node, TimeSpan life, DateTimeOffset now) =>
-        Issue(authority, vouching, DistinguishedNames.Fit(node.Pod), node.Names, [ServerAuthentication, ClientAuthentication], life, now);
+    /// <param name="crossSigned">
+    /// The cross-signed CA certificate to append to the chain. See <see cref="CertificateAuthority.CrossSign"/>.
+    /// </param>
+    public static IssuedCertificate ForNode(
+        CertificateAuthority ca,
+        Certificate? crossSigned,
+        NodeNames node,
+        TimeSpan lifetime,
+        DateTimeOffset now
+    ) =>
+        Issue(
+            ca,
+            crossSigned,
+            DistinguishedNames.Shorten(node.Pod),
+            node.Names,
+            [ServerAuthentication, ClientAuthentication],
+            lifetime,
+            now
+        );
 
-    /// <summary>For a client, whose principal is <c>User:CN=…</c>.</summary>
+    /// <summary>Issues a client certificate, whose principal is <c>User:CN=…</c>.</summary>
     /// <exception cref="ArgumentException">The principal is empty or longer than 64 characters.</exception>
-    public static IssuedCertificate ForClient(CertificateAuthority authority, Certificate? vouching, string principal, TimeSpan life, DateTimeOffset now) =>
-        Issue(authority, vouching, principal, [], [ClientAuthentication], life, now);
+    public static IssuedCertificate ForClient(
+        CertificateAuthority ca,
+        Certificate? crossSigned,
+        string principal,
+        TimeSpan lifetime,
+        DateTimeOffset now
+    ) => Issue(ca, crossSigned, principal, [], [ClientAuthentication], lifetime, now);
 
-    /// <summary>The names as a certificate has them: each once, addresses in their short form, sorted (ordinal).</summary>
-    public static ImmutableArray<string> Normal(IEnumerable<string> names) =>
-        [.. names.Select(name => IPAddress.TryParse(name, out var address) ? address.ToString() : name.ToLowerInvariant()).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+    /// <summary>
+    /// Returns the names as they appear in a certificate: without duplicates, with IP addresses in their short form,
+    /// and in ordinal order.
+    /// </summary>
+    public static ImmutableArray<string> NormalizeNames(IEnumerable<string> names) =>
+        [
+            .. names
+                .Select(name =>
+                    IPAddress.TryParse(name, out var address) ? address.ToString() : name.ToLowerInvariant()
+                )
+                .Distinct(StringComparer.Ordinal)
+                .Order(StringComparer.Ordinal),
+        ];
 
     private static IssuedCertificate Issue(
-        CertificateAuthority authority, Certificate? vouching, string commonName, ImmutableArray<string> names, OidCollection usages, TimeSpan life, DateTimeOffset now)
+        CertificateAuthority ca,
+        Certificate? crossSigned,
+        string commonName,
+        ImmutableArray<string> names,
+        OidCollection usages,
+        TimeSpan lifetime,
+        DateTimeOffset now
+    )
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest(DistinguishedNames.Of(commonName), key, HashAlgorithmName.SHA256);
-        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(certificateAuthority: false, hasPathLengthConstraint: false, 0, critical: true));
-        request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, critical: true));
+        var request = new CertificateRequest(
+            DistinguishedNames.FromCommonName(commonName),
+            key,
+            HashAlgorithmName.SHA256
+        );
+        request.CertificateExtensions.Add(
+            new X509BasicConstraintsExtension(
+                certificateAuthority: false,
+                hasPathLengthConstraint: false,
+                0,
+                critical: true
+            )
+        );
+        request.CertificateExtensions.Add(
+            new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, critical: true)
+        );
         request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension(usages, critical: false));
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
         if (!names.IsEmpty)
             request.CertificateExtensions.Add(AlternativeNames(names));
-        var certificate = authority.Sign(request, now - CertificateAuthority.Skew, now + life);
+        var certificate = ca.Sign(request, now - CertificateAuthority.ClockSkew, now + lifetime);
         return new IssuedCertificate(
             new PrivateKeyPem(key.ExportPkcs8PrivateKeyPem() + "\n"),
-            [certificate, .. authority.Chain, .. vouching is not null && vouching.NotAfter > now ? [vouching] : Enumerable.Empty<Certificate>()]);
+            [
+                certificate,
+                .. ca.Chain,
+                .. crossSigned is not null && crossSigned.NotAfter > now
+                    ? [crossSigned]
+                    : Enumerable.Empty<Certificate>(),
+            ]
+        );
     }
 
     private static X509Extension AlternativeNames(ImmutableArray<string> names)
     {
         var builder = new SubjectAlternativeNameBuilder();
-        foreach (var name in Normal(names))
+        foreach (var name in NormalizeNames(names))
         {
             if (IPAddress.TryParse(name, out var address))
                 builder.AddIpAddress(address);

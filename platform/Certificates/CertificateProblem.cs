@@ -1,7 +1,7 @@
 namespace GitOpsKafka.Platform.Certificates;
 
-/// <summary>Why certificates cannot be as wanted, and what to do. Immutable.</summary>
-/// <param name="Code"><c>CERT-001</c> …</param>
+/// <summary>Explains why certificates cannot reach the desired state, and how to fix it. Immutable.</summary>
+/// <param name="Code">The rule ID, such as <c>CERT-001</c>.</param>
 public sealed record CertificateProblem(string Code, string Message)
 {
     public override string ToString() => $"{Message}  [{Code}]";

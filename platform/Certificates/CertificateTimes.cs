@@ -1,34 +1,47 @@
 namespace GitOpsKafka.Platform.Certificates;
 
-/// <summary>How long certificates live and when they are renewed. Immutable.</summary>
+/// <summary>The lifetimes and renewal times of certificates. Immutable.</summary>
 public sealed record CertificateTimes
 {
-    /// <value>Life of an authority that we make. Default five years.</value>
-    public TimeSpan AuthorityLife { get; init; } = TimeSpan.FromDays(5 * 365);
+    /// <value>The lifetime of a generated CA. The default is five years.</value>
+    public TimeSpan CaLifetime { get; init; } = TimeSpan.FromDays(5 * 365);
 
-    /// <value>Life of a certificate of a node or client. Default 365 days.</value>
-    public TimeSpan LeafLife { get; init; } = TimeSpan.FromDays(365);
+    /// <value>The lifetime of a node or client certificate. The default is 365 days.</value>
+    public TimeSpan LeafLifetime { get; init; } = TimeSpan.FromDays(365);
 
     /// <value>
-    /// How long clients outside have to take over the new cluster authority where the old one cannot vouch for it. Default 7 days.
+    /// How long external clients have to trust a new cluster CA that the old CA cannot cross-sign. The default is 7
+    /// days.
     /// </value>
     public TimeSpan TrustGrace { get; init; } = TimeSpan.FromDays(7);
 
     /// <value>
-    /// How long nodes go on to trust an old clients authority after the new one was added: clients need the time to take over their new
-    /// certificates. Default 365 days, the life of a client's certificate.
+    /// How long nodes keep trusting an old clients CA after the new one is added, so that clients have time to load
+    /// their new certificates. The default is 365 days, the lifetime of a client certificate.
     /// </value>
     public TimeSpan ClientsGrace { get; init; } = TimeSpan.FromDays(365);
 
-    /// <value>How long before its end a certificate is warned of, at most; see <see cref="WarnAt"/>. Default 30 days.</value>
+    /// <value>
+    /// The longest time before its expiry at which a certificate causes a warning. See <see cref="WarnAt"/>. The
+    /// default is 30 days.
+    /// </value>
     public TimeSpan WarnBefore { get; init; } = TimeSpan.FromDays(30);
 
-    /// <summary>When a certificate is replaced: when a third of its life is left.</summary>
-    public static DateTimeOffset RenewAt(Certificate certificate) => certificate.NotAfter - (certificate.Life / 3);
+    /// <summary>Returns when a certificate is renewed, which is when a third of its lifetime remains.</summary>
+    public static DateTimeOffset RenewAt(Certificate certificate) => certificate.NotAfter - (certificate.Lifetime / 3);
 
-    /// <summary>When a certificate is replaced whatever speaks against it: nodes need time to load another one.</summary>
-    public static DateTimeOffset ReplaceBy(Certificate certificate) => certificate.NotAfter - (certificate.Life > TimeSpan.FromDays(6) ? TimeSpan.FromDays(1) : certificate.Life / 6);
+    /// <summary>
+    /// Returns when a certificate must be replaced regardless of any grace period, because nodes need time to load the
+    /// replacement.
+    /// </summary>
+    public static DateTimeOffset ReplaceBy(Certificate certificate) =>
+        certificate.NotAfter
+        - (certificate.Lifetime > TimeSpan.FromDays(6) ? TimeSpan.FromDays(1) : certificate.Lifetime / 6);
 
-    /// <summary>When people are warned: by then a renewal is long overdue, also for certificates that live only for minutes.</summary>
-    public DateTimeOffset WarnAt(Certificate certificate) => certificate.NotAfter - (WarnBefore < certificate.Life / 6 ? WarnBefore : certificate.Life / 6);
+    /// <summary>
+    /// Returns when to warn about a certificate's expiry. By then its renewal is long overdue, even if its lifetime is
+    /// only a few minutes.
+    /// </summary>
+    public DateTimeOffset WarnAt(Certificate certificate) =>
+        certificate.NotAfter - (WarnBefore < certificate.Lifetime / 6 ? WarnBefore : certificate.Lifetime / 6);
 }

@@ -4,28 +4,34 @@ using System.Text;
 
 namespace GitOpsKafka.Platform.Certificates;
 
-/// <summary>Names of subjects. Pure.</summary>
+/// <summary>Builds the subject names of certificates. Pure.</summary>
 internal static class DistinguishedNames
 {
-    /// <summary>The bound of a common name (ub-common-name, RFC 5280).</summary>
-    public const int LongestCommonName = 64;
+    /// <summary>The maximum length of a common name (ub-common-name in RFC 5280).</summary>
+    public const int MaxCommonNameLength = 64;
 
     /// <exception cref="ArgumentException">The name is empty or longer than 64 characters.</exception>
-    public static X500DistinguishedName Of(string commonName)
+    public static X500DistinguishedName FromCommonName(string commonName)
     {
-        if (commonName.Length is 0 or > LongestCommonName)
-            throw new ArgumentException($"a common name has 1 to {LongestCommonName} characters, \"{commonName}\" has {commonName.Length}", nameof(commonName));
+        if (commonName.Length is 0 or > MaxCommonNameLength)
+            throw new ArgumentException(
+                $"A common name must have 1 to {MaxCommonNameLength} characters, but \"{commonName}\" has "
+                    + $"{commonName.Length}.",
+                nameof(commonName)
+            );
         var name = new X500DistinguishedNameBuilder();
         name.AddCommonName(commonName);
         return name.Build();
     }
 
-    /// <summary>The name itself, or where it is too long its beginning and a hash of it.</summary>
-    public static string Fit(string name, string suffix = "")
+    /// <summary>
+    /// Returns the name with its suffix. A name that is too long is truncated and gets a hash of the full name.
+    /// </summary>
+    public static string Shorten(string name, string suffix = "")
     {
-        if (name.Length + suffix.Length <= LongestCommonName)
+        if (name.Length + suffix.Length <= MaxCommonNameLength)
             return name + suffix;
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(name)))[..8];
-        return $"{name[..(LongestCommonName - suffix.Length - hash.Length - 1)]}-{hash}{suffix}";
+        return $"{name[..(MaxCommonNameLength - suffix.Length - hash.Length - 1)]}-{hash}{suffix}";
     }
 }

@@ -2,8 +2,10 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Platform.Certificates;
 
-/// <summary>A certificate with its key and those between it and the root. Immutable; shows no key.</summary>
-/// <param name="Chain">Its own certificate first.</param>
+/// <summary>
+/// A certificate with its private key and intermediate certificates. Immutable. Its string form never contains the key.
+/// </summary>
+/// <param name="Chain">The chain, with the leaf certificate first.</param>
 public sealed record IssuedCertificate(PrivateKeyPem Key, ImmutableArray<Certificate> Chain)
 {
     public Certificate Certificate => Chain[0];
@@ -11,8 +13,8 @@ public sealed record IssuedCertificate(PrivateKeyPem Key, ImmutableArray<Certifi
     public string ChainPem => string.Concat(Chain.Select(certificate => certificate.Pem));
 
     /// <summary>
-    /// Key and chain in one text: Kafka's keystore of type PEM.
-    /// Source: https://cwiki.apache.org/confluence/display/KAFKA/KIP-651+-+Support+PEM+format+for+SSL+certificates+and+private+key.
+    /// Returns the key and the chain as one text, which is a Kafka keystore of type PEM. Source:
+    /// https://cwiki.apache.org/confluence/display/KAFKA/KIP-651+-+Support+PEM+format+for+SSL+certificates+and+private+key.
     /// </summary>
     public string RevealKeystore() => Key.Reveal() + ChainPem;
 

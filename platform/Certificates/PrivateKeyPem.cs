@@ -1,9 +1,14 @@
 namespace GitOpsKafka.Platform.Certificates;
 
-/// <summary>A private key as PEM text that does not show itself: only <see cref="Reveal"/> gives it. Immutable.</summary>
+/// <summary>
+/// A private key in PEM format that is redacted in its string form. Only <see cref="Reveal"/> returns the text.
+/// Immutable.
+/// </summary>
 public sealed class PrivateKeyPem(string pem)
 {
-    /// <summary>The text, for the Secret that holds it and for signing; never for a log, an event or an exception.</summary>
+    /// <summary>
+    /// Returns the key, for signing or for writing its Secret. Never put the result in a log, an event or an exception.
+    /// </summary>
     public string Reveal() => pem;
 
     public override string ToString() => "<private key>";

@@ -3,27 +3,28 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace GitOpsKafka.Platform.Certificates;
 
-/// <summary>A private key in use: ECDSA or RSA. Holds it in memory until disposed of.</summary>
+/// <summary>A loaded ECDSA or RSA private key. The key stays in memory until it is disposed.</summary>
 internal sealed class SigningKey : IDisposable
 {
-    /// <summary>Shorter RSA keys are refused by current Java and OpenSSL.</summary>
-    public const int LeastRsaBits = 2048;
+    /// <summary>Current versions of Java and OpenSSL reject shorter RSA keys.</summary>
+    public const int MinRsaBits = 2048;
 
     private readonly AsymmetricAlgorithm _key;
 
-    private SigningKey(AsymmetricAlgorithm key, X509SignatureGenerator generator) => (_key, Generator) = (key, generator);
+    private SigningKey(AsymmetricAlgorithm key, X509SignatureGenerator generator) =>
+        (_key, Generator) = (key, generator);
 
     public X509SignatureGenerator Generator { get; }
 
-    public bool IsTooShort => _key is RSA { KeySize: < LeastRsaBits };
+    public bool IsTooShort => _key is RSA { KeySize: < MinRsaBits };
 
-    /// <summary>SubjectPublicKeyInfo, hexadecimal.</summary>
+    /// <summary>The SubjectPublicKeyInfo, in hexadecimal.</summary>
     public string PublicKey => Convert.ToHexString(_key.ExportSubjectPublicKeyInfo());
 
-    /// <summary>The key in the one form that Kafka reads.</summary>
+    /// <summary>Exports the key as PKCS#8, the only format that Kafka reads.</summary>
     public PrivateKeyPem ToPkcs8() => new(_key.ExportPkcs8PrivateKeyPem() + "\n");
 
-    /// <returns>Null when the text holds no unencrypted key in PKCS#8, PKCS#1 or SEC1.</returns>
+    /// <returns>Null if the text contains no unencrypted key in PKCS#8, PKCS#1 or SEC1 format.</returns>
     public static SigningKey? TryRead(PrivateKeyPem pem) => TryRead(ECDsa.Create(), pem) ?? TryRead(RSA.Create(), pem);
 
     public static SigningKey Of(ECDsa key) => new(key, X509SignatureGenerator.CreateForECDsa(key));
@@ -35,11 +36,13 @@ internal sealed class SigningKey : IDisposable
         try
         {
             key.ImportFromPem(pem.Reveal());
-            return key is RSA rsa ? new SigningKey(rsa, X509SignatureGenerator.CreateForRSA(rsa, RSASignaturePadding.Pkcs1)) : Of((ECDsa)key);
+            return key is RSA rsa
+                ? new SigningKey(rsa, X509SignatureGenerator.CreateForRSA(rsa, RSASignaturePadding.Pkcs1))
+                : Of((ECDsa)key);
         }
-        catch (Exception failure) when (failure is ArgumentException or CryptographicException)
+        catch (Exception exception) when (exception is ArgumentException or CryptographicException)
         {
-            // The exception may quote what it read: it goes no further.
+            // Discard the exception, because its message may quote key material.
             key.Dispose();
             return null;
         }

@@ -2,19 +2,24 @@ using System.Security.Cryptography;
 
 namespace GitOpsKafka.Platform.Credentials;
 
-/// <summary>A password that does not show itself: only <see cref="Reveal"/> gives it. Immutable.</summary>
+/// <summary>
+/// A password that is redacted in its string form. Only <see cref="Reveal"/> returns the text. Immutable.
+/// </summary>
 public sealed class Password(string text)
 {
-    /// <summary>Nothing that a shell, a URL or a file of settings would read otherwise.</summary>
+    /// <summary>Only characters that need no escaping in a shell, a URL or a configuration file.</summary>
     private const string Characters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
 
-    /// <summary>32 characters are 190 bits.</summary>
+    /// <summary>A length of 32 characters gives 190 bits of entropy.</summary>
     private const int Length = 32;
 
-    /// <summary>A new one, from the system's randomness.</summary>
+    /// <summary>Generates a password with the system's random number generator.</summary>
     public static Password Create() => new(RandomNumberGenerator.GetString(Characters, Length));
 
-    /// <summary>The text, for the Secret that holds it and for Kafka; never for a log, an event or an exception.</summary>
+    /// <summary>
+    /// Returns the password, for Kafka or for writing its Secret. Never put the result in a log, an event or an
+    /// exception.
+    /// </summary>
     public string Reveal() => text;
 
     public override string ToString() => "<password>";

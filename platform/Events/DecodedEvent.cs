@@ -2,20 +2,20 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Events;
 
-/// <summary>What the bytes of one record turned out to be. A closed hierarchy. Immutable.</summary>
+/// <summary>The result of decoding one record. A closed hierarchy. Immutable.</summary>
 public abstract record DecodedEvent
 {
-    private DecodedEvent()
-    {
-    }
+    private DecodedEvent() { }
 
-    /// <summary>One of our events.</summary>
+    /// <summary>An event of a type that this release knows.</summary>
     public sealed record Known(EventEnvelope Envelope) : DecodedEvent;
 
-    /// <summary>A sound event of a type that this version does not know, as from a newer one.</summary>
+    /// <summary>
+    /// A well-formed event of a type that this release does not know, for example from a newer release.
+    /// </summary>
     public sealed record Unknown(string Id, string Type, ResourceKey Subject) : DecodedEvent;
 
-    /// <summary>No event of ours.</summary>
-    /// <param name="Reason">What is wrong, without the content.</param>
+    /// <summary>A record that is not a GitOpsKafka event.</summary>
+    /// <param name="Reason">The problem. It does not quote the content of the record.</param>
     public sealed record Malformed(string Reason) : DecodedEvent;
 }

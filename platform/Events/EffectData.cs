@@ -2,8 +2,11 @@ using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Platform.Events;
 
-/// <summary>An <see cref="Effect"/> on the wire, for people and for counting; workers plan their own. Immutable.</summary>
-/// <param name="Kind">Name of the effect in camelCase: <c>scaleNodes</c>.</param>
+/// <summary>
+/// The serialized form of an <see cref="Effect"/>. It serves only display and counting, because workers plan their own
+/// effects. Immutable.
+/// </summary>
+/// <param name="Kind">The type name of the effect in camelCase, such as <c>scaleNodes</c>.</param>
 public sealed record EffectData(string Kind, string Summary, RiskClass Risk)
 {
     public static EffectData Of(Effect effect)

@@ -8,24 +8,32 @@ using GitOpsKafka.Platform.Objects;
 namespace GitOpsKafka.Platform.Events;
 
 /// <summary>
-/// <see cref="EventEnvelope"/> ⇄ bytes: CloudEvents 1.0 JSON, structured mode, with the extensions <c>partitionkey</c>, <c>producer</c>,
-/// <c>sequence</c>, <c>chain</c> and <c>traceparent</c>. The bytes are the canonical form of RFC 8785, so equal events give equal bytes,
-/// and any other spelling of the same event can be told from the one that was published. Thread-safe.
-/// Sources: https://github.com/cloudevents/spec/blob/v1.0.2/cloudevents/formats/json-format.md,
+/// Converts between an <see cref="EventEnvelope"/> and bytes. The format is CloudEvents 1.0 JSON in structured mode,
+/// with the extensions <c>partitionkey</c>, <c>producer</c>, <c>sequence</c>, <c>chain</c> and <c>traceparent</c>. The
+/// bytes are in the canonical form of RFC 8785, so equal events have equal bytes, and any other encoding of an event is
+/// distinguishable from the published one. Thread-safe. Sources:
+/// https://github.com/cloudevents/spec/blob/v1.0.2/cloudevents/formats/json-format.md,
 /// https://github.com/cloudevents/spec/blob/v1.0.2/cloudevents/bindings/kafka-protocol-binding.md.
 /// </summary>
 public static class EventCodec
 {
-    /// <summary>Value of the record header <c>content-type</c>.</summary>
+    /// <summary>The value of the record header <c>content-type</c>.</summary>
     public const string ContentType = "application/cloudevents+json; charset=utf-8";
 
-    private static readonly JsonWriterOptions Writing = new() { MaxDepth = EventJson.MaxDepth };
+    private static readonly JsonWriterOptions WriterOptions = new() { MaxDepth = EventJson.MaxDepth };
 
-    private static readonly JsonDocumentOptions Reading = new() { MaxDepth = EventJson.MaxDepth, AllowDuplicateProperties = false };
+    private static readonly JsonDocumentOptions ReaderOptions = new()
+    {
+        MaxDepth = EventJson.MaxDepth,
+        AllowDuplicateProperties = false,
+    };
 
     public static byte[] Encode(EventEnvelope envelope) => WithChain(EncodeWithoutChain(envelope), envelope.Chain);
 
-    /// <summary>Never throws on what others may have written: see <see cref="DecodedEvent"/>.</summary>
+    /// <summary>
+    /// Decodes a record. Never throws on invalid input, because other clients can write to the topic; see
+    /// <see cref="DecodedEvent"/>.
+    /// </summary>
     public static DecodedEvent Decode(ReadOnlyMemory<byte> bytes)
     {
         try
@@ -39,7 +47,10 @@ public static class EventCodec
         }
     }
 
-    /// <summary>Which link of which chain the bytes say they are, also for types that this version does not know; null when they are no event.</summary>
+    /// <summary>
+    /// Returns the position in a chain that the record claims, even if this release does not know the event type.
+    /// Returns null if the record is not an event.
+    /// </summary>
     public static ChainHead? LinkOf(ReadOnlyMemory<byte> bytes)
     {
         try
@@ -57,40 +68,64 @@ public static class EventCodec
     internal static byte[] EncodeWithoutChain(EventEnvelope envelope)
     {
         var output = new ArrayBufferWriter<byte>(2048);
-        using (var json = new Utf8JsonWriter(output, Writing))
+        using (var json = new Utf8JsonWriter(output, WriterOptions))
             Write(json, envelope);
-        using var document = JsonDocument.Parse(output.WrittenMemory, Reading);
+        using var document = JsonDocument.Parse(output.WrittenMemory, ReaderOptions);
         return CanonicalJson.Write(document.RootElement);
     }
 
-    /// <summary>"chain" is the first of all attributes in canonical order.</summary>
-    internal static byte[] WithChain(byte[] body, string chain) => [.. Encoding.UTF8.GetBytes($"{{\"chain\":\"{chain}\","), .. body.AsSpan(1)];
+    /// <summary>Prepends the <c>chain</c> attribute, which is the first attribute in canonical order.</summary>
+    internal static byte[] WithChain(byte[] body, string chain) =>
+        [.. Encoding.UTF8.GetBytes($"{{\"chain\":\"{chain}\","), .. body.AsSpan(1)];
 
-    /// <summary>Back to what was hashed, or null when the bytes are not the canonical form.</summary>
+    /// <summary>Returns the bytes that were hashed, or null if the record is not in canonical form.</summary>
     internal static byte[]? WithoutChain(JsonElement json, ReadOnlySpan<byte> bytes)
     {
-        var prefix = WithChain("{"u8.ToArray(), json.GetProperty("chain").GetString()!).Length;
-        return CanonicalJson.Write(json).AsSpan().SequenceEqual(bytes) ? [(byte)'{', .. bytes[prefix..]] : null;
+        var prefixLength = WithChain("{"u8.ToArray(), json.GetProperty("chain").GetString()!).Length;
+        return CanonicalJson.Write(json).AsSpan().SequenceEqual(bytes) ? [(byte)'{', .. bytes[prefixLength..]] : null;
     }
 
-    /// <exception cref="FormatException">Not UTF-8.</exception>
-    /// <exception cref="JsonException">Not JSON, or a property stands twice.</exception>
+    /// <summary>Parses the JSON of a record.</summary>
+    /// <exception cref="FormatException">The bytes are not UTF-8.</exception>
+    /// <exception cref="JsonException">The text is not JSON, or it has a duplicate property.</exception>
     internal static JsonDocument Parse(ReadOnlyMemory<byte> bytes) =>
-        Utf8.IsValid(bytes.Span) ? JsonDocument.Parse(bytes, Reading) : throw new FormatException("not UTF-8");
+        Utf8.IsValid(bytes.Span) ? JsonDocument.Parse(bytes, ReaderOptions) : throw new FormatException("not UTF-8");
 
-    /// <summary>InvalidOperationException: a text with half a surrogate pair. NotSupportedException: a number outside the range of a double.</summary>
-    internal static bool IsMalformed(Exception exception) => exception is FormatException or JsonException or InvalidOperationException or NotSupportedException;
+    /// <summary>
+    /// Returns whether invalid input caused the exception. An unpaired surrogate causes an InvalidOperationException,
+    /// and a number outside the range of a double causes a NotSupportedException.
+    /// </summary>
+    internal static bool IsMalformed(Exception exception) =>
+        exception is FormatException or JsonException or InvalidOperationException or NotSupportedException;
 
     private static DecodedEvent Decode(JsonElement json, EventAttributes attributes)
     {
         if (!EventTypes.ByName.TryGetValue(attributes.Type, out var type))
             return new DecodedEvent.Unknown(attributes.Id, attributes.Type, attributes.Subject);
-        if (!json.TryGetProperty("data", out var data) || data.Deserialize(type, EventJson.Options) is not PlatformEvent read)
+        if (
+            !json.TryGetProperty("data", out var data)
+            || data.Deserialize(type, EventJson.Options) is not PlatformEvent payload
+        )
             return new DecodedEvent.Malformed("data is missing");
-        if (read.EventType != attributes.Type || read.About != attributes.Subject || attributes.PartitionKey != attributes.Subject.ToString())
-            return new DecodedEvent.Malformed("type, subject and partitionkey do not fit the data");
-        return new DecodedEvent.Known(new EventEnvelope(
-            attributes.Id, attributes.Source, attributes.Subject, attributes.Time, read, attributes.Producer, attributes.Sequence, attributes.Chain, attributes.TraceParent));
+        if (
+            payload.EventType != attributes.Type
+            || payload.About != attributes.Subject
+            || attributes.PartitionKey != attributes.Subject.ToString()
+        )
+            return new DecodedEvent.Malformed("type, subject and partitionkey do not match the data");
+        return new DecodedEvent.Known(
+            new EventEnvelope(
+                attributes.Id,
+                attributes.Source,
+                attributes.Subject,
+                attributes.Time,
+                payload,
+                attributes.Producer,
+                attributes.Sequence,
+                attributes.Chain,
+                attributes.TraceParent
+            )
+        );
     }
 
     private static void Write(Utf8JsonWriter json, EventEnvelope envelope)

@@ -8,20 +8,21 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Events;
 
 /// <summary>
-/// How the data of an event is written as JSON: camelCase names and enum members, nulls written, resource keys as text.
-/// What is missing on reading is an error; what is unknown is ignored, so that fields can be added. Thread-safe.
+/// The JSON options for event data: property names and enum members are in camelCase, nulls are written, and resource
+/// keys are strings. On reading, a missing field is an error, but an unknown field is ignored so that fields can be
+/// added. Thread-safe.
 /// </summary>
 internal static class EventJson
 {
-    /// <summary>A manifest may be 64 levels deep by itself.</summary>
+    /// <summary>The maximum nesting depth. A manifest alone can be 64 levels deep.</summary>
     public const int MaxDepth = 128;
 
-    // They follow from the other properties; those of events stand in the envelope.
-    private static readonly string[] Derived = ["eventType", "about", "eventId", "added", "removed"];
+    // These properties are computed from the others. For events, the envelope already contains them.
+    private static readonly string[] DerivedProperties = ["eventType", "about", "eventId", "added", "removed"];
 
-    public static JsonSerializerOptions Options { get; } = Create();
+    public static JsonSerializerOptions Options { get; } = CreateOptions();
 
-    private static JsonSerializerOptions Create()
+    private static JsonSerializerOptions CreateOptions()
     {
         var options = new JsonSerializerOptions(JsonSerializerDefaults.Web)
         {
@@ -30,40 +31,55 @@ internal static class EventJson
             MaxDepth = MaxDepth,
             RespectNullableAnnotations = true,
             RespectRequiredConstructorParameters = true,
-            Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase, allowIntegerValues: false), new KeyConverter(), new ElementConverter() },
-            TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { DropDerived } },
+            Converters =
+            {
+                new JsonStringEnumConverter(JsonNamingPolicy.CamelCase, allowIntegerValues: false),
+                new KeyConverter(),
+                new ElementConverter(),
+            },
+            TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { RemoveDerivedProperties } },
         };
         options.MakeReadOnly();
         return options;
     }
 
-    private static void DropDerived(JsonTypeInfo type)
+    private static void RemoveDerivedProperties(JsonTypeInfo type)
     {
         if (!type.Type.IsAssignableTo(typeof(PlatformEvent)) && type.Type != typeof(PartitionMove))
             return;
-        foreach (var property in type.Properties.Where(property => Derived.Contains(property.Name)).ToArray())
+        foreach (var property in type.Properties.Where(property => DerivedProperties.Contains(property.Name)).ToArray())
             type.Properties.Remove(property);
     }
 
     private sealed class KeyConverter : JsonConverter<ResourceKey>
     {
-        public override ResourceKey Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        public override ResourceKey Read(
+            ref Utf8JsonReader reader,
+            Type typeToConvert,
+            JsonSerializerOptions options
+        ) =>
             ResourceKey.TryParse(reader.TokenType == JsonTokenType.String ? reader.GetString() : null, out var key)
                 ? key
                 : throw new JsonException("expected a resource key: Kind/namespace/name");
 
-        public override void Write(Utf8JsonWriter writer, ResourceKey value, JsonSerializerOptions options) => writer.WriteStringValue(value.ToString());
+        public override void Write(Utf8JsonWriter writer, ResourceKey value, JsonSerializerOptions options) =>
+            writer.WriteStringValue(value.ToString());
     }
 
     /// <summary>
-    /// Writes a number that RFC 8785 would print in another way as a string: <c>0.50</c> or 9223372036854775807 must reach the worker
-    /// as the author wrote it, and two such numbers must not have the same hash. A Kafka setting reads the same from either form.
+    /// Writes a number as a string if RFC 8785 would format it differently. A value such as <c>0.50</c> or
+    /// 9223372036854775807 must reach the worker as the author wrote it, and two such numbers must not have the same
+    /// hash. A Kafka setting has the same meaning in either form.
     /// </summary>
     private sealed class ElementConverter : JsonConverter<JsonElement>
     {
         public override bool HandleNull => true;
 
-        public override JsonElement Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => JsonElement.ParseValue(ref reader);
+        public override JsonElement Read(
+            ref Utf8JsonReader reader,
+            Type typeToConvert,
+            JsonSerializerOptions options
+        ) => JsonElement.ParseValue(ref reader);
 
         public override void Write(Utf8JsonWriter writer, JsonElement value, JsonSerializerOptions options)
         {
@@ -75,7 +91,7 @@ internal static class EventJson
                 case JsonValueKind.Array:
                     WriteArray(writer, value, options);
                     break;
-                case JsonValueKind.Number when !CanonicalJson.Keeps(value):
+                case JsonValueKind.Number when !CanonicalJson.IsCanonicalNumber(value):
                     writer.WriteStringValue(value.GetRawText());
                     break;
                 case JsonValueKind.Undefined:

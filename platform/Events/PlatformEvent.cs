@@ -7,27 +7,25 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Events;
 
-/// <summary>
-/// What goes on the trail: the data of one event, before it is put in its envelope. A closed hierarchy. Immutable.
-/// </summary>
+/// <summary>The data of one event in the audit log, without its envelope. A closed hierarchy. Immutable.</summary>
 public abstract record PlatformEvent
 {
-    private PlatformEvent()
-    {
-    }
+    private PlatformEvent() { }
 
-    /// <summary>CloudEvents type: <c>io.gitopskafka.change.requested.v1</c>.</summary>
+    /// <summary>The CloudEvents type, such as <c>io.gitopskafka.change.requested.v1</c>.</summary>
     public abstract string EventType { get; }
 
-    /// <summary>The resource that the event is about; record key and CloudEvents subject.</summary>
+    /// <summary>The resource that the event is about. It is the record key and the CloudEvents subject.</summary>
     public abstract ResourceKey About { get; }
 
-    /// <summary>CloudEvents id. The same happening gives the same id, also when it is published again after a crash.</summary>
+    /// <summary>
+    /// The CloudEvents id. The same occurrence always has the same id, even if it is published again after a crash.
+    /// </summary>
     public abstract string EventId { get; }
 
-    /// <summary>A commit was read and can be used.</summary>
-    /// <param name="Resources">How many resources it holds.</param>
-    /// <param name="Warnings">Rules that only warn, as text.</param>
+    /// <summary>A commit was read and is valid.</summary>
+    /// <param name="Resources">The number of resources in the commit.</param>
+    /// <param name="Warnings">The messages of the rules that only warn.</param>
     public sealed record RevisionObserved(Commit Commit, int Resources, ImmutableArray<string> Warnings) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.revision.observed.v1";
@@ -40,11 +38,11 @@ public abstract record PlatformEvent
 
         public override ResourceKey About => Commit.Source;
 
-        public override string EventId => $"{Commit.Holder}/{Commit.Sha}/observed";
+        public override string EventId => $"{Commit.SourceLabel}/{Commit.Sha}/observed";
     }
 
-    /// <summary>A commit cannot be used; the one before stays in force.</summary>
-    /// <param name="Errors">The first 200, as text with file, line and column.</param>
+    /// <summary>A commit is invalid. The previous valid revision stays active.</summary>
+    /// <param name="Errors">The first 200 errors, each with its file, line and column.</param>
     public sealed record RevisionRejected(Commit Commit, ImmutableArray<string> Errors) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.revision.rejected.v1";
@@ -57,11 +55,11 @@ public abstract record PlatformEvent
 
         public override ResourceKey About => Commit.Source;
 
-        public override string EventId => $"{Commit.Holder}/{Commit.Sha}/rejected";
+        public override string EventId => $"{Commit.SourceLabel}/{Commit.Sha}/rejected";
     }
 
-    /// <summary>This resource must change. Published before the first write.</summary>
-    /// <param name="Manifest">The desired manifest; on delete the last one known.</param>
+    /// <summary>A resource must change. This event is published before the first write.</summary>
+    /// <param name="Manifest">The desired manifest or, for a deletion, the last known manifest.</param>
     public sealed record ChangeRequested(
         string ChangeId,
         string PlanId,
@@ -70,7 +68,8 @@ public abstract record PlatformEvent
         CauseData Cause,
         ImmutableArray<FieldDelta> Deltas,
         ImmutableArray<EffectData> Effects,
-        JsonElement Manifest) : PlatformEvent
+        JsonElement Manifest
+    ) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.requested.v1";
 
@@ -81,8 +80,15 @@ public abstract record PlatformEvent
         public override string EventId => $"{ChangeId}/requested";
     }
 
-    /// <summary>Wanted, but not allowed.</summary>
-    public sealed record ChangeBlocked(string ChangeId, ChangeOperation Operation, ResourceKey Resource, CauseData Cause, BlockReason Reason, ImmutableArray<EffectData> Effects) : PlatformEvent
+    /// <summary>A change is needed but not allowed.</summary>
+    public sealed record ChangeBlocked(
+        string ChangeId,
+        ChangeOperation Operation,
+        ResourceKey Resource,
+        CauseData Cause,
+        BlockReason Reason,
+        ImmutableArray<EffectData> Effects
+    ) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.blocked.v1";
 
@@ -90,13 +96,17 @@ public abstract record PlatformEvent
 
         public override ResourceKey About => Resource;
 
-        /// <summary>The same change is told anew when the reason is another.</summary>
+        /// <summary>
+        /// Includes a hash of the reason, so that the same change is published again if its reason changes.
+        /// </summary>
         public override string EventId => $"{ChangeId}/blocked/{Planner.Hash([Reason.Code, Reason.Explanation])[..8]}";
     }
 
-    /// <summary>Nothing of the resource is blocked any more: the wish was taken back, or nothing is against it now.</summary>
-    /// <param name="Reason">Why it was, in one word.</param>
-    /// <param name="Since">When its status began to tell of it.</param>
+    /// <summary>
+    /// The resource no longer has a blocked change, because the change was reverted or is now allowed.
+    /// </summary>
+    /// <param name="Reason">The reason why the change was blocked, as one word.</param>
+    /// <param name="Since">The time at which the status first reported the block.</param>
     public sealed record ChangeUnblocked(ResourceKey Resource, string Reason, DateTimeOffset Since) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.unblocked.v1";
@@ -108,8 +118,9 @@ public abstract record PlatformEvent
         public override string EventId => $"{Resource}/{Since:yyyyMMddTHHmmssZ}/unblocked";
     }
 
-    /// <summary>A worker took it.</summary>
-    public sealed record ChangeStarted(string ChangeId, ResourceKey Resource, string Worker, int Attempt) : PlatformEvent
+    /// <summary>A worker started the change.</summary>
+    public sealed record ChangeStarted(string ChangeId, ResourceKey Resource, string Worker, int Attempt)
+        : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.started.v1";
 
@@ -120,41 +131,63 @@ public abstract record PlatformEvent
         public override string EventId => $"{ChangeId}/started/{Attempt}";
     }
 
-    /// <summary>One step of it is done: <c>restarted orders-brokers-1 (2 of 3)</c>.</summary>
-    /// <param name="Done">Steps done.</param>
-    /// <param name="Total">Steps in all, as far as is known now.</param>
-    public sealed record ChangeProgressed(string ChangeId, ResourceKey Resource, string Step, int Done, int Total) : PlatformEvent
+    /// <summary>
+    /// A worker completed one step of the change, such as <c>restarted orders-brokers-1 (2 of 3)</c>.
+    /// </summary>
+    /// <param name="Done">The number of completed steps.</param>
+    /// <param name="Total">The total number of steps, as far as it is known.</param>
+    public sealed record ChangeProgressed(string ChangeId, ResourceKey Resource, string Step, int Done, int Total)
+        : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.progressed.v1";
 
-        /// <summary>What Kafka has begun to move with this step; null where nothing moves, and in events of older versions.</summary>
+        /// <summary>
+        /// The partition moves that Kafka started in this step. Null if nothing moves, and in events from older
+        /// releases.
+        /// </summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<PartitionMove>? Moves { get; init; }
 
-        /// <summary>Told every few seconds while replicas are copied; null in all other events.</summary>
+        /// <summary>
+        /// The copy progress, which is published every few seconds while replicas are copied. Null in all other events.
+        /// </summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-        public CopyingData? Copying { get; init; }
+        public CopyProgressData? Copying { get; init; }
 
         public override string EventType => TypeName;
 
         public override ResourceKey About => Resource;
 
-        /// <summary>A restart may have the same count, and so may two batches; a partition is in one of them at a time.</summary>
-        public override string EventId => (Moves, Copying) switch
-        {
-            ({ Length: > 0 } moves, _) => $"{ChangeId}/progressed/{Done}/{moves[0].Topic}-{moves[0].Partition}:{string.Join(',', moves[0].To)}",
-            (_, { } copying) => $"{ChangeId}/progressed/{Done}/{copying.BytesLeft}",
-            _ => $"{ChangeId}/progressed/{Done}",
-        };
+        /// <summary>
+        /// Includes the first move, because a restart or another batch can have the same step count. A partition is in
+        /// only one batch at a time.
+        /// </summary>
+        public override string EventId =>
+            (Moves, Copying) switch
+            {
+                ({ Length: > 0 } moves, _) =>
+                    $"{ChangeId}/progressed/{Done}/{moves[0].Topic}-{moves[0].Partition}:{string.Join(',', moves[0].To)}",
+                (_, { } copying) => $"{ChangeId}/progressed/{Done}/{copying.BytesLeft}",
+                _ => $"{ChangeId}/progressed/{Done}",
+            };
 
-        /// <summary><c>restart orders-brokers-1 (2 of 3)</c>, and how far copies are.</summary>
+        /// <summary>
+        /// Returns text such as <c>restart orders-brokers-1 (2 of 3)</c>, followed by the copy progress if there is
+        /// any.
+        /// </summary>
         public string Describe() => $"{Step} ({Done} of {Total}){(Copying is null ? "" : $": {Copying}")}";
     }
 
-    /// <summary>The cluster is as the change wants it.</summary>
-    /// <param name="Effects">What was done in this run, one line each.</param>
-    /// <param name="IsResumed">True when an earlier run, cut short, had done some or all of it.</param>
-    public sealed record ChangeApplied(string ChangeId, ResourceKey Resource, ImmutableArray<string> Effects, long DurationMs, bool IsResumed) : PlatformEvent
+    /// <summary>The live state now matches the change.</summary>
+    /// <param name="Effects">The effects that this run applied, one line each.</param>
+    /// <param name="IsResumed">Whether an earlier, interrupted run had applied some or all of the change.</param>
+    public sealed record ChangeApplied(
+        string ChangeId,
+        ResourceKey Resource,
+        ImmutableArray<string> Effects,
+        long DurationMs,
+        bool IsResumed
+    ) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.applied.v1";
 
@@ -165,10 +198,18 @@ public abstract record PlatformEvent
         public override string EventId => $"{ChangeId}/applied";
     }
 
+    /// <summary>An attempt to apply the change failed.</summary>
     /// <param name="Reason">One word in CamelCase.</param>
-    /// <param name="Message">One sentence that says what to do; no secrets.</param>
-    /// <param name="IsRetried">False: a human must act, or a new commit.</param>
-    public sealed record ChangeFailed(string ChangeId, ResourceKey Resource, string Reason, string Message, bool IsRetried, int Attempt) : PlatformEvent
+    /// <param name="Message">One sentence that says what to do. It contains no secrets.</param>
+    /// <param name="IsRetried">False if the failure needs manual action or a new commit.</param>
+    public sealed record ChangeFailed(
+        string ChangeId,
+        ResourceKey Resource,
+        string Reason,
+        string Message,
+        bool IsRetried,
+        int Attempt
+    ) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.failed.v1";
 
@@ -179,8 +220,8 @@ public abstract record PlatformEvent
         public override string EventId => $"{ChangeId}/failed/{Attempt}";
     }
 
-    /// <summary>A newer change of the same resource came first.</summary>
-    /// <param name="By">Sequence of the newer commit.</param>
+    /// <summary>A newer change of the same resource replaced this change.</summary>
+    /// <param name="By">The sequence number of the newer commit.</param>
     public sealed record ChangeSuperseded(string ChangeId, ResourceKey Resource, long By) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.superseded.v1";
@@ -192,7 +233,7 @@ public abstract record PlatformEvent
         public override string EventId => $"{ChangeId}/superseded";
     }
 
-    /// <summary>Nothing was left to do.</summary>
+    /// <summary>The live state already matched the change.</summary>
     public sealed record ChangeUnchanged(string ChangeId, ResourceKey Resource) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.unchanged.v1";
@@ -204,10 +245,16 @@ public abstract record PlatformEvent
         public override string EventId => $"{ChangeId}/unchanged";
     }
 
-    /// <summary>The cluster differs from what was applied, and no commit asks for it.</summary>
-    /// <param name="Commit">The one in force; null for Secrets, of which no commit knows.</param>
-    /// <param name="Managers">Field managers that own the fields, sorted.</param>
-    public sealed record DriftDetected(string ChangeId, ResourceKey Resource, Commit? Commit, ImmutableArray<string> Managers, ImmutableArray<FieldDelta> Deltas) : PlatformEvent
+    /// <summary>The live state differs from what was applied, and no commit caused the difference.</summary>
+    /// <param name="Commit">The active commit. Null for Secrets, which are not part of any commit.</param>
+    /// <param name="Managers">The field managers that own the fields, sorted.</param>
+    public sealed record DriftDetected(
+        string ChangeId,
+        ResourceKey Resource,
+        Commit? Commit,
+        ImmutableArray<string> Managers,
+        ImmutableArray<FieldDelta> Deltas
+    ) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.drift.detected.v1";
 
@@ -218,9 +265,19 @@ public abstract record PlatformEvent
         public override string EventId => $"{ChangeId}/drift";
     }
 
-    /// <summary>The webhook answered. <see cref="IsAllowed"/> decides the type.</summary>
-    public sealed record AdmissionJudged(
-        string ReviewUid, bool IsAllowed, ResourceKey Resource, string Operation, string User, ImmutableArray<string> Groups, bool IsDryRun, ImmutableArray<string> RuleIds) : PlatformEvent
+    /// <summary>
+    /// The webhook responded to an admission review. <see cref="IsAllowed"/> determines the event type.
+    /// </summary>
+    public sealed record AdmissionReviewed(
+        string ReviewUid,
+        bool IsAllowed,
+        ResourceKey Resource,
+        string Operation,
+        string User,
+        ImmutableArray<string> Groups,
+        bool IsDryRun,
+        ImmutableArray<string> RuleIds
+    ) : PlatformEvent
     {
         public const string AllowedTypeName = "io.gitopskafka.admission.allowed.v1";
 

@@ -12,43 +12,50 @@ namespace GitOpsKafka.Platform.Manifests;
 /// </summary>
 internal static partial class AmbiguousScalars
 {
-    private const string Octal = "the number starts with 0, so it is read as octal; remove the 0, or quote the value";
+    private const string OctalWarning =
+        "the number starts with 0, so it is read as octal; remove the 0, or quote the value";
 
-    /// <param name="scalar">As kubectl reads it.</param>
+    /// <param name="scalar">The value as kubectl reads it.</param>
     public static (ManifestNode.Scalar Value, string? Warning) Choose(
-        SchemaNode schema, ManifestNode.Scalar scalar, FieldPath path)
+        SchemaNode schema,
+        ManifestNode.Scalar scalar,
+        FieldPath path
+    )
     {
-        var earlier = CoreSchemaScalars.Of(scalar);
+        var coreValue = CoreSchemaScalars.ReadIfDifferent(scalar);
         var type = scalar.Kind == ScalarKind.Boolean ? "a boolean" : "a number";
         switch (schema)
         {
-            case SchemaNode.Text or SchemaNode.Amount when earlier is { Kind: ScalarKind.Text }:
-                return (earlier, $"kubectl reads this value as {type} and rejects the manifest; quote it");
+            case SchemaNode.Text or SchemaNode.Quantity when coreValue is { Kind: ScalarKind.Text }:
+                return (coreValue, $"kubectl reads this value as {type} and rejects the manifest; quote it");
             case SchemaNode.Text:
                 // The schema check rejects the number, and its message shows the form that is in the file.
-                return (earlier ?? scalar, null);
+                return (coreValue ?? scalar, null);
             case SchemaNode.Setting:
-                return Setting(scalar, earlier, path);
-            case SchemaNode.Free when earlier is not null && !KubernetesFieldNeeds(scalar.Kind, path):
-                var isText = earlier.Kind == ScalarKind.Text;
-                return (earlier, isText ? $"kubectl reads this value as {type}; quote it" : null);
-            case SchemaNode.Free:
+                return ChooseSetting(scalar, coreValue, path);
+            case SchemaNode.FreeForm when coreValue is not null && !KubernetesFieldNeeds(scalar.Kind, path):
+                var isText = coreValue.Kind == ScalarKind.Text;
+                return (coreValue, isText ? $"kubectl reads this value as {type}; quote it" : null);
+            case SchemaNode.FreeForm:
                 return (scalar, null);
             default:
-                return (scalar, IsOctal(scalar) ? Octal : null);
+                return (scalar, IsOctal(scalar) ? OctalWarning : null);
         }
     }
 
-    private static (ManifestNode.Scalar Value, string? Warning) Setting(
-        ManifestNode.Scalar scalar, ManifestNode.Scalar? earlier, FieldPath path)
+    private static (ManifestNode.Scalar Value, string? Warning) ChooseSetting(
+        ManifestNode.Scalar scalar,
+        ManifestNode.Scalar? coreValue,
+        FieldPath path
+    )
     {
         var type = TypeOfSetting(NameOf(path.Steps[^1]));
         var isInteger = type is SettingType.Int or SettingType.Short or SettingType.Long;
-        if (earlier is null)
+        if (coreValue is null)
         {
             if (IsOctal(scalar))
-                return (scalar, Octal);
-            var losesZeros = !isInteger && type != SettingType.Double && LeadingZero().IsMatch(scalar.Written!);
+                return (scalar, OctalWarning);
+            var losesZeros = !isInteger && type != SettingType.Double && LeadingZero().IsMatch(scalar.RawText!);
             return (scalar, losesZeros ? "this value is read as a number and loses its leading 0; quote it" : null);
         }
 
@@ -56,23 +63,27 @@ internal static partial class AmbiguousScalars
         {
             return type == SettingType.Boolean
                 ? (scalar, null)
-                : (earlier, $"kubectl reads this value as {scalar.Text}; quote it, or write {scalar.Text}");
+                : (coreValue, $"kubectl reads this value as {scalar.Text}; quote it, or write {scalar.Text}");
         }
 
         if (type == SettingType.Double)
-            return (earlier.Kind == ScalarKind.Text ? scalar : earlier, null);
+            return (coreValue.Kind == ScalarKind.Text ? scalar : coreValue, null);
 
         // Helm prints each integer from 1000000 on in this form. No connector can parse it as an integer.
-        if (scalar.Kind == ScalarKind.Integer && (isInteger || HelmNumber().IsMatch(scalar.Written!)))
+        if (scalar.Kind == ScalarKind.Integer && (isInteger || HelmNumber().IsMatch(scalar.RawText!)))
             return (scalar, null);
-        return (earlier, isInteger ? null : "kubectl reads this value as a number and changes its digits; quote it");
+        return (coreValue, isInteger ? null : "kubectl reads this value as a number and changes its digits; quote it");
     }
 
     /// <summary>Returns the type of a topic or broker setting, or null if no Kafka release has the setting.</summary>
-    private static SettingType? TypeOfSetting(string name) => KafkaVersions.All
-        .Select(version => SettingTable.Find(SettingScope.Topic, version, name)
-            ?? SettingTable.Find(SettingScope.Broker, version, name))
-        .FirstOrDefault(fact => fact is not null)?.Type;
+    private static SettingType? TypeOfSetting(string name) =>
+        KafkaVersions
+            .All.Select(version =>
+                SettingTable.Find(SettingScope.Topic, version, name)
+                ?? SettingTable.Find(SettingScope.Broker, version, name)
+            )
+            .FirstOrDefault(definition => definition is not null)
+            ?.Type;
 
     /// <summary>
     /// Returns whether a field of a container, volume or affinity has this type. The CRDs have no schema for them.
@@ -88,8 +99,10 @@ internal static partial class AmbiguousScalars
             : kind == ScalarKind.Integer && IntegerField().IsMatch(names[^1]);
     }
 
-    /// <summary>Below 8, octal and decimal have the same digits.</summary>
-    private static bool IsOctal(ManifestNode.Scalar scalar) => OctalNumber().IsMatch(scalar.Written!);
+    /// <summary>
+    /// Returns whether reading the number as octal changes its value. Below 8, octal and decimal have the same digits.
+    /// </summary>
+    private static bool IsOctal(ManifestNode.Scalar scalar) => OctalNumber().IsMatch(scalar.RawText!);
 
     private static string NameOf(FieldStep step) =>
         (step as FieldStep.Key)?.Name ?? (step as FieldStep.Field)?.Name ?? "";
@@ -105,12 +118,14 @@ internal static partial class AmbiguousScalars
 
     [GeneratedRegex(
         "^(readOnly|readOnlyRootFilesystem|optional|privileged|runAsNonRoot|allowPrivilegeEscalation|hostProcess"
-        + @"|stdin|stdinOnce|tty)\z",
-        RegexOptions.ExplicitCapture)]
+            + @"|stdin|stdinOnce|tty)\z",
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex BooleanField();
 
     [GeneratedRegex(
         @"^(runAsUser|runAsGroup|port|containerPort|hostPort|mode|defaultMode|weight|\w+Seconds|\w+Threshold)\z",
-        RegexOptions.ExplicitCapture)]
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex IntegerField();
 }

@@ -7,14 +7,15 @@ namespace GitOpsKafka.Platform.Manifests;
 internal sealed record ComposedYaml(
     ImmutableArray<ManifestNode> Roots,
     ManifestErrorList Errors,
-    IReadOnlyList<(TextPosition Position, string Message)> Warnings)
+    IReadOnlyList<(TextPosition Position, string Message)> Warnings
+)
 {
     /// <summary>
-    /// Parses with YamlDotNet, so that existing manifests keep their meaning. If it rejects the syntax, parses with
-    /// <see cref="LenientYamlParser"/>. If both do, reports the error of YamlDotNet.
+    /// Parses with YamlDotNet, so that existing manifests keep their meaning. If YamlDotNet rejects the syntax, parses
+    /// with <see cref="LenientYamlParser"/>. If both parsers reject it, reports the error of YamlDotNet.
     /// </summary>
-    /// <param name="firstLine">The line of the file in which the text begins.</param>
-    public static ComposedYaml Of(string text, int firstLine, ManifestLimits limits, AliasBudget aliases)
+    /// <param name="firstLine">The line of the file on which the text begins.</param>
+    public static ComposedYaml Parse(string text, int firstLine, ManifestLimits limits, AliasBudget aliases)
     {
         var strict = Compose(isLenient: false);
         if (!strict.IsSyntaxBroken)

@@ -1,45 +1,67 @@
 using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Topics.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.Topics;
 using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Manifests;
 
-/// <summary>Checks a tree against the schema of its kind and reads the resource. Not thread-safe; one per file.</summary>
+/// <summary>
+/// Checks a tree against the schema of its kind and reads the resource. Not thread-safe; one per file.
+/// </summary>
 internal sealed class DocumentReader(
-    string file, ManifestLimits limits, ManifestErrorList errors, ManifestErrorList warnings)
+    string file,
+    ManifestLimits limits,
+    ManifestErrorList errors,
+    ManifestErrorList warnings
+)
 {
-    /// <summary>Texts stay readable in plans and events; they go into JSON only, never into HTML.</summary>
-    private static readonly JsonWriterOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, MaxDepth = int.MaxValue, SkipValidation = true };
+    /// <summary>
+    /// Relaxed escaping keeps strings readable in plans and events. It is safe because the output is never embedded in
+    /// HTML.
+    /// </summary>
+    private static readonly JsonWriterOptions WriterOptions = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        MaxDepth = int.MaxValue,
+        SkipValidation = true,
+    };
 
     private readonly ArrayBufferWriter<byte> _buffer = new(4096);
     private readonly HashSet<string> _keys = new(StringComparer.Ordinal);
     private readonly ManifestNormalizer _normalizer = new(errors, warnings);
 
-    public ManifestDocument Read(ManifestNode.Map written)
+    public ManifestDocument Read(ManifestNode.Map source)
     {
-        var line = written.Position.Line;
-        if (written.Nodes > limits.MaxNodes || written.Characters > limits.MaxResourceCharacters)
+        var line = source.Position.Line;
+        if (source.NodeCount > limits.MaxNodes || source.CharacterCount > limits.MaxResourceCharacters)
         {
-            var limit = written.Nodes > limits.MaxNodes
-                ? $"{limits.MaxNodes} values"
-                : $"{limits.MaxResourceCharacters} characters";
-            errors.Add(written.Position, YamlRules.TooManyNodes, $"the resource has more than {limit}, aliases expanded");
-            return new ManifestDocument(line, NameOf(written));
+            var limit =
+                source.NodeCount > limits.MaxNodes
+                    ? $"{limits.MaxNodes} values"
+                    : $"{limits.MaxResourceCharacters} characters";
+            errors.Add(
+                source.Position,
+                YamlRules.TooManyNodes,
+                $"the resource has more than {limit} after its aliases are expanded"
+            );
+            return new ManifestDocument(line, NameOf(source));
         }
 
-        if (SchemaFiles.Inline(written, limits.SchemaFiles, errors) is not { } inlined)
-            return new ManifestDocument(line, NameOf(written));
-        var kind = ResourceKinds.Find(written.TextOf("kind") ?? "");
+        if (SchemaFiles.Inline(source, limits.SchemaFiles, errors) is not { } inlined)
+            return new ManifestDocument(line, NameOf(source));
+        var kind = ResourceKinds.Find(source.TextOf("kind") ?? "");
         var schema = kind is not null ? KindSchema.Of(kind).Manifest : KindSchema.UnknownKind;
-        var root = WithNamespace(_normalizer.Normalize(schema, ServerFields.Remove(inlined)));
+        var root = WithDefaultNamespace(_normalizer.Normalize(schema, ServerFields.Remove(inlined)));
         var json = ToJson(root);
-        var problems = NameHint.AddTo(ScalarSettings.Replace(SchemaCheck.Check(schema, json), json), kind);
+        var problems = NameHint.AddTo(
+            ScalarSettings.ReplaceSchemaViolations(SchemaCheck.Check(schema, json), json),
+            kind
+        );
         var document = new ManifestDocument(line, NameOf(root))
         {
             Problems = problems,
@@ -47,8 +69,13 @@ internal sealed class DocumentReader(
         };
         foreach (var problem in problems)
             errors.Add(document.PositionOf(problem.Path), problem.RuleId, problem.Body, problem.Path);
-        // Rules compare the items of some lists with each other: the schema bounds what that costs.
-        if (kind is null || problems.Any(problem => problem.Type == FieldErrorType.TooMany || problem.Path.IsWithin(FieldPath.Metadata)))
+        // Some rules compare every pair of items in a list, so they run only on lists within the schema's size limit.
+        if (
+            kind is null
+            || problems.Any(problem =>
+                problem.Type == FieldErrorType.TooMany || problem.Path.IsWithin(FieldPath.Metadata)
+            )
+        )
             return document;
         if (!problems.IsEmpty)
             return document with { Value = ResourceJson.TryRead(kind, json, out _) };
@@ -63,21 +90,23 @@ internal sealed class DocumentReader(
         return string.Join('/', parts.OfType<string>());
     }
 
-    /// <summary>As in kubectl, an empty namespace is the same as none.</summary>
-    private ManifestNode.Map WithNamespace(ManifestNode.Map root)
+    /// <summary>
+    /// Sets the default namespace if the manifest has none. As in kubectl, an empty namespace is the same as none.
+    /// </summary>
+    private ManifestNode.Map WithDefaultNamespace(ManifestNode.Map root)
     {
         if (limits.DefaultNamespace is not { } name || root.Find("metadata")?.Value is not ManifestNode.Map metadata)
             return root;
         if (metadata.Find("namespace") is not null && metadata.TextOf("namespace") != "")
             return root;
-        var filled = new ManifestNode.Scalar(metadata.Position, ScalarKind.Text, name);
-        return root.With("metadata", metadata.With("namespace", filled));
+        var defaultNamespace = new ManifestNode.Scalar(metadata.Position, ScalarKind.Text, name);
+        return root.With("metadata", metadata.With("namespace", defaultNamespace));
     }
 
     private JsonElement ToJson(ManifestNode root)
     {
         _buffer.ResetWrittenCount();
-        using (var writer = new Utf8JsonWriter(_buffer, Readable))
+        using (var writer = new Utf8JsonWriter(_buffer, WriterOptions))
             root.WriteTo(writer);
         return JsonElement.Parse(_buffer.WrittenSpan, new JsonDocumentOptions { MaxDepth = limits.MaxDepth + 1 });
     }

@@ -11,20 +11,20 @@ internal sealed class FieldPositions
     /// <summary>The values in document order; each is followed by its descendants.</summary>
     private readonly Slot[] _slots;
 
-    /// <param name="keys">The keys of the file so far, so that its documents share the strings.</param>
+    /// <param name="keys">The keys seen in the file so far, so that its documents share the strings.</param>
     public FieldPositions(ManifestNode root, HashSet<string> keys)
     {
-        _slots = new Slot[root.Nodes];
+        _slots = new Slot[root.NodeCount];
         Fill(0, null, root.Position, root, keys);
     }
 
     /// <summary>Returns the position of the field's key, or of its nearest ancestor if it does not exist.</summary>
-    public TextPosition Of(FieldPath path)
+    public TextPosition Find(FieldPath path)
     {
         var current = 0;
         foreach (var step in path.Steps)
         {
-            if (Child(current, step) is not { } child)
+            if (FindChild(current, step) is not { } child)
                 break;
             current = child;
         }
@@ -32,7 +32,7 @@ internal sealed class FieldPositions
         return _slots[current].Position;
     }
 
-    private int? Child(int parent, FieldStep step)
+    private int? FindChild(int parent, FieldStep step)
     {
         var key = (step as FieldStep.Field)?.Name ?? (step as FieldStep.Key)?.Name;
         var itemsToSkip = (step as FieldStep.Index)?.Position ?? 0;
@@ -52,7 +52,7 @@ internal sealed class FieldPositions
         if (node is ManifestNode.Map map)
         {
             foreach (var entry in map.Entries)
-                end = Fill(end, Shared(entry.Key, keys), entry.Position, entry.Value, keys);
+                end = Fill(end, Intern(entry.Key, keys), entry.Position, entry.Value, keys);
         }
         else if (node is ManifestNode.Sequence list)
         {
@@ -64,10 +64,10 @@ internal sealed class FieldPositions
         return end;
     }
 
-    private static string Shared(string key, HashSet<string> keys)
+    private static string Intern(string key, HashSet<string> keys)
     {
-        if (keys.TryGetValue(key, out var known))
-            return known;
+        if (keys.TryGetValue(key, out var existing))
+            return existing;
         keys.Add(key);
         return key;
     }

@@ -4,13 +4,15 @@ using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Manifests;
 
-/// <summary>Sorts the documents of one file into resources, errors and skipped documents. Used once.</summary>
+/// <summary>
+/// Classifies the documents of one file as resources, errors or skipped documents. Each instance reads one file.
+/// </summary>
 internal sealed class FileReader
 {
-    private const string NoObject = "not a Kubernetes object";
+    private const string NotAnObject = "not a Kubernetes object";
 
-    /// <summary>The most characters of a type or name that describe a skipped document.</summary>
-    private const int LongestName = 253;
+    /// <summary>The maximum length of a type or name in the description of a skipped document.</summary>
+    private const int MaxNameLength = 253;
 
     private readonly string _file;
     private readonly bool _isJsonFile;
@@ -38,9 +40,9 @@ internal sealed class FileReader
         var encodingErrors = new ManifestErrorList(_file, 1);
         var text = ManifestText.Decode(content, encodingErrors);
         if (JsonComposer.TryCompose(text, _limits) is { } values)
-            values.ForEach(Sort);
+            values.ForEach(Classify);
         else if (_isJsonFile && Ownership.OwnerOf(text) != TextOwner.Ours)
-            Skip(1, NoObject);
+            Skip(1, NotAnObject);
         else if (text.StartsWith("version https://git-lfs.", StringComparison.Ordinal))
             _errors.Add(default, YamlRules.Syntax, "the file is a Git LFS pointer; commit the file itself");
         else
@@ -54,24 +56,24 @@ internal sealed class FileReader
         {
             Skipped = [.. _skipped],
             Warnings = _warnings.ToSorted(),
-            UnlistedWarnings = _warnings.Unlisted,
+            OmittedWarnings = _warnings.OmittedCount,
             AliasNodes = _aliases.Used,
         };
     }
 
     private void ReadYaml(string text)
     {
-        if (YamlDocuments.Split(text).Skip(_limits.MaxDocuments).FirstOrDefault() is { Line: > 0 } beyond)
+        if (YamlDocuments.Split(text).Skip(_limits.MaxDocuments).FirstOrDefault() is { Line: > 0 } firstExcess)
         {
             var message = $"the file has more than {_limits.MaxDocuments} documents; split it";
-            _errors.Add(new TextPosition(beyond.Line, 1), YamlRules.TooManyDocuments, message);
+            _errors.Add(new TextPosition(firstExcess.Line, 1), YamlRules.TooManyDocuments, message);
             return;
         }
 
         TextOwner? owner = null;
         foreach (var (document, line) in YamlDocuments.Split(text))
         {
-            if (YamlDocuments.DirectiveLine(document) is not { } directive)
+            if (YamlDocuments.FindDirectiveLine(document) is not { } directive)
             {
                 ReadDocument(document, line);
             }
@@ -89,24 +91,27 @@ internal sealed class FileReader
 
     private void ReadDocument(string text, int line)
     {
-        var (roots, errors, warnings) = ComposedYaml.Of(text, line, _limits, _aliases);
+        var (roots, errors, warnings) = ComposedYaml.Parse(text, line, _limits, _aliases);
         var textErrors = new ManifestErrorList(_file, 1);
-        ManifestText.Check(text, line, isBroken: errors.Count > 0, textErrors);
+        ManifestText.Check(text, line, hasParseErrors: errors.Count > 0, textErrors);
         if (errors.Count == 0 && textErrors.Count == 0)
         {
-            var before = _documents.Count;
+            var documentCount = _documents.Count;
             foreach (var root in roots)
-                Sort(root);
-            foreach (var (position, message) in _documents.Count > before ? warnings : [])
+                Classify(root);
+            foreach (var (position, message) in _documents.Count > documentCount ? warnings : [])
                 _warnings.Add(position, YamlRules.Ambiguous, message);
         }
         else if (!_aliases.IsExceeded && IsForeignDespiteErrors(text, roots))
         {
-            Skip(roots.IsEmpty ? line : roots[0].Position.Line, roots.IsEmpty ? "another API group" : Describe(roots[0]));
+            Skip(
+                roots.IsEmpty ? line : roots[0].Position.Line,
+                roots.IsEmpty ? "another API group" : Describe(roots[0])
+            );
         }
         else
         {
-            // An error in the text is the cause of the parser's errors, which would only distract.
+            // An error in the text causes the parser's errors, so report only the cause.
             _errors.AddAll(textErrors.Count > 0 ? textErrors : errors);
             _documents.Add(new ManifestDocument(line, ""));
         }
@@ -121,17 +126,17 @@ internal sealed class FileReader
             _ => !roots.SelectMany(ManifestLists.Flatten).Any(IsOurs),
         };
 
-    private void Sort(ManifestNode root)
+    private void Classify(ManifestNode root)
     {
         if (root is ManifestNode.Scalar { Kind: ScalarKind.Null })
             return;
         foreach (var node in ManifestLists.Flatten(root))
         {
-            if (node is ManifestNode.Map list && ManifestLists.IsList(list) && (IsOurs(list) || HoldsOurs(list)))
-                Reject(node, "a list must hold its objects in a list named items", FieldPath.Root.Field("items"));
+            if (node is ManifestNode.Map list && ManifestLists.IsList(list) && (IsOurs(list) || ContainsOurs(list)))
+                Reject(node, "a list must have its objects in a list field named items", FieldPath.Root.Field("items"));
             else if (node is ManifestNode.Map map && IsOurs(map))
                 _documents.Add(_reader.Read(map));
-            else if (IsMisshapen(node))
+            else if (IsMalformedManifest(node))
                 Reject(node, "a manifest must be an object with apiVersion, kind, metadata and spec", null);
             else
                 Skip(node.Position.Line, Describe(node));
@@ -139,15 +144,16 @@ internal sealed class FileReader
     }
 
     /// <summary>Detects our resources in a bare list, or in text that a missing space turned into one string.</summary>
-    private bool IsMisshapen(ManifestNode node) => node switch
-    {
-        ManifestNode.Sequence list => list.Items.Any(IsOurs),
-        ManifestNode.Scalar scalar => !_isJsonFile && Ownership.OwnerOf(scalar.Text) == TextOwner.Ours,
-        _ => false,
-    };
+    private bool IsMalformedManifest(ManifestNode node) =>
+        node switch
+        {
+            ManifestNode.Sequence list => list.Items.Any(IsOurs),
+            ManifestNode.Scalar scalar => !_isJsonFile && Ownership.OwnerOf(scalar.Text) == TextOwner.Ours,
+            _ => false,
+        };
 
-    private bool HoldsOurs(ManifestNode.Map list) =>
-        list.Entries.Any(entry => IsOurs(entry.Value) || IsMisshapen(entry.Value));
+    private bool ContainsOurs(ManifestNode.Map list) =>
+        list.Entries.Any(entry => IsOurs(entry.Value) || IsMalformedManifest(entry.Value));
 
     private bool IsOurs(ManifestNode node) => node is ManifestNode.Map map && Ownership.IsOurs(map, _isJsonFile);
 
@@ -162,9 +168,9 @@ internal sealed class FileReader
     private static string Describe(ManifestNode node)
     {
         if (node is not ManifestNode.Map map || map.TextOf("apiVersion") is null || map.TextOf("kind") is null)
-            return NoObject;
+            return NotAnObject;
         var name = (map.Find("metadata")?.Value as ManifestNode.Map)?.TextOf("name");
         string?[] parts = [map.TextOf("apiVersion"), map.TextOf("kind"), name];
-        return string.Join(' ', parts.Where(part => part is { Length: > 0 and <= LongestName }));
+        return string.Join(' ', parts.Where(part => part is { Length: > 0 and <= MaxNameLength }));
     }
 }

@@ -5,8 +5,8 @@ using System.Text.Json;
 namespace GitOpsKafka.Platform.Manifests;
 
 /// <summary>
-/// Builds one tree for each value in a JSON text. YAML parsers do not read all JSON: not several values in a row, as jq
-/// prints them, and not escaped surrogate pairs. Not thread-safe.
+/// Builds one tree for each value in a JSON text. YAML parsers cannot read all JSON: they reject several values in a
+/// row, as jq prints them, and escaped surrogate pairs. Not thread-safe.
 /// </summary>
 internal sealed class JsonComposer
 {
@@ -47,25 +47,25 @@ internal sealed class JsonComposer
         var reader = new Utf8JsonReader(_json, options);
         var roots = new List<ManifestNode>();
         while (reader.Read())
-            roots.Add(Node(ref reader));
+            roots.Add(ReadNode(ref reader));
         return roots;
     }
 
-    private ManifestNode Node(ref Utf8JsonReader reader)
+    private ManifestNode ReadNode(ref Utf8JsonReader reader)
     {
         if (++_nodes > _limits.MaxDocumentNodes)
             throw new JsonException("too many values");
         var position = Advance((int)reader.TokenStartIndex);
         return reader.TokenType switch
         {
-            JsonTokenType.StartObject => Map(ref reader, position),
-            JsonTokenType.StartArray => Sequence(ref reader, position),
+            JsonTokenType.StartObject => ReadMap(ref reader, position),
+            JsonTokenType.StartArray => ReadSequence(ref reader, position),
             JsonTokenType.String => new ManifestNode.Scalar(position, ScalarKind.Text, reader.GetString()!),
-            _ => Literal(Encoding.UTF8.GetString(reader.ValueSpan), position),
+            _ => ReadLiteral(Encoding.UTF8.GetString(reader.ValueSpan), position),
         };
     }
 
-    private ManifestNode.Map Map(ref Utf8JsonReader reader, TextPosition position)
+    private ManifestNode.Map ReadMap(ref Utf8JsonReader reader, TextPosition position)
     {
         var map = new YamlMapBuilder();
         while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
@@ -74,33 +74,33 @@ internal sealed class JsonComposer
             var keyPosition = Advance((int)reader.TokenStartIndex);
             if (map.LineOf(key) is not null || !reader.Read())
                 throw new JsonException("duplicate key");
-            map.Add(new ManifestEntry(key, keyPosition, Node(ref reader)));
+            map.Add(new ManifestEntry(key, keyPosition, ReadNode(ref reader)));
         }
 
         return map.Build(position);
     }
 
-    private ManifestNode.Sequence Sequence(ref Utf8JsonReader reader, TextPosition position)
+    private ManifestNode.Sequence ReadSequence(ref Utf8JsonReader reader, TextPosition position)
     {
         var items = ImmutableArray.CreateBuilder<ManifestNode>();
         while (reader.Read() && reader.TokenType != JsonTokenType.EndArray)
-            items.Add(Node(ref reader));
+            items.Add(ReadNode(ref reader));
         return new ManifestNode.Sequence(position, items.ToImmutable());
     }
 
     /// <summary>Numbers, booleans and null have the same meaning as in YAML.</summary>
-    private static ManifestNode.Scalar Literal(string written, TextPosition position)
+    private static ManifestNode.Scalar ReadLiteral(string rawText, TextPosition position)
     {
-        var (kind, text) = YamlScalars.Resolve(written) ?? throw new JsonException("not a JSON literal");
-        return new ManifestNode.Scalar(position, kind, text, written);
+        var (kind, text) = YamlScalars.Resolve(rawText) ?? throw new JsonException("not a JSON literal");
+        return new ManifestNode.Scalar(position, kind, text, rawText);
     }
 
     /// <summary>Returns the position of a byte offset. Offsets must not decrease.</summary>
     private TextPosition Advance(int offset)
     {
-        var passed = _json.AsSpan(_offset, offset - _offset);
-        var lines = passed.Count((byte)'\n');
-        var columns = Encoding.UTF8.GetCharCount(passed[(passed.LastIndexOf((byte)'\n') + 1)..]);
+        var consumed = _json.AsSpan(_offset, offset - _offset);
+        var lines = consumed.Count((byte)'\n');
+        var columns = Encoding.UTF8.GetCharCount(consumed[(consumed.LastIndexOf((byte)'\n') + 1)..]);
         _offset = offset;
         _position = new TextPosition(_position.Line + lines, (lines > 0 ? 1 : _position.Column) + columns);
         return _position;

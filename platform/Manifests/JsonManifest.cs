@@ -6,9 +6,16 @@ using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Manifests;
 
-/// <summary>The structure of an object as the API server sends it: the same check as for files, without places. Thread-safe.</summary>
+/// <summary>
+/// Validates the structure of an object that the API server sent. This is the same check as for files, but without
+/// positions. Thread-safe.
+/// </summary>
 public static class JsonManifest
 {
-    /// <summary>Empty when <see cref="ResourceJson.Read"/> can read the object. Metadata and <c>status</c> are the server's and are not looked at.</summary>
-    public static ImmutableArray<Violation> Check(ResourceKind kind, JsonElement json) => SchemaCheck.Check(KindSchema.Of(kind).Stored, json);
+    /// <summary>
+    /// Returns the schema violations, or none if <see cref="ResourceJson.Read"/> can read the object. The metadata and
+    /// <c>status</c> belong to the API server and are not checked.
+    /// </summary>
+    public static ImmutableArray<Violation> Check(ResourceKind kind, JsonElement json) =>
+        SchemaCheck.Check(KindSchema.Of(kind).Live, json);
 }

@@ -5,19 +5,21 @@ using Sharp = SharpYaml.Events;
 namespace GitOpsKafka.Platform.Manifests;
 
 /// <summary>
-/// Presents SharpYaml as a YamlDotNet parser. Like kubectl's parser, SharpYaml follows libyaml, so it reads layouts that
-/// YamlDotNet rejects, such as a quoted string whose second line is not indented. Not thread-safe.
+/// Presents SharpYaml as a YamlDotNet parser. Like kubectl's parser, SharpYaml follows libyaml, so it reads layouts
+/// that YamlDotNet rejects, such as a quoted string whose second line is not indented. Not thread-safe.
 /// </summary>
 internal sealed class LenientYamlParser(string text) : IParser
 {
-    /// <summary>Above <see cref="ManifestLimits.MaxDepth"/>, which the composer reports.</summary>
+    /// <summary>
+    /// Higher than <see cref="ManifestLimits.MaxDepth"/>, so that the composer reports excessive nesting first.
+    /// </summary>
     private const int MaxDepth = 1_000;
 
     private readonly SharpYaml.IParser _parser = SharpYaml.Parser.CreateParser(new StringReader(text), MaxDepth);
 
     public ParsingEvent? Current { get; private set; }
 
-    /// <exception cref="YamlException">The syntax is broken.</exception>
+    /// <exception cref="YamlException">The syntax is invalid.</exception>
     public bool MoveNext()
     {
         try

@@ -2,22 +2,41 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Platform.Manifests;
 
-/// <summary>Lists of errors in the one order in which they are shown.</summary>
+/// <summary>Sorts and truncates lists of errors for display.</summary>
 internal static class ManifestErrors
 {
-    /// <summary>By file, line, column, then path, rule and message, so that equal input gives an equal list.</summary>
+    /// <summary>
+    /// Sorts by file, line, column, path, rule and message, so that the same input always produces the same list.
+    /// </summary>
     public static ImmutableArray<ManifestError> Sort(IEnumerable<ManifestError> errors) =>
-    [
-        .. errors.OrderBy(error => error.File, StringComparer.Ordinal).ThenBy(error => error.Line).ThenBy(error => error.Column)
-            .ThenBy(error => error.Path?.ToString() ?? "", StringComparer.Ordinal).ThenBy(error => error.RuleId, StringComparer.Ordinal)
-            .ThenBy(error => error.Message, StringComparer.Ordinal),
-    ];
+        [
+            .. errors
+                .OrderBy(error => error.File, StringComparer.Ordinal)
+                .ThenBy(error => error.Line)
+                .ThenBy(error => error.Column)
+                .ThenBy(error => error.Path?.ToString() ?? "", StringComparer.Ordinal)
+                .ThenBy(error => error.RuleId, StringComparer.Ordinal)
+                .ThenBy(error => error.Message, StringComparer.Ordinal),
+        ];
 
-    /// <summary>The first errors, closed by one that counts the rest.</summary>
-    /// <param name="unlisted">Errors that were dropped before.</param>
-    public static ImmutableArray<ManifestError> Cut(ImmutableArray<ManifestError> sorted, int limit, int unlisted)
+    /// <summary>Returns the first errors up to the limit, followed by an entry that counts the rest.</summary>
+    /// <param name="omitted">The number of errors that were already omitted.</param>
+    public static ImmutableArray<ManifestError> Truncate(ImmutableArray<ManifestError> sorted, int limit, int omitted)
     {
-        var rest = Math.Max(0, sorted.Length - limit) + unlisted;
-        return rest == 0 ? sorted : [.. sorted.Take(limit), new ManifestError(sorted[Math.Min(limit, sorted.Length - 1)].File, 0, 0, null, YamlRules.More, $"+{rest} more errors")];
+        var remaining = Math.Max(0, sorted.Length - limit) + omitted;
+        return remaining == 0
+            ? sorted
+            :
+            [
+                .. sorted.Take(limit),
+                new ManifestError(
+                    sorted[Math.Min(limit, sorted.Length - 1)].File,
+                    0,
+                    0,
+                    null,
+                    YamlRules.Truncated,
+                    $"+{remaining} more errors"
+                ),
+            ];
     }
 }

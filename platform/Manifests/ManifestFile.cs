@@ -3,49 +3,56 @@ using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Platform.Manifests;
 
-/// <summary>One file, read: the resources that are sound and everything that is wrong. Immutable.</summary>
+/// <summary>The result of parsing one file: its structurally valid resources and all its errors. Immutable.</summary>
 public sealed class ManifestFile
 {
     internal ManifestFile(string file, ImmutableArray<ManifestDocument> documents, ManifestErrorList errors)
     {
         (File, Documents) = (file, documents);
         Resources = [.. documents.Select(document => document.Desired).OfType<DesiredResource>()];
-        (Errors, Unlisted) = (errors.ToSorted(), errors.Unlisted);
+        (Errors, OmittedErrors) = (errors.ToSorted(), errors.OmittedCount);
     }
 
-    /// <summary>Path in the repository.</summary>
+    /// <summary>The path of the file in the repository.</summary>
     public string File { get; }
 
-    /// <summary>In order, without empty and skipped ones.</summary>
+    /// <summary>The documents in file order, without empty and skipped documents.</summary>
     public ImmutableArray<ManifestDocument> Documents { get; }
 
-    /// <summary>In the order of the documents; one key may occur more than once.</summary>
+    /// <summary>The resources in document order. The same key may occur more than once.</summary>
     public ImmutableArray<DesiredResource> Resources { get; }
 
-    /// <summary>Of text and structure, sorted by line and column; at most <see cref="ManifestLimits.MaxErrors"/>.</summary>
+    /// <summary>
+    /// The errors in the text and the structure, sorted by line and column. There are at most
+    /// <see cref="ManifestLimits.MaxErrors"/>.
+    /// </summary>
     public ImmutableArray<ManifestError> Errors { get; }
 
-    /// <summary>How many more errors there were.</summary>
-    public int Unlisted { get; }
+    /// <summary>The number of errors beyond that limit.</summary>
+    public int OmittedErrors { get; }
 
     /// <summary>Warnings about the text, sorted and limited like <see cref="Errors"/>.</summary>
     public ImmutableArray<ManifestError> Warnings { get; internal init; } = [];
 
-    /// <summary>How many more warnings there were.</summary>
-    public int UnlistedWarnings { get; internal init; }
+    /// <summary>The number of warnings beyond that limit.</summary>
+    public int OmittedWarnings { get; internal init; }
 
     /// <summary>The documents that belong to other tools, in order.</summary>
     public ImmutableArray<SkippedDocument> Skipped { get; internal init; } = [];
 
-    /// <summary>How many values the aliases add. See <see cref="ManifestLimits.MaxAliasNodes"/>.</summary>
+    /// <summary>The number of values that aliases add. See <see cref="ManifestLimits.MaxAliasNodes"/>.</summary>
     public long AliasNodes { get; internal init; }
 
-    /// <summary>A file that was not even read, because its size is known to be over the limit.</summary>
-    /// <param name="bytes">Size in bytes.</param>
+    /// <summary>Returns the result for a file that was not read because it exceeds the size limit.</summary>
+    /// <param name="bytes">The size of the file in bytes.</param>
     public static ManifestFile TooLarge(string file, long bytes, ManifestLimits limits)
     {
         var errors = new ManifestErrorList(file, limits.MaxErrors);
-        errors.Add(default, YamlRules.FileTooLarge, $"the file has {bytes} bytes; at most {limits.MaxFileBytes} are read; split it");
+        errors.Add(
+            default,
+            YamlRules.FileTooLarge,
+            $"the file has {bytes} bytes, which exceeds the limit of {limits.MaxFileBytes}; split it"
+        );
         return new ManifestFile(file, [], errors);
     }
 }

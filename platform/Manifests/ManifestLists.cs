@@ -21,7 +21,10 @@ internal static class ManifestLists
     public static bool IsList(ManifestNode.Map root) =>
         root.TextOf("kind")?.EndsWith(Suffix, StringComparison.Ordinal) == true;
 
-    /// <summary>As in kubectl, an item without both type fields takes them from a list such as KafkaTopicList.</summary>
+    /// <summary>
+    /// As in kubectl, an item that has neither <c>kind</c> nor <c>apiVersion</c> inherits them from a typed list such
+    /// as KafkaTopicList.
+    /// </summary>
     private static ManifestNode WithType(ManifestNode item, ManifestNode.Map list)
     {
         if (item is not ManifestNode.Map map || map.Find("kind") is not null || map.Find("apiVersion") is not null)

@@ -13,31 +13,33 @@ public abstract class ManifestNode
 
     public TextPosition Position { get; }
 
-    /// <summary>Values in this tree, aliases counted as often as they are used.</summary>
-    internal virtual long Nodes => 1;
+    /// <summary>The number of values in this tree after its aliases are expanded.</summary>
+    internal virtual long NodeCount => 1;
 
-    /// <summary>Characters of all strings and keys of this tree, counted likewise.</summary>
-    internal abstract long Characters { get; }
+    /// <summary>The number of characters in all strings and keys of this tree after its aliases are expanded.</summary>
+    internal abstract long CharacterCount { get; }
 
-    /// <summary>Levels of objects and lists: 0 for a scalar.</summary>
+    /// <summary>The nesting depth of objects and lists in this tree. It is 0 for a scalar.</summary>
     internal virtual int Height => 0;
 
     public abstract void WriteTo(Utf8JsonWriter json);
 
-    /// <summary>Null, boolean, number or string.</summary>
+    /// <summary>A null, boolean, number or string.</summary>
     /// <param name="text">The string, or the JSON text of any other kind.</param>
-    /// <param name="written">The unquoted text in the file.</param>
-    public sealed class Scalar(TextPosition position, ScalarKind kind, string text, string? written = null)
+    /// <param name="rawText">The unquoted text in the file.</param>
+    public sealed class Scalar(TextPosition position, ScalarKind kind, string text, string? rawText = null)
         : ManifestNode(position)
     {
         public ScalarKind Kind { get; } = kind;
 
         public string Text { get; } = text;
 
-        /// <summary>How a number or boolean is written, if that differs from its JSON text: <c>yes</c>.</summary>
-        public string? Written { get; } = kind != ScalarKind.Null && written != text ? written : null;
+        /// <summary>
+        /// The text of a number or boolean in the file, such as <c>yes</c>, if it differs from the JSON text.
+        /// </summary>
+        public string? RawText { get; } = kind != ScalarKind.Null && rawText != text ? rawText : null;
 
-        internal override long Characters => (Written ?? Text).Length;
+        internal override long CharacterCount => (RawText ?? Text).Length;
 
         public override void WriteTo(Utf8JsonWriter json)
         {
@@ -48,14 +50,15 @@ public abstract class ManifestNode
         }
     }
 
-    /// <summary>Entries in the order in which they are written; keys are unique.</summary>
+    /// <summary>An object. Its entries are in file order, and its keys are unique.</summary>
     public sealed class Map(TextPosition position, ImmutableArray<ManifestEntry> entries) : ManifestNode(position)
     {
         public ImmutableArray<ManifestEntry> Entries { get; } = entries;
 
-        internal override long Nodes { get; } = 1 + entries.Sum(entry => entry.Value.Nodes);
+        internal override long NodeCount { get; } = 1 + entries.Sum(entry => entry.Value.NodeCount);
 
-        internal override long Characters { get; } = entries.Sum(entry => entry.Key.Length + entry.Value.Characters);
+        internal override long CharacterCount { get; } =
+            entries.Sum(entry => entry.Key.Length + entry.Value.CharacterCount);
 
         internal override int Height { get; } = 1 + entries.Select(entry => entry.Value.Height).DefaultIfEmpty().Max();
 
@@ -66,9 +69,10 @@ public abstract class ManifestNode
             Find(key)?.Value is Scalar { Kind: ScalarKind.Text } text ? text.Text : null;
 
         /// <summary>Returns a copy in which the key has the value.</summary>
-        public Map With(string key, ManifestNode value) => Find(key) is { } entry
-            ? new Map(Position, Entries.Replace(entry, entry with { Value = value }))
-            : new Map(Position, Entries.Add(new ManifestEntry(key, Position, value)));
+        public Map With(string key, ManifestNode value) =>
+            Find(key) is { } entry
+                ? new Map(Position, Entries.Replace(entry, entry with { Value = value }))
+                : new Map(Position, Entries.Add(new ManifestEntry(key, Position, value)));
 
         /// <summary>Returns a copy without the keys that match.</summary>
         public Map Without(Func<string, bool> isRemoved) =>
@@ -87,14 +91,14 @@ public abstract class ManifestNode
         }
     }
 
-    /// <summary>Items in order.</summary>
+    /// <summary>A list. Its items are in file order.</summary>
     public sealed class Sequence(TextPosition position, ImmutableArray<ManifestNode> items) : ManifestNode(position)
     {
         public ImmutableArray<ManifestNode> Items { get; } = items;
 
-        internal override long Nodes { get; } = 1 + items.Sum(item => item.Nodes);
+        internal override long NodeCount { get; } = 1 + items.Sum(item => item.NodeCount);
 
-        internal override long Characters { get; } = items.Sum(item => item.Characters);
+        internal override long CharacterCount { get; } = items.Sum(item => item.CharacterCount);
 
         internal override int Height { get; } = 1 + items.Select(item => item.Height).DefaultIfEmpty().Max();
 
@@ -108,7 +112,7 @@ public abstract class ManifestNode
     }
 }
 
-/// <summary>One entry of an object; the position is the key's. Immutable.</summary>
+/// <summary>One entry of an object, with the position of its key. Immutable.</summary>
 public sealed record ManifestEntry(string Key, TextPosition Position, ManifestNode Value);
 
 public enum ScalarKind

@@ -8,8 +8,8 @@ namespace GitOpsKafka.Platform.Manifests;
 public static class ManifestParser
 {
     /// <param name="file">
-    /// Path in the repository, for errors and locations. A <c>.json</c> file that cannot be parsed is an error only if
-    /// it names our API group or one of our kinds.
+    /// The path in the repository, for errors and locations. A <c>.json</c> file that cannot be parsed is an error only
+    /// if it names our API group or one of our kinds.
     /// </param>
     public static ManifestFile Parse(string file, ReadOnlyMemory<byte> content, ManifestLimits limits) =>
         content.Length > limits.MaxFileBytes

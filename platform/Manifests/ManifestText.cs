@@ -9,11 +9,21 @@ namespace GitOpsKafka.Platform.Manifests;
 internal static partial class ManifestText
 {
     /// <summary>
-    /// Not printable in YAML, or (NEL, LS, PS) a line break to some readers and text to others. A byte order mark inside is an invisible slip.
-    /// Source: https://yaml.org/spec/1.2.2/#51-character-set.
+    /// The characters that are not printable in YAML, and those (NEL, LS, PS) that some parsers read as a line break
+    /// and others as text. A byte order mark inside the text is included because it is an invisible mistake. Source:
+    /// https://yaml.org/spec/1.2.2/#51-character-set.
     /// </summary>
-    private static readonly SearchValues<char> Refused = SearchValues.Create(
-        [.. Enumerable.Range(0, 0xA0).Select(code => (char)code).Where(c => char.IsControl(c) && c is not ('\t' or '\n' or '\r')), '\u2028', '\u2029', '\uFEFF', '\uFFFE', '\uFFFF']);
+    private static readonly SearchValues<char> ForbiddenCharacters = SearchValues.Create([
+        .. Enumerable
+            .Range(0, 0xA0)
+            .Select(code => (char)code)
+            .Where(c => char.IsControl(c) && c is not ('\t' or '\n' or '\r')),
+        '\u2028',
+        '\u2029',
+        '\uFEFF',
+        '\uFFFE',
+        '\uFFFF',
+    ]);
 
     /// <summary>
     /// Decodes UTF-8, or UTF-16 with a byte order mark, which is what PowerShell writes. Invalid bytes are reported and
@@ -37,26 +47,30 @@ internal static partial class ManifestText
     }
 
     /// <summary>Returns whether the text has control characters, as an encrypted or compressed file does.</summary>
-    public static bool IsBinary(string text) => text.AsSpan().ContainsAny(Refused);
+    public static bool IsBinary(string text) => text.AsSpan().ContainsAny(ForbiddenCharacters);
 
-    /// <summary>Reports the first character that YAML does not allow, or else a common cause of broken YAML.</summary>
-    /// <param name="firstLine">The line of the file in which the text begins.</param>
-    /// <param name="isBroken">Whether the YAML parser reported errors. In valid YAML, the causes are just text.</param>
-    public static void Check(string text, int firstLine, bool isBroken, ManifestErrorList errors)
+    /// <summary>Reports the first character that YAML does not allow, or else a common cause of invalid YAML.</summary>
+    /// <param name="firstLine">The line of the file on which the text begins.</param>
+    /// <param name="hasParseErrors">
+    /// Whether the YAML parser reported errors. In valid YAML, the patterns of the common causes are ordinary text.
+    /// </param>
+    public static void Check(string text, int firstLine, bool hasParseErrors, ManifestErrorList errors)
     {
-        var index = text.AsSpan().IndexOfAny(Refused);
+        var index = text.AsSpan().IndexOfAny(ForbiddenCharacters);
         if (index >= 0)
         {
-            var message = $"the character U+{(int)text[index]:X4} cannot stand in YAML; remove it, or write it as an "
-                + "escape in double quotes";
+            var message =
+                $"the character U+{(int)text[index]:X4} is not allowed in YAML; "
+                + "remove it, or write it as an escape in double quotes";
             errors.Add(PositionOf(text, index, firstLine), YamlRules.Character, message);
         }
-        else if (LoneReturn(text) is >= 0 and var lineEnd)
+        else if (IndexOfLoneCarriageReturn(text) is >= 0 and var lineEnd)
         {
-            const string Message = "a carriage return (U+000D) ends this line; save the file with LF or CRLF line endings";
+            const string Message =
+                "a carriage return (U+000D) ends this line; save the file with LF or CRLF line endings";
             errors.Add(PositionOf(text, lineEnd, firstLine), YamlRules.Character, Message);
         }
-        else if (isBroken)
+        else if (hasParseErrors)
         {
             ReportCause(text, firstLine, errors);
         }
@@ -66,11 +80,18 @@ internal static partial class ManifestText
     {
         (Regex Pattern, string Rule, string Message)[] causes =
         [
-            (ConflictMarker(), YamlRules.ConflictMarker, "this line is a Git conflict marker; resolve the merge conflict"),
+            (
+                ConflictMarker(),
+                YamlRules.ConflictMarker,
+                "this line is a Git conflict marker; resolve the merge conflict"
+            ),
             (CodeFence(), YamlRules.Syntax, "this line is a Markdown code fence; remove it"),
             (NoBreakSpace(), YamlRules.Character, "this is a no-break space (U+00A0); replace it with a space"),
-            (Template(), YamlRules.Syntax,
-                "this is an unrendered template; render it first, or list the file in .sourceignore"),
+            (
+                Template(),
+                YamlRules.Syntax,
+                "this is an unrendered template; render it first, or list the file in .sourceignore"
+            ),
         ];
         foreach (var (pattern, rule, message) in causes)
         {
@@ -89,8 +110,11 @@ internal static partial class ManifestText
         return text;
     }
 
-    /// <summary>A carriage return without line feed ends a line in YAML but in few editors: line numbers would be wrong.</summary>
-    private static int LoneReturn(string text)
+    /// <summary>
+    /// Returns the index of the first carriage return without a line feed, or -1. It ends a line in YAML but not in
+    /// most editors, so reported line numbers would be wrong.
+    /// </summary>
+    private static int IndexOfLoneCarriageReturn(string text)
     {
         for (var index = text.IndexOf('\r'); index >= 0; index = text.IndexOf('\r', index + 1))
         {
@@ -113,13 +137,16 @@ internal static partial class ManifestText
     [GeneratedRegex("^(?<at>```)", RegexOptions.Multiline)]
     private static partial Regex CodeFence();
 
-    /// <summary>In the indentation or after a key, as in text that was copied from a web page.</summary>
+    /// <summary>
+    /// Matches a no-break space in the indentation or after a key, as in text that was copied from a web page.
+    /// </summary>
     [GeneratedRegex(@"^ *([\w.-]+:)?(?<at>\u00A0)", RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
     private static partial Regex NoBreakSpace();
 
-    /// <summary>A whole value that starts with two braces, or a directive at the start of a line.</summary>
+    /// <summary>Matches a value that starts with two braces, or a template directive at the start of a line.</summary>
     [GeneratedRegex(
         @"^ *((- )?[\w./-]+: (?<at>\{\{)|(?<at>\{\{-|\{%|\{\{ *(if|range|with|define) ))",
-        RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Template();
 }

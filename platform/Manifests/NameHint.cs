@@ -5,7 +5,10 @@ using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Manifests;
 
-/// <summary>Kafka allows names that Kubernetes does not, such as <c>Order_Events</c>. Names the field for them.</summary>
+/// <summary>
+/// Kafka allows names that Kubernetes does not, such as <c>Order_Events</c>. This class extends the error about such a
+/// <c>metadata.name</c> with the spec field that accepts the name.
+/// </summary>
 internal static class NameHint
 {
     private static readonly string[] NameFields = ["topicName", "userName", "connectorName", "subject"];
@@ -18,9 +21,14 @@ internal static class NameHint
             return problems;
         return
         [
-            .. problems.Select(problem => problem.RuleId == SchemaRules.Pattern && problem.Path.Equals(FieldPath.Name)
-                ? problem with { Detail = $"{problem.Detail}; to use this name in Kafka, set it in spec.{field}" }
-                : problem),
+            .. problems.Select(problem =>
+                problem.RuleId == SchemaRules.Pattern && problem.Path.Equals(FieldPath.Name)
+                    ? problem with
+                    {
+                        Detail = $"{problem.Detail}; to use this name in Kafka, set it in spec.{field}",
+                    }
+                    : problem
+            ),
         ];
     }
 }

@@ -30,7 +30,7 @@ internal static partial class Ownership
         if (isJsonFile && !hasMetadata && spec is null)
             return false;
         return ResourceKinds.Find(kind) is not null
-            || (apiVersion is null && ResourceKinds.All.Any(known => IsNear(kind, known.Type.Kind, 1)));
+            || (apiVersion is null && ResourceKinds.All.Any(known => IsWithinEditDistance(kind, known.Type.Kind, 1)));
     }
 
     /// <summary>Searches text that cannot be parsed for its <c>apiVersion</c> and <c>kind</c> fields.</summary>
@@ -70,22 +70,28 @@ internal static partial class Ownership
         if (apiVersion.Contains(Product, StringComparison.OrdinalIgnoreCase))
             return true;
         var group = apiVersion.Split('/')[0];
-        return IsNear(group, ResourceKinds.Group, 3) || group.Split('.').Any(label => IsNear(label, Product, 2));
+        return IsWithinEditDistance(group, ResourceKinds.Group, 3)
+            || group.Split('.').Any(label => IsWithinEditDistance(label, Product, 2));
     }
 
     /// <summary>The group of a CRD contains a dot. No built-in group has one of our kinds.</summary>
-    private static bool IsCustomGroup(string apiVersion) => apiVersion.Split('/') is [var group, _] && group.Contains('.');
+    private static bool IsCustomGroup(string apiVersion) =>
+        apiVersion.Split('/') is [var group, _] && group.Contains('.');
 
     private static bool IsMistypedApiVersion(ManifestEntry entry) =>
         entry.Value is ManifestNode.Scalar { Text: ResourceKinds.ApiVersion }
-        && (entry.Key.Contains("apiVersion", StringComparison.OrdinalIgnoreCase) || IsNear(entry.Key, "apiVersion", 2));
+        && (
+            entry.Key.Contains("apiVersion", StringComparison.OrdinalIgnoreCase)
+            || IsWithinEditDistance(entry.Key, "apiVersion", 2)
+        );
 
-    private static bool IsNear(string word, string known, int edits) =>
-        Math.Abs(word.Length - known.Length) <= edits && Nearest.Distance(word, known) <= edits;
+    private static bool IsWithinEditDistance(string word, string known, int maxEdits) =>
+        Math.Abs(word.Length - known.Length) <= maxEdits && WordSuggestion.Distance(word, known) <= maxEdits;
 
     [GeneratedRegex(
         """\b(?<key>apiVersion|kind)["']?[ \t]{0,80}:[ \t]{0,80}["']?(?<value>[\w./-]{1,300})""",
-        RegexOptions.ExplicitCapture)]
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex TypeField();
 
     [GeneratedRegex(@"^([a-z0-9.-]+/)?v[0-9]+((alpha|beta)[0-9]*)?\z", RegexOptions.ExplicitCapture)]

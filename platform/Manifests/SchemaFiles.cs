@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Schemas.Rules;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.SchemaRegistries;
 
 namespace GitOpsKafka.Platform.Manifests;
 
@@ -28,7 +28,7 @@ internal static class SchemaFiles
             return root;
         if (root.Find("spec")?.Value is not ManifestNode.Map spec || spec.TextOf(FileField) is not { Length: > 0 } path)
             return root;
-        // The rule reports a Schema that has both fields.
+        // A rule reports a Schema that has both fields.
         if (spec.Find("schema")?.Value is not (null or ManifestNode.Scalar { Kind: ScalarKind.Null }))
             return root;
 

@@ -24,19 +24,29 @@ internal static class ServerFields
     }
 
     /// <summary>
-    /// An owner reference holds a uid of one cluster. In any other cluster, Kubernetes would delete the resource as an
-    /// orphan. <c>generateName</c> has no effect beside the name, which is required.
+    /// Returns whether the metadata field is removed. An owner reference holds a UID from one Kubernetes cluster, so
+    /// any other cluster would delete the resource as an orphan. <c>generateName</c> has no effect because the name is
+    /// required.
     /// </summary>
-    private static bool IsServerSet(string key) => key is "uid" or "resourceVersion" or "generation" or "selfLink"
-        or "creationTimestamp" or "deletionTimestamp" or "deletionGracePeriodSeconds" or "managedFields"
-        or "ownerReferences" or "generateName";
+    private static bool IsServerSet(string key) =>
+        key
+            is "uid"
+                or "resourceVersion"
+                or "generation"
+                or "selfLink"
+                or "creationTimestamp"
+                or "deletionTimestamp"
+                or "deletionGracePeriodSeconds"
+                or "managedFields"
+                or "ownerReferences"
+                or "generateName";
 
     /// <summary>An exported resource records how it was last applied. That is not part of the desired state.</summary>
     private static ManifestNode.Map WithoutProvenance(ManifestNode.Map metadata, string field)
     {
         if (metadata.Find(field)?.Value is not ManifestNode.Map entries)
             return metadata;
-        var kept = entries.Without(key => key == LastApplied || Marks.Provenance.Contains(key));
+        var kept = entries.Without(key => key == LastApplied || MetadataKeys.Provenance.Contains(key));
         return kept.Entries.IsEmpty ? metadata.Without(key => key == field) : metadata.With(field, kept);
     }
 }

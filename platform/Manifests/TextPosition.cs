@@ -2,6 +2,9 @@ using System.Runtime.InteropServices;
 
 namespace GitOpsKafka.Platform.Manifests;
 
-/// <summary>A place in a file. Line and column count from 1, columns in UTF-16 units; 0 means the file as a whole. Immutable.</summary>
+/// <summary>
+/// A position in a file. Lines and columns start at 1, and columns count UTF-16 code units. Line 0 refers to the whole
+/// file. Immutable.
+/// </summary>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct TextPosition(int Line, int Column);

@@ -13,10 +13,12 @@ internal sealed class YamlComposer(YamlEventReader events, ManifestLimits limits
     private readonly Dictionary<string, ManifestNode> _anchors = new(StringComparer.Ordinal);
     private int _nodes;
 
-    /// <summary>Keys whose meaning depends on the YAML parser.</summary>
+    /// <summary>The warnings about keys whose meaning depends on the YAML parser.</summary>
     public List<(TextPosition Position, string Message)> Warnings { get; } = [];
 
-    /// <summary>Returns the trees, which are incomplete if errors were reported, or nothing if it had to stop.</summary>
+    /// <summary>
+    /// Returns the trees, which are incomplete if errors were reported. Returns no trees if the composer had to stop.
+    /// </summary>
     public ImmutableArray<ManifestNode> Compose()
     {
         var documents = ImmutableArray.CreateBuilder<ManifestNode>();
@@ -25,59 +27,59 @@ internal sealed class YamlComposer(YamlEventReader events, ManifestLimits limits
             if (parsed is not DocumentStart)
                 continue;
             _anchors.Clear();
-            if (Node(0) is { } root)
+            if (ReadNode(0) is { } root)
                 documents.Add(root);
         }
 
-        return events.HasGivenUp ? [] : documents.ToImmutable();
+        return events.IsStopped ? [] : documents.ToImmutable();
     }
 
-    private ManifestNode? Node(int depth) => events.Next() is { } parsed ? Node(parsed, depth) : null;
+    private ManifestNode? ReadNode(int depth) => events.Next() is { } parsed ? ReadNode(parsed, depth) : null;
 
     /// <summary>Returns null when the composer has stopped.</summary>
-    private ManifestNode? Node(ParsingEvent parsed, int depth)
+    private ManifestNode? ReadNode(ParsingEvent parsed, int depth)
     {
         if (++_nodes > limits.MaxDocumentNodes)
         {
             var message = $"the document has more than {limits.MaxDocumentNodes} values; split it";
-            events.GiveUp(parsed, YamlRules.TooManyNodes, message);
+            events.Stop(parsed, YamlRules.TooManyNodes, message);
             return null;
         }
 
         if (parsed is MappingStart or SequenceStart)
         {
-            if (!YamlTags.Fits((NodeEvent)parsed))
-                events.Report(parsed, YamlRules.Tag, YamlTags.Unsupported);
-            if (!IsShallow(parsed, depth + 1))
+            if (!YamlTags.IsSupported((NodeEvent)parsed))
+                events.Report(parsed, YamlRules.Tag, YamlTags.UnsupportedMessage);
+            if (!CheckDepth(parsed, depth + 1))
                 return null;
         }
 
         return parsed switch
         {
-            AnchorAlias alias => Aliased(alias, depth),
-            MappingStart => Anchored(parsed, Map(parsed, depth + 1)),
-            SequenceStart => Anchored(parsed, Sequence(parsed, depth + 1)),
-            Scalar scalar => Anchored(parsed, Scalar(scalar)),
+            AnchorAlias alias => ResolveAlias(alias, depth),
+            MappingStart => RegisterAnchor(parsed, ReadMap(parsed, depth + 1)),
+            SequenceStart => RegisterAnchor(parsed, ReadSequence(parsed, depth + 1)),
+            Scalar scalar => RegisterAnchor(parsed, ReadScalar(scalar)),
             _ => null,
         };
     }
 
-    private ManifestNode.Map? Map(ParsingEvent start, int depth)
+    private ManifestNode.Map? ReadMap(ParsingEvent start, int depth)
     {
         var map = new YamlMapBuilder();
         while (events.Next() is { } parsed)
         {
             if (parsed is MappingEnd)
                 return map.Build(events.Position(start.Start));
-            var key = Key(parsed, depth);
-            if (Node(depth) is not { } value)
+            var key = ReadKey(parsed, depth);
+            if (ReadNode(depth) is not { } value)
                 return null;
             if (key is null)
                 continue;
             if (parsed is Scalar { Value: "<<", Style: ScalarStyle.Plain, Tag.IsEmpty: true })
                 Merge(map, parsed, value);
             else if (map.LineOf(key) is { } line)
-                events.Report(parsed, YamlRules.DuplicateKey, $"the key \"{key}\" is already given in line {line}");
+                events.Report(parsed, YamlRules.DuplicateKey, $"the key \"{key}\" is already defined on line {line}");
             else
                 map.Add(new ManifestEntry(key, events.Position(parsed.Start), value));
         }
@@ -86,11 +88,11 @@ internal sealed class YamlComposer(YamlEventReader events, ManifestLimits limits
     }
 
     /// <summary>Returns the key, or null after an error.</summary>
-    private string? Key(ParsingEvent parsed, int depth)
+    private string? ReadKey(ParsingEvent parsed, int depth)
     {
         // Only values count toward the limit of a document.
         _nodes--;
-        if (Node(parsed, depth) is not { } node)
+        if (ReadNode(parsed, depth) is not { } node)
             return null;
         if (node is not ManifestNode.Scalar { Kind: not (ScalarKind.Null or ScalarKind.Float) } key)
         {
@@ -98,10 +100,10 @@ internal sealed class YamlComposer(YamlEventReader events, ManifestLimits limits
             return null;
         }
 
-        if (CoreSchemaScalars.Of(key) is not { Kind: ScalarKind.Text } word)
+        if (CoreSchemaScalars.ReadIfDifferent(key) is not { Kind: ScalarKind.Text } coreKey)
             return key.Text;
-        Warnings.Add((key.Position, $"kubectl reads the key {word.Text} as \"{key.Text}\"; quote it"));
-        return word.Text;
+        Warnings.Add((key.Position, $"kubectl reads the key {coreKey.Text} as \"{key.Text}\"; quote it"));
+        return coreKey.Text;
     }
 
     private void Merge(YamlMapBuilder map, ParsingEvent key, ManifestNode value)
@@ -112,20 +114,21 @@ internal sealed class YamlComposer(YamlEventReader events, ManifestLimits limits
         }
         else if (replaced.Count > 0)
         {
-            var message = $"<< replaces the key \"{replaced[0]}\" above it, as in kubectl, but other tools keep that "
+            var message =
+                $"<< replaces the key \"{replaced[0]}\" above it, as in kubectl, but other tools keep that "
                 + "key; move << to the top of the object";
             Warnings.Add((events.Position(key.Start), message));
         }
     }
 
-    private ManifestNode.Sequence? Sequence(ParsingEvent start, int depth)
+    private ManifestNode.Sequence? ReadSequence(ParsingEvent start, int depth)
     {
         var items = ImmutableArray.CreateBuilder<ManifestNode>();
         while (events.Next() is { } parsed)
         {
             if (parsed is SequenceEnd)
                 return new ManifestNode.Sequence(events.Position(start.Start), items.ToImmutable());
-            if (Node(parsed, depth) is not { } item)
+            if (ReadNode(parsed, depth) is not { } item)
                 return null;
             items.Add(item);
         }
@@ -133,14 +136,14 @@ internal sealed class YamlComposer(YamlEventReader events, ManifestLimits limits
         return null;
     }
 
-    private ManifestNode.Scalar Scalar(Scalar scalar)
+    private ManifestNode.Scalar ReadScalar(Scalar scalar)
     {
         var position = events.Position(scalar.Start);
         if (!scalar.Tag.IsEmpty)
         {
             if (YamlTags.Resolve(scalar.Tag, scalar.Value) is { } tagged)
                 return new ManifestNode.Scalar(position, tagged.Kind, tagged.Text);
-            events.Report(scalar, YamlRules.Tag, YamlTags.Unsupported);
+            events.Report(scalar, YamlRules.Tag, YamlTags.UnsupportedMessage);
         }
         else if (scalar.Style == ScalarStyle.Plain)
         {
@@ -152,16 +155,16 @@ internal sealed class YamlComposer(YamlEventReader events, ManifestLimits limits
         return new ManifestNode.Scalar(position, ScalarKind.Text, scalar.Value);
     }
 
-    private ManifestNode? Anchored(ParsingEvent parsed, ManifestNode? node)
+    private ManifestNode? RegisterAnchor(ParsingEvent parsed, ManifestNode? node)
     {
         if (node is not null && parsed is NodeEvent { Anchor: { IsEmpty: false } anchor })
             _anchors[anchor.Value] = node;
         return node;
     }
 
-    private ManifestNode? Aliased(AnchorAlias alias, int depth)
+    private ManifestNode? ResolveAlias(AnchorAlias alias, int depth)
     {
-        // An anchor counts once its node is complete, so a node cannot hold itself.
+        // An anchor is registered only after its node is complete, so a node cannot contain itself.
         if (!_anchors.TryGetValue(alias.Value.Value, out var node))
         {
             const string Message = "this alias has no anchor before it; add one, or quote a value that starts with *";
@@ -171,17 +174,22 @@ internal sealed class YamlComposer(YamlEventReader events, ManifestLimits limits
 
         aliases.Charge(node);
         if (!aliases.IsExceeded)
-            return IsShallow(alias, depth + node.Height) ? node : null;
-        var message = $"the aliases in this file expand to more than the limit of {limits.MaxAliasNodes} values; "
+            return CheckDepth(alias, depth + node.Height) ? node : null;
+        var message =
+            $"the aliases in this file expand to more than the limit of {limits.MaxAliasNodes} values; "
             + "use fewer or smaller aliases";
-        events.GiveUp(alias, YamlRules.AliasExpansion, message);
+        events.Stop(alias, YamlRules.AliasExpansion, message);
         return null;
     }
 
-    private bool IsShallow(ParsingEvent at, int depth)
+    private bool CheckDepth(ParsingEvent parsed, int depth)
     {
         if (depth > limits.MaxDepth)
-            events.GiveUp(at, YamlRules.TooDeep, $"more than {limits.MaxDepth} objects and lists inside each other");
-        return !events.HasGivenUp;
+            events.Stop(
+                parsed,
+                YamlRules.TooDeep,
+                $"objects and lists are nested more than {limits.MaxDepth} levels deep"
+            );
+        return !events.IsStopped;
     }
 }

@@ -1,36 +1,40 @@
 namespace GitOpsKafka.Platform.Manifests;
 
 /// <summary>
-/// Cuts a file at its <c>---</c> lines, so that an error in one document leaves the others readable. YAML allows no <c>---</c> at the
-/// start of a line inside a document, not even in quotes or blocks.
+/// Splits a file at its <c>---</c> lines, so that an error in one document leaves the others readable. This is safe
+/// because YAML does not allow <c>---</c> at the start of a line inside a document, not even in a quoted or block
+/// scalar.
 /// </summary>
 internal static class YamlDocuments
 {
-    /// <summary>The documents with the line each begins in, at least one; the marker line belongs to the document after it.</summary>
+    /// <summary>
+    /// Returns at least one document, each with its first line number. A <c>---</c> line belongs to the document that
+    /// follows it.
+    /// </summary>
     public static IEnumerable<(string Text, int Line)> Split(string text)
     {
         var (start, startLine, line) = (0, 1, 1);
-        for (var at = text.IndexOf('\n'); at >= 0; at = text.IndexOf('\n', at + 1))
+        for (var lineEnd = text.IndexOf('\n'); lineEnd >= 0; lineEnd = text.IndexOf('\n', lineEnd + 1))
         {
             line++;
-            if (!IsMarker(text.AsSpan(at + 1)))
+            if (!IsMarker(text.AsSpan(lineEnd + 1)))
                 continue;
-            yield return (WithoutByteOrderMark(text[start..(at + 1)]), startLine);
-            (start, startLine) = (at + 1, line);
+            yield return (WithoutByteOrderMark(text[start..(lineEnd + 1)]), startLine);
+            (start, startLine) = (lineEnd + 1, line);
         }
 
         yield return (WithoutByteOrderMark(text[start..]), startLine);
     }
 
-    /// <summary>The line, from 1, of a directive before anything else; null where there is none.</summary>
-    public static int? DirectiveLine(string document)
+    /// <summary>Returns the 1-based line of a directive that precedes all content, or null if there is none.</summary>
+    public static int? FindDirectiveLine(string document)
     {
-        var number = 0;
+        var lineNumber = 0;
         foreach (var line in document.AsSpan().EnumerateLines())
         {
-            number++;
+            lineNumber++;
             if (line.StartsWith('%'))
-                return number;
+                return lineNumber;
             if (line.TrimStart() is { IsEmpty: false } content && content[0] != '#')
                 return null;
         }
@@ -38,13 +42,16 @@ internal static class YamlDocuments
         return null;
     }
 
-    /// <summary>Files that were joined with <c>---</c> lines each keep their byte order mark.</summary>
+    /// <summary>
+    /// Removes the byte order mark after a <c>---</c> line. Files that were concatenated each keep their own.
+    /// </summary>
     private static string WithoutByteOrderMark(string document)
     {
-        var second = document.IndexOf('\n') + 1;
-        var hasMark = IsMarker(document) && document.AsSpan(second).StartsWith('\uFEFF');
-        return hasMark ? document.Remove(second, 1) : document;
+        var secondLine = document.IndexOf('\n') + 1;
+        var hasByteOrderMark = IsMarker(document) && document.AsSpan(secondLine).StartsWith('\uFEFF');
+        return hasByteOrderMark ? document.Remove(secondLine, 1) : document;
     }
 
-    private static bool IsMarker(ReadOnlySpan<char> rest) => rest.StartsWith("---") && (rest.Length == 3 || rest[3] is ' ' or '\t' or '\r' or '\n');
+    private static bool IsMarker(ReadOnlySpan<char> rest) =>
+        rest.StartsWith("---") && (rest.Length == 3 || rest[3] is ' ' or '\t' or '\r' or '\n');
 }

@@ -3,7 +3,10 @@ using YamlDotNet.Core.Events;
 
 namespace GitOpsKafka.Platform.Manifests;
 
-/// <summary>Events of the YAML parser, with errors in our words and in lines of the file. Ends for good at the first broken syntax. Not thread-safe.</summary>
+/// <summary>
+/// Reads the events of the YAML parser, and reports errors with our own messages and the line numbers of the file. It
+/// stops permanently at the first syntax error. Not thread-safe.
+/// </summary>
 internal sealed class YamlEventReader
 {
     private readonly int _firstLine;
@@ -13,7 +16,7 @@ internal sealed class YamlEventReader
     private readonly YamlTabs _tabs;
     private readonly Stack<Mark> _brackets = [];
 
-    /// <param name="firstLine">The line of the file in which the text begins.</param>
+    /// <param name="firstLine">The line of the file on which the text begins.</param>
     /// <param name="isLenient">Whether to use <see cref="LenientYamlParser"/>.</param>
     public YamlEventReader(string text, int firstLine, ManifestErrorList errors, bool isLenient)
     {
@@ -23,37 +26,54 @@ internal sealed class YamlEventReader
         _parser = isLenient ? new LenientYamlParser(text) : new Parser(_scanner);
     }
 
-    public bool HasGivenUp { get; private set; }
+    public bool IsStopped { get; private set; }
 
-    /// <summary>Whether the parser itself failed, and not a limit.</summary>
+    /// <summary>Whether the reader stopped because of a syntax error rather than an exceeded limit.</summary>
     public bool IsSyntaxBroken { get; private set; }
 
-    /// <summary>The next event; null at the end or after giving up.</summary>
+    /// <summary>Returns the next event, or null at the end of the text or after the reader has stopped.</summary>
     public ParsingEvent? Next()
     {
-        if (HasGivenUp)
+        if (IsStopped)
             return null;
         try
         {
-            return _parser.MoveNext() ? Seen(_parser.Current!) : null;
+            return _parser.MoveNext() ? Track(_parser.Current!) : null;
         }
         catch (YamlException error)
         {
-            GiveUp(YamlSyntaxError.Of(error, _tabs));
+            Stop(YamlSyntaxError.FromException(error, _tabs));
         }
-        catch (Exception error) when (error is InvalidOperationException or ArgumentException or OverflowException or FormatException or IndexOutOfRangeException)
+        catch (Exception error)
+            when (error
+                    is InvalidOperationException
+                        or ArgumentException
+                        or OverflowException
+                        or FormatException
+                        or IndexOutOfRangeException
+            )
         {
-            // The scanner of YamlDotNet 18 leaves some broken texts, such as an open "[", to guards of its own.
-            GiveUp(YamlSyntaxError.Unplaced(_scanner.CurrentPosition, _brackets.TryPeek(out var open) ? open : null));
+            // For some invalid input, such as an unclosed "[", the YamlDotNet 18 scanner fails an internal check
+            // instead of throwing a YamlException.
+            Stop(
+                YamlSyntaxError.WithoutPosition(
+                    _scanner.CurrentPosition,
+                    _brackets.TryPeek(out var openBracket) ? openBracket : null
+                )
+            );
         }
 
         IsSyntaxBroken = true;
         return null;
     }
 
-    private ParsingEvent Seen(ParsingEvent parsed)
+    private ParsingEvent Track(ParsingEvent parsed)
     {
-        if (parsed is NodeEvent && _brackets.Count == 0 && _tabs.Before((int)parsed.Start.Line, (int)parsed.Start.Column) is { } tab)
+        if (
+            parsed is NodeEvent
+            && _brackets.Count == 0
+            && _tabs.TakeTabBefore((int)parsed.Start.Line, (int)parsed.Start.Column) is { } tab
+        )
             Report(tab, YamlRules.Tab, YamlSyntaxError.TabMessage);
         if (parsed is MappingStart { Style: MappingStyle.Flow } or SequenceStart { Style: SequenceStyle.Flow })
             _brackets.Push(parsed.Start);
@@ -62,21 +82,27 @@ internal sealed class YamlEventReader
         return parsed;
     }
 
-    public void Report(ParsingEvent at, string rule, string message) => Report(YamlSyntaxError.Place(at.Start), rule, message);
+    public void Report(ParsingEvent parsed, string rule, string message) =>
+        Report(YamlSyntaxError.ToPosition(parsed.Start), rule, message);
 
-    public void GiveUp(ParsingEvent at, string rule, string message) => GiveUp((YamlSyntaxError.Place(at.Start), rule, message));
+    public void Stop(ParsingEvent parsed, string rule, string message) =>
+        Stop((YamlSyntaxError.ToPosition(parsed.Start), rule, message));
 
-    /// <summary>In the file.</summary>
-    public TextPosition Position(Mark mark) => InFile(YamlSyntaxError.Place(mark));
+    /// <summary>Converts a position in the parsed text to a position in the file.</summary>
+    public TextPosition Position(Mark mark) => ToFilePosition(YamlSyntaxError.ToPosition(mark));
 
-    private void GiveUp((TextPosition Position, string Rule, string Message) error)
+    private void Stop((TextPosition Position, string Rule, string Message) error)
     {
-        HasGivenUp = true;
+        IsStopped = true;
         Report(error.Position, error.Rule, error.Message);
     }
 
     private void Report(TextPosition position, string rule, string message) =>
-        _errors.Add(InFile(position), rule, message);
+        _errors.Add(ToFilePosition(position), rule, message);
 
-    private TextPosition InFile(TextPosition position) => position with { Line = position.Line + _firstLine - 1 };
+    private TextPosition ToFilePosition(TextPosition position) =>
+        position with
+        {
+            Line = position.Line + _firstLine - 1,
+        };
 }

@@ -10,11 +10,15 @@ internal sealed class YamlMapBuilder
 {
     private readonly ImmutableArray<ManifestEntry>.Builder _entries = ImmutableArray.CreateBuilder<ManifestEntry>();
 
-    /// <summary>For each key: the index of its entry, and the line where the object itself has it, or 0.</summary>
+    /// <summary>
+    /// Maps each key to the index of its entry and the line on which the object defines it. The line is 0 for a merged
+    /// key.
+    /// </summary>
     private readonly Dictionary<string, (int Index, int OwnLine)> _keys = new(StringComparer.Ordinal);
 
     /// <summary>Returns the line where the object already has the key, not counting merged entries.</summary>
-    public int? LineOf(string key) => _keys.TryGetValue(key, out var known) && known.OwnLine > 0 ? known.OwnLine : null;
+    public int? LineOf(string key) =>
+        _keys.TryGetValue(key, out var existing) && existing.OwnLine > 0 ? existing.OwnLine : null;
 
     public void Add(ManifestEntry entry) => Set(entry, entry.Position.Line);
 
@@ -43,7 +47,7 @@ internal sealed class YamlMapBuilder
 
     private void Set(ManifestEntry entry, int ownLine)
     {
-        var index = _keys.TryGetValue(entry.Key, out var known) ? known.Index : _entries.Count;
+        var index = _keys.TryGetValue(entry.Key, out var existing) ? existing.Index : _entries.Count;
         _keys[entry.Key] = (index, ownLine);
         if (index < _entries.Count)
             _entries[index] = entry;

@@ -1,6 +1,6 @@
 namespace GitOpsKafka.Platform.Manifests;
 
-/// <summary>Ids of errors in the text itself, before anything is known about kinds. Stable.</summary>
+/// <summary>The stable ids of errors in the text itself, which are found before the kind is known.</summary>
 public static class YamlRules
 {
     public const string Syntax = "YAML-01";
@@ -40,9 +40,9 @@ public static class YamlRules
     /// <summary>A warning: the meaning of a value or key depends on the YAML parser.</summary>
     public const string Ambiguous = "YAML-18";
 
-    /// <summary>A warning of <c>validate</c>: the input holds none of our resources.</summary>
+    /// <summary>A warning from <c>validate</c>: the input contains no GitOpsKafka resources.</summary>
     public const string NoManifests = "YAML-19";
 
-    /// <summary>Closes a list of errors that was cut.</summary>
-    public const string More = "YAML-99";
+    /// <summary>The last entry of a truncated list of errors.</summary>
+    public const string Truncated = "YAML-99";
 }

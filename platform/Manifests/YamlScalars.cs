@@ -14,35 +14,40 @@ namespace GitOpsKafka.Platform.Manifests;
 internal static partial class YamlScalars
 {
     /// <summary>Returns the kind and the JSON text, or null for infinity and NaN, which JSON cannot hold.</summary>
-    public static (ScalarKind Kind, string Text)? Resolve(string plain) => plain switch
-    {
-        "" or "~" or "null" or "Null" or "NULL" => (ScalarKind.Null, "null"),
-        "true" or "True" or "TRUE" or "y" or "Y" or "yes" or "Yes" or "YES" or "on" or "On" or "ON" =>
-            (ScalarKind.Boolean, "true"),
-        "false" or "False" or "FALSE" or "n" or "N" or "no" or "No" or "NO" or "off" or "Off" or "OFF" =>
-            (ScalarKind.Boolean, "false"),
-        _ when plain[0] is not ((>= '0' and <= '9') or '+' or '-' or '.') => (ScalarKind.Text, plain),
-        _ when NotFinite().IsMatch(plain) => null,
-        _ => Number(plain) ?? (ScalarKind.Text, plain),
-    };
+    public static (ScalarKind Kind, string Text)? Resolve(string plain) =>
+        plain switch
+        {
+            "" or "~" or "null" or "Null" or "NULL" => (ScalarKind.Null, "null"),
+            "true" or "True" or "TRUE" or "y" or "Y" or "yes" or "Yes" or "YES" or "on" or "On" or "ON" => (
+                ScalarKind.Boolean,
+                "true"
+            ),
+            "false" or "False" or "FALSE" or "n" or "N" or "no" or "No" or "NO" or "off" or "Off" or "OFF" => (
+                ScalarKind.Boolean,
+                "false"
+            ),
+            _ when plain[0] is not ((>= '0' and <= '9') or '+' or '-' or '.') => (ScalarKind.Text, plain),
+            _ when NotFinite().IsMatch(plain) => null,
+            _ => ParseNumber(plain) ?? (ScalarKind.Text, plain),
+        };
 
     /// <summary>Returns the number, or null if the text is not a number within the range of a double.</summary>
-    public static (ScalarKind Kind, string Text)? Number(string plain)
+    public static (ScalarKind Kind, string Text)? ParseNumber(string plain)
     {
         if (plain[0] == '.' && !Fraction().IsMatch(plain))
             return null;
         var digits = plain.Replace("_", "", StringComparison.Ordinal);
-        if (Integer(digits) is { } integer)
+        if (ParseInteger(digits) is { } integer)
         {
             var text = integer.ToString(CultureInfo.InvariantCulture);
-            return integer <= long.MaxValue ? (ScalarKind.Integer, text) : Double(text);
+            return integer <= long.MaxValue ? (ScalarKind.Integer, text) : ParseDouble(text);
         }
 
-        return Float().IsMatch(digits) ? Double(digits) : null;
+        return Float().IsMatch(digits) ? ParseDouble(digits) : null;
     }
 
     /// <summary>Parses as Go's <c>ParseInt</c> and <c>ParseUint</c> do with base 0: at most 64 bits.</summary>
-    private static Int128? Integer(string text)
+    private static Int128? ParseInteger(string text)
     {
         var isSigned = text[0] is '+' or '-';
         var digits = text.AsSpan(isSigned ? 1 : 0);
@@ -71,8 +76,8 @@ internal static partial class YamlScalars
         return isSigned && (value < long.MinValue || value > long.MaxValue) ? null : value;
     }
 
-    /// <summary>Go prints a double as ECMAScript does, so a whole number arrives as an integer.</summary>
-    private static (ScalarKind Kind, string Text)? Double(string text)
+    /// <summary>Go prints a double as ECMAScript does, so a whole number becomes an integer.</summary>
+    private static (ScalarKind Kind, string Text)? ParseDouble(string text)
     {
         var value = double.Parse(text, CultureInfo.InvariantCulture);
         if (!double.IsFinite(value))

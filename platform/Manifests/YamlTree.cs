@@ -18,9 +18,9 @@ public sealed record YamlTree(ImmutableArray<ManifestNode> Documents, ImmutableA
         var text = ManifestText.Decode(content, errors);
         foreach (var (part, line) in YamlDocuments.Split(text).TakeWhile(_ => !aliases.IsExceeded))
         {
-            var (roots, found, _) = ComposedYaml.Of(part, line, limits, aliases);
-            errors.AddAll(found);
-            if (found.Count == 0)
+            var (roots, partErrors, _) = ComposedYaml.Parse(part, line, limits, aliases);
+            errors.AddAll(partErrors);
+            if (partErrors.Count == 0)
                 documents.AddRange(roots.Where(root => root is not ManifestNode.Scalar { Kind: ScalarKind.Null }));
         }
 

@@ -7,18 +7,22 @@ using System.Text.Json;
 namespace GitOpsKafka.Platform.Objects;
 
 /// <summary>
-/// JSON in the one form that RFC 8785 (JSON Canonicalization Scheme) allows, for hashing: no white space, properties sorted by
-/// UTF-16 code units, numbers as ECMAScript prints them, strings with the shortest escapes. Thread-safe.
-/// Source: https://www.rfc-editor.org/rfc/rfc8785.
+/// Writes JSON in the canonical form of RFC 8785 (JSON Canonicalization Scheme), for hashing. The form has no
+/// whitespace, sorts properties by UTF-16 code units, formats numbers as ECMAScript does and uses the shortest string
+/// escapes. Thread-safe. Source: https://www.rfc-editor.org/rfc/rfc8785.
 /// </summary>
 public static class CanonicalJson
 {
-    private static readonly SearchValues<char> Escaped = SearchValues.Create([.. Enumerable.Range(0, ' ').Select(code => (char)code), '"', '\\']);
+    private static readonly SearchValues<char> CharactersToEscape = SearchValues.Create([
+        .. Enumerable.Range(0, ' ').Select(code => (char)code),
+        '"',
+        '\\',
+    ]);
 
-    /// <summary>SHA-256 of the canonical form, 64 hex digits in lower case.</summary>
+    /// <summary>Returns the SHA-256 of the canonical form as 64 lowercase hexadecimal digits.</summary>
     public static string Hash(JsonElement json) => Convert.ToHexStringLower(SHA256.HashData(Write(json)));
 
-    /// <summary>The canonical form as UTF-8.</summary>
+    /// <summary>Returns the canonical form as UTF-8.</summary>
     /// <exception cref="NotSupportedException">A number is outside the range of a double.</exception>
     public static byte[] Write(JsonElement json)
     {
@@ -27,13 +31,18 @@ public static class CanonicalJson
         return output.WrittenSpan.ToArray();
     }
 
-    /// <summary>Whether the canonical form has the number just as it is written: not <c>0.50</c>, and not 9223372036854775807, which has neighbours that look the same there.</summary>
-    public static bool Keeps(JsonElement number)
+    /// <summary>
+    /// Returns whether the canonical form preserves the number exactly as it is written. It does not preserve
+    /// <c>0.50</c>, or 9223372036854775807, which has the same canonical form as the adjacent integers.
+    /// </summary>
+    public static bool IsCanonicalNumber(JsonElement number)
     {
         var text = number.GetRawText();
-        var isWhole = text.All(c => char.IsAsciiDigit(c) || c == '-');
-        var isExact = isWhole ? number.TryGetInt64(out var whole) && whole is > -(1L << 53) and < 1L << 53 : double.IsFinite(number.GetDouble());
-        return isExact && Number(number) == text;
+        var isInteger = text.All(c => char.IsAsciiDigit(c) || c == '-');
+        var isExact = isInteger
+            ? number.TryGetInt64(out var integer) && integer is > -(1L << 53) and < 1L << 53
+            : double.IsFinite(number.GetDouble());
+        return isExact && FormatNumber(number) == text;
     }
 
     private static void Write(JsonElement json, ArrayBufferWriter<byte> output)
@@ -50,17 +59,25 @@ public static class CanonicalJson
                 WriteString(json.GetString()!, output);
                 break;
             case JsonValueKind.Number:
-                WriteText(Number(json), output);
+                WriteText(FormatNumber(json), output);
                 break;
             default:
-                WriteText(json.ValueKind switch { JsonValueKind.True => "true", JsonValueKind.False => "false", _ => "null" }, output);
+                WriteText(
+                    json.ValueKind switch
+                    {
+                        JsonValueKind.True => "true",
+                        JsonValueKind.False => "false",
+                        _ => "null",
+                    },
+                    output
+                );
                 break;
         }
     }
 
     private static void WriteObject(JsonElement json, ArrayBufferWriter<byte> output)
     {
-        // A JsonProperty makes its name anew each time that it is asked.
+        // Read each name once, because JsonProperty.Name allocates a new string on every access.
         var properties = json.EnumerateObject().Select(static property => (property.Name, property.Value)).ToArray();
         Array.Sort(properties, static (left, right) => string.CompareOrdinal(left.Name, right.Name));
         output.Write("{"u8);
@@ -94,7 +111,7 @@ public static class CanonicalJson
     private static void WriteString(string value, ArrayBufferWriter<byte> output)
     {
         output.Write("\""u8);
-        WriteText(value.AsSpan().ContainsAny(Escaped) ? Escape(value) : value, output);
+        WriteText(value.AsSpan().ContainsAny(CharactersToEscape) ? Escape(value) : value, output);
         output.Write("\""u8);
     }
 
@@ -122,8 +139,11 @@ public static class CanonicalJson
 
     private static void WriteText(string text, ArrayBufferWriter<byte> output) => Encoding.UTF8.GetBytes(text, output);
 
-    /// <summary>ECMAScript Number::toString. Source: https://tc39.es/ecma262/#sec-numeric-types-number-tostring.</summary>
-    private static string Number(JsonElement json)
+    /// <summary>
+    /// Formats a number as ECMAScript's Number::toString does. Source:
+    /// https://tc39.es/ecma262/#sec-numeric-types-number-tostring.
+    /// </summary>
+    private static string FormatNumber(JsonElement json)
     {
         if (json.TryGetInt64(out var integer) && integer is >= -(1L << 53) and <= 1L << 53)
             return integer.ToString(CultureInfo.InvariantCulture);
@@ -133,20 +153,30 @@ public static class CanonicalJson
         if (value == 0)
             return "0";
         var shortest = Math.Abs(value).ToString("R", CultureInfo.InvariantCulture);
-        var digits = new string([.. shortest.TakeWhile(c => c is not 'E').Where(char.IsAsciiDigit)]).TrimStart('0').TrimEnd('0');
-        // With more digits than these 1e-6, which no double is exactly, would be 9.9…e-7.
+        var digits = new string([.. shortest.TakeWhile(c => c is not 'E').Where(char.IsAsciiDigit)])
+            .TrimStart('0')
+            .TrimEnd('0');
+        // Use only the shortest digits. With more, 1e-6, which no double represents exactly, would become 9.9…e-7.
         var scientific = Math.Abs(value).ToString($"E{digits.Length - 1}", CultureInfo.InvariantCulture);
-        var exponent = int.Parse(scientific.AsSpan(scientific.IndexOf('E') + 1), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture) + 1;
-        return (value < 0 ? "-" : "") + Layout(digits, exponent);
+        var exponent =
+            int.Parse(
+                scientific.AsSpan(scientific.IndexOf('E') + 1),
+                NumberStyles.AllowLeadingSign,
+                CultureInfo.InvariantCulture
+            ) + 1;
+        return (value < 0 ? "-" : "") + FormatDigits(digits, exponent);
     }
 
-    /// <param name="digits">Shortest digits that give the number back.</param>
-    /// <param name="point">How many of them stand before the decimal point.</param>
-    private static string Layout(string digits, int point) => point switch
-    {
-        > 21 or <= -6 => $"{digits[0]}{(digits.Length > 1 ? "." + digits[1..] : "")}e{(point > 0 ? "+" : "-")}{Math.Abs(point - 1)}",
-        > 0 when digits.Length <= point => digits + new string('0', point - digits.Length),
-        > 0 => $"{digits[..point]}.{digits[point..]}",
-        _ => "0." + new string('0', -point) + digits,
-    };
+    /// <summary>Places the decimal point, or uses exponent notation for very large and very small numbers.</summary>
+    /// <param name="digits">The shortest digits that round-trip to the number.</param>
+    /// <param name="point">The number of digits before the decimal point.</param>
+    private static string FormatDigits(string digits, int point) =>
+        point switch
+        {
+            > 21 or <= -6 =>
+                $"{digits[0]}{(digits.Length > 1 ? "." + digits[1..] : "")}e{(point > 0 ? "+" : "-")}{Math.Abs(point - 1)}",
+            > 0 when digits.Length <= point => digits + new string('0', point - digits.Length),
+            > 0 => $"{digits[..point]}.{digits[point..]}",
+            _ => "0." + new string('0', -point) + digits,
+        };
 }

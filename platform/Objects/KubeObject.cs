@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace GitOpsKafka.Platform.Objects;
 
 /// <summary>
-/// One Kubernetes object as JSON, live or rendered. The JSON is never changed and does not depend on a pooled document.
+/// A live or rendered Kubernetes object as JSON. The JSON is never modified and does not depend on a pooled document.
 /// Immutable and thread-safe.
 /// </summary>
 public sealed class KubeObject
@@ -15,31 +15,39 @@ public sealed class KubeObject
 
     public JsonElement Json { get; }
 
-    public string ResourceVersion => Metadata("resourceVersion") ?? "";
+    public string ResourceVersion => MetadataField("resourceVersion") ?? "";
 
-    public string Uid => Metadata("uid") ?? "";
+    public string Uid => MetadataField("uid") ?? "";
 
-    /// <summary>0 where the API server has not given one.</summary>
-    public long Generation => Json.TryGetProperty("metadata", out var metadata) && metadata.TryGetProperty("generation", out var generation) ? generation.GetInt64() : 0;
+    /// <summary>The <c>metadata.generation</c>, or 0 if the API server has not set it.</summary>
+    public long Generation =>
+        Json.TryGetProperty("metadata", out var metadata) && metadata.TryGetProperty("generation", out var generation)
+            ? generation.GetInt64()
+            : 0;
 
-    public bool IsTerminating => Metadata("deletionTimestamp") is not null;
+    public bool IsTerminating => MetadataField("deletionTimestamp") is not null;
 
-    /// <summary>Takes the JSON over; it must stand on its own (see <see cref="JsonElement.Clone"/>).</summary>
-    /// <exception cref="FormatException">There is no <c>metadata.name</c>.</exception>
+    /// <summary>
+    /// Wraps the JSON without copying it, so the JSON must not depend on a disposable document (see
+    /// <see cref="JsonElement.Clone"/>).
+    /// </summary>
+    /// <exception cref="FormatException">The object has no <c>metadata.name</c>.</exception>
     public static KubeObject Of(ResourceType type, JsonElement json)
     {
-        var metadata = json.ValueKind == JsonValueKind.Object && json.TryGetProperty("metadata", out var found) ? found : default;
-        var name = Text(metadata, "name") ?? throw new FormatException($"a {type.Kind} without metadata.name");
-        return new KubeObject(new ObjectKey(type, Text(metadata, "namespace") ?? "", name), json);
+        var metadata =
+            json.ValueKind == JsonValueKind.Object && json.TryGetProperty("metadata", out var found) ? found : default;
+        var name = StringProperty(metadata, "name")
+            ?? throw new FormatException($"the {type.Kind} has no metadata.name");
+        return new KubeObject(new ObjectKey(type, StringProperty(metadata, "namespace") ?? "", name), json);
     }
 
     public static KubeObject Of(ResourceType type, JsonNode json) => Of(type, JsonSerializer.SerializeToElement(json));
 
-    public string? Label(string name) => Lookup("labels", name);
+    public string? Label(string name) => MetadataEntry("labels", name);
 
-    public string? Annotation(string name) => Lookup("annotations", name);
+    public string? Annotation(string name) => MetadataEntry("annotations", name);
 
-    /// <summary>The value at the path of property names, or null when any of them is missing.</summary>
+    /// <summary>Returns the value at the path of property names, or null if any of the properties is missing.</summary>
     public JsonElement? At(params ReadOnlySpan<string> path)
     {
         var value = Json;
@@ -52,52 +60,82 @@ public sealed class KubeObject
         return value;
     }
 
-    /// <summary>Whether one of its owners has that uid.</summary>
+    /// <summary>Returns whether the object has an owner reference with the UID.</summary>
     public bool IsOwnedBy(string uid) =>
-        At("metadata", "ownerReferences") is { } owners && owners.EnumerateArray().Any(owner => owner.GetProperty("uid").ValueEquals(uid));
+        At("metadata", "ownerReferences") is { } owners
+        && owners.EnumerateArray().Any(owner => owner.GetProperty("uid").ValueEquals(uid));
 
-    /// <summary>Names of <c>metadata.finalizers</c> but for the one given, in their order.</summary>
+    /// <summary>Returns <c>metadata.finalizers</c> in their original order, without the given finalizer.</summary>
     public JsonArray FinalizersWithout(string finalizer) =>
         [.. Finalizers.Where(name => !name.ValueEquals(finalizer)).Select(name => (JsonNode)name.GetString()!)];
 
     public bool HasFinalizer(string finalizer) => Finalizers.Any(name => name.ValueEquals(finalizer));
 
-    /// <summary>A condition in <c>status.conditions</c> is True.</summary>
+    /// <summary>Returns whether the condition in <c>status.conditions</c> is True.</summary>
     public bool IsConditionTrue(string type) => IsCondition(type, "True");
 
-    /// <summary>A condition in <c>status.conditions</c> is there and has the status: True, False or Unknown.</summary>
-    public bool IsCondition(string type, string status) => At("status", "conditions") is { ValueKind: JsonValueKind.Array } conditions
-        && conditions.EnumerateArray().Any(condition => condition.GetProperty("type").ValueEquals(type) && condition.GetProperty("status").ValueEquals(status));
-
-    /// <summary>When a condition in <c>status.conditions</c> became what it is; null where nobody says.</summary>
-    public DateTimeOffset? ConditionSince(string type) => At("status", "conditions") is { ValueKind: JsonValueKind.Array } conditions
-        && conditions.EnumerateArray().FirstOrDefault(condition => condition.GetProperty("type").ValueEquals(type)) is { ValueKind: JsonValueKind.Object } found
-        && found.TryGetProperty("lastTransitionTime", out var since) && since.ValueKind == JsonValueKind.String ? since.GetDateTimeOffset() : null;
+    /// <summary>
+    /// Returns whether the condition exists in <c>status.conditions</c> and has the status: True, False or Unknown.
+    /// </summary>
+    public bool IsCondition(string type, string status) =>
+        At("status", "conditions") is { ValueKind: JsonValueKind.Array } conditions
+        && conditions
+            .EnumerateArray()
+            .Any(condition =>
+                condition.GetProperty("type").ValueEquals(type) && condition.GetProperty("status").ValueEquals(status)
+            );
 
     /// <summary>
-    /// One field with what names this object, to be applied. The uid is among it: the part is a conflict once the object is gone or was made anew.
+    /// Returns the last transition time of a condition, or null if the condition or its time is missing.
     /// </summary>
-    /// <param name="field">At the top of the object; <c>metadata</c> holds what names it as well.</param>
-    public KubeObject Part(string field, JsonObject value)
+    public DateTimeOffset? ConditionSince(string type) =>
+        At("status", "conditions") is { ValueKind: JsonValueKind.Array } conditions
+        && conditions.EnumerateArray().FirstOrDefault(condition => condition.GetProperty("type").ValueEquals(type))
+            is { ValueKind: JsonValueKind.Object } found
+        && found.TryGetProperty("lastTransitionTime", out var since)
+        && since.ValueKind == JsonValueKind.String
+            ? since.GetDateTimeOffset()
+            : null;
+
+    /// <summary>
+    /// Returns a partial object for server-side apply, with one field and the identity of this object. The identity
+    /// includes the UID, so the apply fails with a conflict if the object was deleted or recreated.
+    /// </summary>
+    /// <param name="field">A top-level field. If it is <c>metadata</c>, the identity is added to the value.</param>
+    public KubeObject ToApplyPatch(string field, JsonObject value)
     {
-        var json = new JsonObject { ["apiVersion"] = Key.Type.ApiVersion, ["kind"] = Key.Type.Kind, ["metadata"] = new JsonObject(), [field] = value };
+        var json = new JsonObject
+        {
+            ["apiVersion"] = Key.Type.ApiVersion,
+            ["kind"] = Key.Type.Kind,
+            ["metadata"] = new JsonObject(),
+            [field] = value,
+        };
         var metadata = json["metadata"]!;
         (metadata["name"], metadata["namespace"], metadata["uid"]) = (Key.Name, Key.Namespace, Uid);
         return Of(Key.Type, json);
     }
 
-    /// <summary>A copy that may be changed.</summary>
+    /// <summary>Returns a mutable copy of the JSON.</summary>
     public JsonObject ToNode() => JsonObject.Create(Json)!.DeepClone().AsObject();
 
     public override string ToString() => Key.ToString();
 
-    private IEnumerable<JsonElement> Finalizers => At("metadata", "finalizers") is { ValueKind: JsonValueKind.Array } names ? names.EnumerateArray() : [];
+    private IEnumerable<JsonElement> Finalizers =>
+        At("metadata", "finalizers") is { ValueKind: JsonValueKind.Array } names ? names.EnumerateArray() : [];
 
-    private string? Metadata(string name) => Json.TryGetProperty("metadata", out var metadata) ? Text(metadata, name) : null;
+    private string? MetadataField(string name) =>
+        Json.TryGetProperty("metadata", out var metadata) ? StringProperty(metadata, name) : null;
 
-    private string? Lookup(string map, string name) =>
-        Json.TryGetProperty("metadata", out var metadata) && metadata.TryGetProperty(map, out var entries) ? Text(entries, name) : null;
+    private string? MetadataEntry(string map, string name) =>
+        Json.TryGetProperty("metadata", out var metadata) && metadata.TryGetProperty(map, out var entries)
+            ? StringProperty(entries, name)
+            : null;
 
-    private static string? Text(JsonElement element, string name) =>
-        element.ValueKind == JsonValueKind.Object && element.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
+    private static string? StringProperty(JsonElement element, string name) =>
+        element.ValueKind == JsonValueKind.Object
+        && element.TryGetProperty(name, out var value)
+        && value.ValueKind == JsonValueKind.String
+            ? value.GetString()
+            : null;
 }

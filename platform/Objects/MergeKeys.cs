@@ -6,17 +6,22 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Objects;
 
 /// <summary>
-/// The lists whose entries Kubernetes tells apart by keys instead of by position (<c>x-kubernetes-list-type: map</c>).
-/// Every other list is atomic: replaced as a whole. Thread-safe.
-/// Source: https://kubernetes.io/docs/reference/using-api/server-side-apply/#merge-strategy, and the listType markers of k8s.io/api.
+/// Defines the lists whose entries Kubernetes identifies by key instead of by position (<c>x-kubernetes-list-type:
+/// map</c>). Every other list is atomic, which means that it is replaced as a whole. Thread-safe. Source:
+/// https://kubernetes.io/docs/reference/using-api/server-side-apply/#merge-strategy, and the listType markers of
+/// k8s.io/api.
 /// </summary>
 public static class MergeKeys
 {
-    private static readonly ImmutableArray<KeyedList> Every = [new("ownerReferences", "uid"), new("conditions", "type")];
-
-    private static readonly ImmutableArray<KeyedList> Own =
+    private static readonly ImmutableArray<KeyedList> CommonLists =
     [
-        .. Every,
+        new("ownerReferences", "uid"),
+        new("conditions", "type"),
+    ];
+
+    private static readonly ImmutableArray<KeyedList> CustomResourceLists =
+    [
+        .. CommonLists,
         new("volumes", "id"),
         new("listeners", "name"),
         new("extraEnv", "name"),
@@ -27,11 +32,11 @@ public static class MergeKeys
         new("exceptions", "rule"),
     ];
 
-    private static readonly ImmutableArray<KeyedList> Service = [.. Every, new("ports", "port", "protocol")];
+    private static readonly ImmutableArray<KeyedList> ServiceLists = [.. CommonLists, new("ports", "port", "protocol")];
 
-    private static readonly ImmutableArray<KeyedList> Core =
+    private static readonly ImmutableArray<KeyedList> WorkloadLists =
     [
-        .. Every,
+        .. CommonLists,
         new("containers", "name"),
         new("initContainers", "name"),
         new("volumes", "name"),
@@ -44,12 +49,15 @@ public static class MergeKeys
         new("hostAliases", "ip"),
     ];
 
-    /// <summary>The keys of the list in the field of that name; empty when the list is atomic.</summary>
-    public static ImmutableArray<MergeKey> Of(ResourceType type, string field) => Of(type, Encoding.UTF8.GetBytes(field));
+    /// <summary>
+    /// Returns the merge keys of the list in the named field. The result is empty if the list is atomic.
+    /// </summary>
+    public static ImmutableArray<MergeKey> Of(ResourceType type, string field) =>
+        Of(type, Encoding.UTF8.GetBytes(field));
 
     internal static ImmutableArray<MergeKey> Of(ResourceType type, ReadOnlySpan<byte> field)
     {
-        foreach (var list in TableOf(type))
+        foreach (var list in ListsOf(type))
         {
             if (field.SequenceEqual(list.Utf8Field))
                 return list.Keys;
@@ -58,8 +66,11 @@ public static class MergeKeys
         return [];
     }
 
-    private static ImmutableArray<KeyedList> TableOf(ResourceType type) =>
-        type.Group == ResourceKinds.Group ? Own : type == ResourceType.Services ? Service : type == ResourceType.NetworkPolicies ? Every : Core;
+    private static ImmutableArray<KeyedList> ListsOf(ResourceType type) =>
+        type.Group == ResourceKinds.Group ? CustomResourceLists
+        : type == ResourceType.Services ? ServiceLists
+        : type == ResourceType.NetworkPolicies ? CommonLists
+        : WorkloadLists;
 
     private sealed class KeyedList(string field, params string[] keys)
     {
@@ -69,32 +80,42 @@ public static class MergeKeys
     }
 }
 
-/// <summary>One key of the entries of a list. Immutable.</summary>
-/// <param name="Name">The property that is the key: <c>name</c>.</param>
-/// <param name="Parent">The property of the entry that holds it; null when it stands in the entry itself.</param>
+/// <summary>A property that identifies the entries of a list, alone or together with other keys. Immutable.</summary>
+/// <param name="Name">The name of the property, such as <c>name</c>.</param>
+/// <param name="Parent">
+/// The property of the entry that contains the key, or null if the entry contains it directly.
+/// </param>
 public sealed record MergeKey(string Name, string? Parent = null)
 {
-    /// <summary>What the API server assumes where an entry does not have the key; null for none.</summary>
+    /// <summary>
+    /// The value that the API server assumes if an entry omits the key, or null if there is no default.
+    /// </summary>
     public string? Default { get; } = Name == "protocol" ? "TCP" : null;
 
-    /// <summary>The entry's value of the key; of kind Undefined when it has none.</summary>
-    public JsonElement In(JsonElement entry)
+    /// <summary>Returns the value of the key in the entry. Its kind is Undefined if the entry omits the key.</summary>
+    public JsonElement ValueIn(JsonElement entry)
     {
         var owner = Parent is null ? entry : Property(entry, Parent);
         return Property(owner, Name);
     }
 
-    /// <summary>Whether two entries have the same value of this key.</summary>
-    public bool IsSame(JsonElement left, JsonElement right) => (In(left), In(right)) switch
-    {
-        ({ ValueKind: JsonValueKind.Undefined }, { ValueKind: JsonValueKind.Undefined }) => Default is not null,
-        ({ ValueKind: JsonValueKind.Undefined }, var value) => IsDefault(value),
-        (var value, { ValueKind: JsonValueKind.Undefined }) => IsDefault(value),
-        var (one, other) => JsonElement.DeepEquals(one, other),
-    };
+    /// <summary>Returns whether two entries have the same value for this key.</summary>
+    public bool Matches(JsonElement left, JsonElement right) =>
+        (ValueIn(left), ValueIn(right)) switch
+        {
+            ({ ValueKind: JsonValueKind.Undefined }, { ValueKind: JsonValueKind.Undefined }) => Default is not null,
+            ({ ValueKind: JsonValueKind.Undefined }, var value) => IsDefault(value),
+            (var value, { ValueKind: JsonValueKind.Undefined }) => IsDefault(value),
+            var (leftValue, rightValue) => JsonElement.DeepEquals(leftValue, rightValue),
+        };
 
-    private bool IsDefault(JsonElement value) => Default is not null && value.ValueKind == JsonValueKind.String && value.ValueEquals(Default);
+    private bool IsDefault(JsonElement value) =>
+        Default is not null && value.ValueKind == JsonValueKind.String && value.ValueEquals(Default);
 
     private static JsonElement Property(JsonElement owner, string name) =>
-        owner.ValueKind == JsonValueKind.Object && owner.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null ? value : default;
+        owner.ValueKind == JsonValueKind.Object
+        && owner.TryGetProperty(name, out var value)
+        && value.ValueKind != JsonValueKind.Null
+            ? value
+            : default;
 }

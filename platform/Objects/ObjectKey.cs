@@ -1,7 +1,9 @@
 namespace GitOpsKafka.Platform.Objects;
 
-/// <summary>Names one object in the Kubernetes API. Ordered by kind, namespace, name (ordinal). Immutable.</summary>
-/// <param name="Namespace">Empty for objects that have none.</param>
+/// <summary>
+/// Identifies an object in the Kubernetes API. Keys are ordered by kind, namespace and name (ordinal). Immutable.
+/// </summary>
+/// <param name="Namespace">The namespace, which is empty for cluster-scoped objects.</param>
 public sealed record ObjectKey(ResourceType Type, string Namespace, string Name) : IComparable<ObjectKey>
 {
     public int CompareTo(ObjectKey? other) => other is null ? 1 : string.CompareOrdinal(ToString(), other.ToString());

@@ -1,34 +1,54 @@
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Observation;
 
-/// <summary>One rule of Kafka's authorizer for one user, as Kafka keeps it: an <see cref="Acl"/> is one for each of its operations. Immutable.</summary>
-/// <param name="Resource">Always with a name.</param>
-/// <param name="Host">IP address, or * for every one.</param>
+/// <summary>
+/// One rule of Kafka's authorizer for one user, in the form that Kafka stores. An <see cref="Acl"/> has one binding for
+/// each of its operations. Immutable.
+/// </summary>
+/// <param name="Resource">The resource. It always has a name.</param>
+/// <param name="Host">An IP address, or * for all hosts.</param>
 public sealed record AclBinding(AclResource Resource, AclOperation Operation, AclPermission Permission, string Host)
 {
-    /// <summary>Stands for every name, with a literal pattern, and for every host.</summary>
-    public const string Every = "*";
+    /// <summary>Matches every host and, in a literal pattern, every name.</summary>
+    public const string Wildcard = "*";
 
-    /// <summary>Kafka's name of the one cluster that there is.</summary>
+    /// <summary>The fixed name that Kafka gives the cluster resource.</summary>
     public const string ClusterName = "kafka-cluster";
 
-    /// <summary>What a user may do and may not, as its manifest has it. None comes twice where rule KU-12 holds.</summary>
+    /// <summary>
+    /// Returns the bindings that the manifest of a user declares. There are no duplicates if the user passes rule
+    /// KU-12.
+    /// </summary>
     public static IEnumerable<AclBinding> Of(KafkaUser user) =>
         from acl in user.Spec.Acls
         from operation in acl.Operations
-        select new AclBinding(acl.Resource with { Name = acl.Resource.Name ?? ClusterName }, operation, acl.Permission, acl.Host);
+        select new AclBinding(
+            acl.Resource with
+            {
+                Name = acl.Resource.Name ?? ClusterName,
+            },
+            operation,
+            acl.Permission,
+            acl.Host
+        );
 
-    /// <summary>What an ACL is about: <c>topic "orders"</c>, <c>topic "orders."*</c>, <c>every topic</c>.</summary>
-    public static string Subject(AclResource resource) => resource switch
-    {
-        { Type: AclResourceType.Cluster } => "the cluster",
-        { PatternType: AclPatternType.Prefixed } => $"{Print.Word(resource.Type)} {Print.Value(resource.Name ?? "")}*",
-        { Name: Every } => $"every {Print.Word(resource.Type)}",
-        _ => $"{Print.Word(resource.Type)} {Print.Value(resource.Name ?? "")}",
-    };
+    /// <summary>
+    /// Describes the resource of an ACL, such as <c>topic "orders"</c>, <c>topic "orders."*</c> or <c>every topic</c>.
+    /// </summary>
+    public static string DescribeResource(AclResource resource) =>
+        resource switch
+        {
+            { Type: AclResourceType.Cluster } => "the cluster",
+            { PatternType: AclPatternType.Prefixed } =>
+                $"{Print.EnumValue(resource.Type)} {Print.Value(resource.Name ?? "")}*",
+            { Name: Wildcard } => $"every {Print.EnumValue(resource.Type)}",
+            _ => $"{Print.EnumValue(resource.Type)} {Print.Value(resource.Name ?? "")}",
+        };
 
-    /// <summary><c>allow Write on topic "orders."*</c>.</summary>
-    public override string ToString() => $"{Print.Word(Permission)} {Operation} on {Subject(Resource)}{(Host == Every ? "" : $" from {Host}")}";
+    /// <summary>Returns text such as <c>allow Write on topic "orders."*</c>.</summary>
+    public override string ToString() =>
+        $"{Print.EnumValue(Permission)} {Operation} on "
+        + $"{DescribeResource(Resource)}{(Host == Wildcard ? "" : $" from {Host}")}";
 }

@@ -1,13 +1,14 @@
 namespace GitOpsKafka.Platform.Observation;
 
 /// <summary>
-/// Where one broker has the value of one setting from; what is set first wins. Settings for which nothing is set are left out.
-/// Null means not set there. Immutable. Source: https://kafka.apache.org/documentation/#dynamicbrokerconfigs.
+/// The values that one broker has for one setting, in order of precedence. Null means that the setting is not set at
+/// that level. Settings without any value are omitted. Immutable. Source:
+/// https://kafka.apache.org/documentation/#dynamicbrokerconfigs.
 /// </summary>
-/// <param name="Own">Set for this broker while it runs.</param>
-/// <param name="Shared">Set for all brokers while they run.</param>
-/// <param name="File">In the file that the broker was started with.</param>
-public sealed record BrokerSetting(string? Own, string? Shared, string? File)
+/// <param name="PerBroker">The dynamic value for this broker.</param>
+/// <param name="ClusterWide">The dynamic default for all brokers.</param>
+/// <param name="Static">The value in the file that the broker started with.</param>
+public sealed record BrokerSetting(string? PerBroker, string? ClusterWide, string? Static)
 {
     public static BrokerSetting None { get; } = new(null, null, null);
 }

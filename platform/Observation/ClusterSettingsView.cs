@@ -2,7 +2,10 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Platform.Observation;
 
-/// <summary>The settings that the live brokers of a cluster run with. Immutable.</summary>
-/// <param name="ClusterId">Kafka's own id of the cluster that answered.</param>
-/// <param name="Brokers">By id; what is down is missing.</param>
-public sealed record ClusterSettingsView(string ClusterId, ImmutableSortedDictionary<int, ImmutableSortedDictionary<string, BrokerSetting>> Brokers);
+/// <summary>The configuration that the running brokers of a cluster use. Immutable.</summary>
+/// <param name="ClusterId">The Kafka cluster id of the cluster that responded.</param>
+/// <param name="Brokers">The settings by broker id. Brokers that are down are omitted.</param>
+public sealed record ClusterSettingsView(
+    string ClusterId,
+    ImmutableSortedDictionary<int, ImmutableSortedDictionary<string, BrokerSetting>> Brokers
+);

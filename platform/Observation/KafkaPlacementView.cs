@@ -2,16 +2,23 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Platform.Observation;
 
-/// <summary>Where the replicas of a Kafka cluster are by its own account. Immutable.</summary>
-/// <param name="Partitions">Of all topics, internal ones too; in no order.</param>
-/// <param name="Moving">Those whose replicas are on the move.</param>
-/// <param name="LogDirs">By id, of all live brokers; what one does not tell is unknown.</param>
+/// <summary>The placement of the replicas in a Kafka cluster, as Kafka reports it. Immutable.</summary>
+/// <param name="Partitions">The partitions of all topics, including internal topics, in no particular order.</param>
+/// <param name="Reassignments">The partition reassignments that are in progress.</param>
+/// <param name="LogDirs">
+/// The log directories of all live brokers, by id. They are unknown for a broker that does not report them.
+/// </param>
 public sealed record KafkaPlacementView(
     KafkaView Cluster,
     ImmutableArray<PartitionPlacement> Partitions,
-    ImmutableArray<ReassignmentView> Moving,
-    ImmutableSortedDictionary<int, Told<ImmutableArray<LogDirContents>>> LogDirs)
+    ImmutableArray<ReassignmentView> Reassignments,
+    ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirContents>>> LogDirs
+)
 {
-    /// <summary>Bytes per second that clients write to partitions. Kafka does not tell them: empty where nobody has measured.</summary>
-    public ImmutableDictionary<PartitionId, long> Rates { get; init; } = ImmutableDictionary<PartitionId, long>.Empty;
+    /// <summary>
+    /// The bytes per second that clients write to each partition. Kafka does not report these rates, so the dictionary
+    /// is empty unless they were measured.
+    /// </summary>
+    public ImmutableDictionary<PartitionId, long> WriteRates { get; init; } =
+        ImmutableDictionary<PartitionId, long>.Empty;
 }

@@ -1,9 +1,9 @@
 namespace GitOpsKafka.Platform.Observation;
 
-/// <summary>Which partition of which topic. Immutable; two are equal when topic and number are.</summary>
-/// <param name="Number">From 0.</param>
+/// <summary>Identifies a partition by its topic and number. Immutable, with value equality.</summary>
+/// <param name="Number">The partition number, starting at 0.</param>
 public sealed record PartitionId(string Topic, int Number)
 {
-    /// <summary>As Kafka writes it: <c>orders.v1-3</c>.</summary>
+    /// <summary>Returns the partition as Kafka writes it, such as <c>orders.v1-3</c>.</summary>
     public override string ToString() => $"{Topic}-{Number}";
 }

@@ -2,6 +2,6 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Platform.Observation;
 
-/// <summary>Where the replicas of a partition shall be. Immutable.</summary>
-/// <param name="Replicas">Broker ids, each once; the first is the preferred leader.</param>
+/// <summary>The target assignment of the replicas of a partition. Immutable.</summary>
+/// <param name="Replicas">Distinct broker ids. The first is the preferred leader.</param>
 public sealed record PartitionPlacement(PartitionId Partition, ImmutableArray<int> Replicas);

@@ -1,8 +1,8 @@
 namespace GitOpsKafka.Platform.Observation;
 
 /// <summary>
-/// Whose clients have a quota: those of a user, those with an id, or those of a user with an id; or who connects from an address. Parts that are null
-/// do not matter. Immutable; two are equal when all parts are. Source: KIP-546.
+/// The clients that a quota applies to: those of a user, those with a client id, those with both, or those that connect
+/// from an address. A null part is not matched on. Immutable, with value equality. Source: KIP-546.
 /// </summary>
 public sealed record QuotaEntity
 {
@@ -10,11 +10,12 @@ public sealed record QuotaEntity
 
     public QuotaName? ClientId { get; init; }
 
-    /// <summary>An address or a host name; never together with the others.</summary>
+    /// <summary>An IP address or a host name. It cannot be combined with the other parts.</summary>
     public QuotaName? Ip { get; init; }
 }
 
-/// <param name="Value">Null for each one that has no quota under a name of its own.</param>
+/// <summary>The name in one part of a quota entity. Immutable.</summary>
+/// <param name="Value">Null for the default, which applies to every name that has no quota of its own.</param>
 public sealed record QuotaName(string? Value)
 {
     public static QuotaName Default { get; } = new(Value: null);

@@ -2,12 +2,12 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Platform.Observation;
 
-/// <summary>What Kafka knows of a user. Immutable.</summary>
-/// <param name="Iterations">How often its password for SCRAM-SHA-512 is hashed; null when it has none.</param>
-/// <param name="Acls">Of the user by name, without those of everybody.</param>
-/// <param name="Quotas">Of the user, whatever its clients call themselves.</param>
+/// <summary>A user as Kafka reports it. Immutable.</summary>
+/// <param name="Iterations">The iteration count of the SCRAM-SHA-512 credential; null if the user has none.</param>
+/// <param name="Acls">The ACLs that name the user, without those for the wildcard principal.</param>
+/// <param name="Quotas">The quotas of the user that apply to all client ids.</param>
 public sealed record UserView(int? Iterations, ImmutableHashSet<AclBinding> Acls, QuotaLimits Quotas)
 {
-    /// <summary>Of who has no password, no ACL and no quota.</summary>
+    /// <summary>A user without a password, ACLs or quotas.</summary>
     public static UserView None { get; } = new(null, [], QuotaLimits.None);
 }

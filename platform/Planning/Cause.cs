@@ -2,22 +2,29 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Platform.Planning;
 
-/// <summary>Why something must change. A closed hierarchy. Immutable.</summary>
+/// <summary>The reason why a change is needed. A closed hierarchy. Immutable.</summary>
 public abstract record Cause
 {
     private Cause(Commit commit) => Commit = commit;
 
-    /// <summary>The commit that is in force.</summary>
+    /// <summary>The active commit.</summary>
     public Commit Commit { get; }
 
-    /// <summary>The commit changed what is wanted.</summary>
+    /// <summary>The commit changed the desired state.</summary>
     public sealed record FromCommit(Commit Commit) : Cause(Commit);
 
-    /// <summary>A resource that no repository holds was applied or deleted, or an annotation asks for something.</summary>
-    /// <param name="Managers">Field managers that own its spec, or the annotation, sorted; empty for a deletion, of which nothing tells who it was.</param>
+    /// <summary>
+    /// A resource that is not managed by Git was applied or deleted, or an annotation requests an action.
+    /// </summary>
+    /// <param name="Managers">
+    /// The field managers that own the spec or the annotation, sorted. Empty for a deletion, because Kubernetes does
+    /// not record who deleted a resource.
+    /// </param>
     public sealed record FromKubectl(Commit Commit, ImmutableArray<string> Managers) : Cause(Commit);
 
-    /// <summary>The cluster was changed by others.</summary>
-    /// <param name="Managers">Field managers that own the fields that differ, sorted; may be empty when nobody can be named.</param>
+    /// <summary>The live state was changed outside GitOpsKafka.</summary>
+    /// <param name="Managers">
+    /// The field managers that own the differing fields, sorted. Empty if none can be identified.
+    /// </param>
     public sealed record FromDrift(Commit Commit, ImmutableArray<string> Managers) : Cause(Commit);
 }

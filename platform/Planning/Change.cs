@@ -4,15 +4,17 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
-/// <summary>What must happen to one resource so that the cluster is as desired. Immutable.</summary>
+/// <summary>The work that brings one resource to its desired state. Immutable.</summary>
 /// <param name="Id">
-/// 40 hex digits from (commit, key, desired hash, observed hash): the same situation gives the same id, so that publishing again
-/// after a crash is recognised.
+/// A hash of the commit, the key, the desired hash and the observed hash; 40 hex digits. The same situation always has
+/// the same id, so a change that is published again after a crash is recognized.
 /// </param>
-/// <param name="Desired">Null for a delete.</param>
-/// <param name="Manifest">What is desired, as written; for a delete what is stored.</param>
-/// <param name="Deltas">Fields of the resource itself that differ; for drift also those of the objects made from it.</param>
-/// <param name="Blocked">Why nothing is done, or null.</param>
+/// <param name="Desired">The desired resource; null for a deletion.</param>
+/// <param name="Manifest">The desired manifest as it was written or, for a deletion, the live resource.</param>
+/// <param name="Deltas">
+/// The differing fields of the resource. For drift, they include those of its generated objects.
+/// </param>
+/// <param name="Blocked">The reason why the change is not applied, or null.</param>
 public sealed record Change(
     string Id,
     ResourceKey Key,
@@ -22,16 +24,21 @@ public sealed record Change(
     JsonElement Manifest,
     ImmutableArray<FieldDelta> Deltas,
     ImmutableArray<Effect> Effects,
-    BlockReason? Blocked)
+    BlockReason? Blocked
+)
 {
-    /// <summary>The resource is stored as desired and its status says that a worker is at it.</summary>
-    public bool IsUnderWay { get; init; }
+    /// <summary>
+    /// Whether the live resource matches the manifest and its status reports that a worker is applying the change.
+    /// </summary>
+    public bool IsInProgress { get; init; }
 
-    /// <summary>What the status says of work that is under way; null when none is.</summary>
+    /// <summary>The step that the status reports for work in progress; null if there is none.</summary>
     public string? Step { get; init; }
 
-    /// <summary>It is blocked, and the status of its stored resource does not say why.</summary>
-    public bool IsUntold { get; init; }
+    /// <summary>
+    /// Whether the change is blocked and the status of the live resource does not report the reason yet.
+    /// </summary>
+    public bool IsBlockUnreported { get; init; }
 
     /// <summary>
     /// The retryable failure that the live resource reports; null if none. Set with work in progress.
@@ -50,11 +57,13 @@ public enum ChangeOperation
     Update,
     Delete,
 
-    /// <summary>Undo what others did to the cluster.</summary>
+    /// <summary>Reverts drift.</summary>
     Restore,
 }
 
-/// <summary>Wanted, but not allowed. Nothing is sent to the cluster.</summary>
-/// <param name="Code">One word in CamelCase: DeletionProtected, TooManyDeletes, EmptyRevision, Paused …</param>
+/// <summary>The reason why a change is not allowed. No part of a blocked change is applied.</summary>
+/// <param name="Code">
+/// One word in CamelCase, such as DeletionProtected, TooManyDeletes, EmptyRevision or Paused.
+/// </param>
 /// <param name="Explanation">One sentence that says what to do.</param>
 public sealed record BlockReason(string Code, string Explanation);

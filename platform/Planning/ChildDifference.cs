@@ -5,8 +5,8 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
-/// <summary>One object made from a resource, as rendered, next to the stored one. Immutable.</summary>
-/// <param name="Deltas">What differs from what is rendered.</param>
+/// <summary>Compares one generated object, as it is rendered, with the live object. Immutable.</summary>
+/// <param name="Deltas">The fields that differ from the rendered object.</param>
 internal sealed record ChildDifference(KubeObject Desired, KubeObject? Live, ImmutableArray<FieldDelta> Deltas)
 {
     /// <summary>Compares the objects, apart from ignored fields and recorded admission mutations.</summary>
@@ -15,34 +15,47 @@ internal sealed record ChildDifference(KubeObject Desired, KubeObject? Live, Imm
         if (observed.Find(rendered.Key) is not { } live)
             return new ChildDifference(rendered, null, []);
         var desired = AdmissionMutations.KeepRecord(IgnoredFields.KeepLive(rendered, live, detection), live);
-        var deltas = ObjectDiff.Between(desired, live, Marks.FieldManager, Marks.Provenance);
+        var deltas = ObjectDiff.Between(desired, live, MetadataKeys.FieldManager, MetadataKeys.Provenance);
         return new ChildDifference(desired, live, AdmissionMutations.Except(deltas, live))
         {
             Additions = StatefulSetAdditions.Of(desired, live),
         };
     }
 
-    /// <summary>What others added to it and an apply alone would leave.</summary>
+    /// <summary>The fields that other field managers added, which an apply alone would not remove.</summary>
     public ImmutableArray<FieldDelta> Additions { get; private init; } = [];
 
-    /// <summary>All that has to change, for people.</summary>
-    public ImmutableArray<FieldDelta> All => Deltas.AddRange(Additions);
+    /// <summary>All fields that must change, for display.</summary>
+    public ImmutableArray<FieldDelta> AllDeltas => Deltas.AddRange(Additions);
 
     public bool MustApply => Live is null || !Deltas.IsEmpty || !Additions.IsEmpty;
 
     /// <summary>
-    /// A value that differs is still the one that we wrote. Of a field that is missing nobody can tell whether it was taken away or is new in this release.
-    /// How many nodes there are is the same in every release, and Kubernetes 1.20 does not note who scales.
+    /// Whether GitOpsKafka itself wrote one of the differing live values. A missing field does not count, because it
+    /// may have been removed or may be new in this release. The replica count does not count either: it is the same in
+    /// every release, and Kubernetes 1.20 does not record the field manager that scales an object.
     /// </summary>
-    public bool IsOurs => Deltas.Any(delta => delta is { Before: not null, Path: not "spec.replicas" } && FieldOwners.IsOurs(Live!, delta.Path));
+    public bool IsFromOwnApply =>
+        Deltas.Any(delta =>
+            delta is { Before: not null, Path: not "spec.replicas" } && FieldOwners.IsAppliedByUs(Live!, delta.Path)
+        );
 
-    /// <summary>Kubernetes freezes what differs: the object can only be made anew.</summary>
-    public bool IsFrozen => Desired.Key.Type == ResourceType.StatefulSets && Deltas.Any(IsOfClaimTemplates);
+    /// <summary>Whether an immutable field differs, so that the object must be recreated.</summary>
+    public bool RequiresReplacement =>
+        Desired.Key.Type == ResourceType.StatefulSets && Deltas.Any(IsInVolumeClaimTemplates);
 
-    public static bool IsOfClaimTemplates(FieldDelta delta) => delta.Path.StartsWith("spec.volumeClaimTemplates", StringComparison.Ordinal);
+    public static bool IsInVolumeClaimTemplates(FieldDelta delta) =>
+        delta.Path.StartsWith("spec.volumeClaimTemplates", StringComparison.Ordinal);
 
-    public Effect ToEffect() => IsFrozen ? new Effect.ReplaceObject(Desired, Live!.Uid, All) : new Effect.ApplyObject(Desired, Live is not null, All) { TakesOver = !Additions.IsEmpty };
+    public Effect ToEffect() =>
+        RequiresReplacement
+            ? new Effect.ReplaceObject(Desired, Live!.Uid, AllDeltas)
+            : new Effect.ApplyObject(Desired, Live is not null, AllDeltas) { TakesOwnership = !Additions.IsEmpty };
 
-    /// <summary>The deltas with the object they are in: <c>StatefulSet/streaming/orders-brokers: spec.replicas</c>.</summary>
-    public IEnumerable<FieldDelta> NamedDeltas() => All.Select(delta => delta with { Path = $"{Desired.Key}: {delta.Path}" });
+    /// <summary>
+    /// Returns the deltas with the object key in each path, such as <c>StatefulSet/streaming/orders-brokers:
+    /// spec.replicas</c>.
+    /// </summary>
+    public IEnumerable<FieldDelta> QualifiedDeltas() =>
+        AllDeltas.Select(delta => delta with { Path = $"{Desired.Key}: {delta.Path}" });
 }

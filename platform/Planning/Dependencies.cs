@@ -1,3 +1,7 @@
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -17,7 +21,7 @@ public static class Dependencies
     /// </summary>
     /// <param name="resource">A manifest or a live resource.</param>
     public static ResourceKey Of(KubeObject resource) =>
-        IsAppliedInParent(resource.Key.Type.Kind) && ResourceKinds.HomeOf(resource) is { } parent
+        IsAppliedInParent(resource.Key.Type.Kind) && ResourceKinds.ParentOf(resource) is { } parent
             ? parent
             : ResourceKinds.ResourceOf(resource.Key);
 }

@@ -4,39 +4,55 @@ using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Planning;
 
-/// <summary>One resource as Git wants it, or as a hand applied it. Immutable.</summary>
-/// <param name="Value">The typed resource, defaults filled in.</param>
-/// <param name="Manifest">Exactly the fields that the author wrote; this is what is applied.</param>
-/// <param name="Location">Where it stands: <c>topics/orders.yaml:1</c>; empty when it came from an event.</param>
+/// <summary>The desired state of one resource, from Git or applied with kubectl. Immutable.</summary>
+/// <param name="Value">The typed resource, with defaults.</param>
+/// <param name="Manifest">Exactly the fields that the author wrote. These are the fields that are applied.</param>
+/// <param name="Location">
+/// The position of the manifest, such as <c>topics/orders.yaml:1</c>; empty if it came from an event.
+/// </param>
 public sealed record DesiredResource(Resource Value, KubeObject Manifest, string Location)
 {
-    // Together, so that the object is made once.
-    private readonly (KubeObject Object, string Hash) _applied = Hashed(TeardownFinalizer.AddTo(Manifest));
+    // One field holds both values, so that the object is built only once.
+    private readonly (KubeObject Object, string Hash) _applied = WithHash(TeardownFinalizer.AddTo(Manifest));
 
     public ResourceKey Key { get; } = Value.Key;
 
-    /// <summary>No repository holds it: see <see cref="HandApplied"/>.</summary>
-    public bool IsHandApplied { get; init; }
+    /// <summary>Whether the resource is not managed by Git. See <see cref="UnmanagedResources"/>.</summary>
+    public bool IsUnmanaged { get; init; }
 
-    /// <summary>The source that has it does not describe it any more: see <see cref="HeldPlanning"/>.</summary>
-    public bool IsLetGo { get; init; }
+    /// <summary>
+    /// Whether the source that owns the resource no longer contains it. See <see cref="SourceOwnership"/>.
+    /// </summary>
+    public bool IsReleased { get; init; }
 
-    /// <summary>Others said how many brokers there shall be: see <see cref="Autoscaling"/>.</summary>
-    public bool IsScaledByOthers { get; init; }
+    /// <summary>
+    /// Whether another field manager set the number of brokers or pods. See <see cref="Autoscaling"/>.
+    /// </summary>
+    public bool IsScaledExternally { get; init; }
 
-    /// <summary>The manifest with what we add of our own: what the stored resource is compared with.</summary>
+    /// <summary>
+    /// The manifest with the fields that GitOpsKafka adds. The live resource is compared with this object.
+    /// </summary>
     public KubeObject Applied => _applied.Object;
 
-    /// <summary>SHA-256 of what is applied in canonical form, hex. Equal for manifests that differ only in layout.</summary>
+    /// <summary>
+    /// The SHA-256 of the applied object in canonical form, in hex. Manifests that differ only in formatting have the
+    /// same hash.
+    /// </summary>
     public string Hash => _applied.Hash;
 
-    /// <summary>From the JSON of a manifest that was checked before, as it comes back in an event.</summary>
-    /// <exception cref="System.Text.Json.JsonException">The JSON does not fit the kind.</exception>
+    /// <summary>Reads a manifest that has already been validated, such as the one in an event.</summary>
+    /// <exception cref="System.Text.Json.JsonException">The JSON does not match the schema of the kind.</exception>
     public static DesiredResource FromManifest(KubeObject manifest, string location = "")
     {
-        var carried = CarriedNumbers.In(manifest);
-        return new DesiredResource(ResourceJson.Read(ResourceKinds.Get(carried.Key.Type.Kind), carried.Json), carried, location);
+        var normalized = CanonicalNumbers.Normalize(manifest);
+        return new DesiredResource(
+            ResourceJson.Read(ResourceKinds.Get(normalized.Key.Type.Kind), normalized.Json),
+            normalized,
+            location
+        );
     }
 
-    private static (KubeObject Object, string Hash) Hashed(KubeObject applied) => (applied, CanonicalJson.Hash(applied.Json));
+    private static (KubeObject Object, string Hash) WithHash(KubeObject applied) =>
+        (applied, CanonicalJson.Hash(applied.Json));
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
@@ -19,22 +20,30 @@ internal static class ExporterDelivery
 
     /// <param name="rendered">All objects of one resource.</param>
     public static ImmutableArray<KubeObject> Add(
-        ImmutableArray<KubeObject> rendered, Metrics? metrics, ObservedState observed)
+        ImmutableArray<KubeObject> rendered,
+        Metrics? metrics,
+        ObservedState observed
+    )
     {
         // A custom jar path means that the user provides the jar.
-        if (metrics is not ({ JmxExporter: true, JmxExporterDownload: not null }
-            or { JmxExporter: true, JmxExporterJar: Metrics.DefaultJar }))
+        if (
+            metrics
+            is not (
+                { JmxExporter: true, JmxExporterDownload: not null }
+                or { JmxExporter: true, JmxExporterJar: Metrics.DefaultJar }
+            )
+        )
         {
             return rendered;
         }
 
-        var isForced = metrics.JmxExporterDownload is not null || rendered.Any(child => Restarts(child, observed));
-        return [.. rendered.Select(child => Keeps(child) ? child : WithDownload(child))];
+        var isForced = metrics.JmxExporterDownload is not null || rendered.Any(child => WillRestart(child, observed));
+        return [.. rendered.Select(child => KeepsOldScript(child) ? child : WithDownload(child))];
 
-        bool Keeps(KubeObject child) => !isForced && Predates(observed.Find(child.Key));
+        bool KeepsOldScript(KubeObject child) => !isForced && PredatesDownload(observed.Find(child.Key));
     }
 
-    private static bool Restarts(KubeObject child, ObservedState observed) =>
+    private static bool WillRestart(KubeObject child, ObservedState observed) =>
         child.Key.Type == ResourceType.StatefulSets
         && observed.Find(child.Key) is { } live
         && Array.Exists(RestartAnnotations, name => PodAnnotation(child, name) != PodAnnotation(live, name));
@@ -42,7 +51,7 @@ internal static class ExporterDelivery
     private static string? PodAnnotation(KubeObject statefulSet, string name) =>
         statefulSet.At("spec", "template", "metadata", "annotations", name)?.GetString();
 
-    private static bool Predates(KubeObject? live) =>
+    private static bool PredatesDownload(KubeObject? live) =>
         ScriptOf(live)?.Contains(JmxExporter.Script, StringComparison.Ordinal) == true;
 
     private static KubeObject WithDownload(KubeObject child)
@@ -50,8 +59,11 @@ internal static class ExporterDelivery
         if (ScriptOf(child) is not { } script)
             return child;
         var json = child.ToNode();
-        json["data"]![ConfigMapRenderer.StartFile] =
-            script.Replace(JmxExporter.Script, JmxExporter.ScriptWithDownload, StringComparison.Ordinal);
+        json["data"]![ConfigMapRenderer.StartFile] = script.Replace(
+            JmxExporter.Script,
+            JmxExporter.ScriptWithDownload,
+            StringComparison.Ordinal
+        );
         return KubeObject.Of(child.Key.Type, json);
     }
 

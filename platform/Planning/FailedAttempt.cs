@@ -1,6 +1,6 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
@@ -22,21 +22,21 @@ public sealed record FailedAttempt(string Reason, bool IsRetryPending, DateTimeO
         // The reconciler itself retries the repository of a GitSource.
         if (live.IsTerminating || live.Key.Type.Kind == GitSource.KindName)
             return null;
-        if (Progress.WhileTrue(live, ConditionType) is { } pending)
+        if (ReconcileProgress.FindTrueCondition(live, ConditionType) is { } pending)
             return new FailedAttempt(ReasonOf(pending), IsRetryPending: true, live.ConditionSince(ConditionType));
 
         // Kinds that run pods report a missed deadline as Stalled.
-        if (Progress.WhileTrue(live, "Stalled") is { } stalled && IsMissedDeadline(ReasonOf(stalled)))
+        if (ReconcileProgress.FindTrueCondition(live, "Stalled") is { } stalled && IsMissedDeadline(ReasonOf(stalled)))
             return new FailedAttempt(ReasonOf(stalled), IsRetryPending: true, live.ConditionSince("Stalled"));
 
-        var isFailing = live.IsCondition("Ready", "False") && Progress.IsReconciling(live);
-        return isFailing && Progress.WhileTrue(live, "Reconciling") is { } reconciling
+        var isFailing = live.IsCondition("Ready", "False") && ReconcileProgress.IsReconciling(live);
+        return isFailing && ReconcileProgress.FindTrueCondition(live, "Reconciling") is { } reconciling
             ? new FailedAttempt(ReasonOf(reconciling), IsRetryPending: false, live.ConditionSince("Ready"))
             : null;
     }
 
     private static bool IsMissedDeadline(string reason) =>
-        reason == Progress.DeadlineExceeded || reason.EndsWith("Unreachable", StringComparison.Ordinal);
+        reason == ReconcileProgress.DeadlineExceeded || reason.EndsWith("Unreachable", StringComparison.Ordinal);
 
     private static string ReasonOf(JsonElement condition) =>
         condition.TryGetProperty("reason", out var reason) ? reason.GetString() ?? "" : "";

@@ -2,11 +2,14 @@ using System.Text.Json;
 
 namespace GitOpsKafka.Platform.Planning;
 
-/// <summary>One field that differs. Null means absent. Immutable.</summary>
-/// <param name="Path">As in field errors: <c>spec.brokers.replicas</c>; list entries by their key: <c>…containers[name=kafka].image</c>.</param>
+/// <summary>One field that differs. A null value means that the field is absent. Immutable.</summary>
+/// <param name="Path">
+/// The path in the format of field errors, such as <c>spec.brokers.replicas</c>. List entries are identified by their
+/// key, as in <c>…containers[name=kafka].image</c>.
+/// </param>
 public sealed record FieldDelta(string Path, JsonElement? Before, JsonElement? After)
 {
-    public override string ToString() => $"{Path}: {Show(Before)} → {Show(After)}";
+    public override string ToString() => $"{Path}: {Format(Before)} → {Format(After)}";
 
-    private static string Show(JsonElement? value) => value is { } present ? present.GetRawText() : "absent";
+    private static string Format(JsonElement? value) => value is { } present ? present.GetRawText() : "absent";
 }

@@ -12,7 +12,7 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
     public const string Code = "ManifestIgnored";
 
     /// <summary>Returns the reason for each resource that an ignored manifest describes or may describe.</summary>
-    internal static Dictionary<ResourceKey, BlockReason> Blocks(Revision revision, List<ResourceKey> resources)
+    internal static Dictionary<ResourceKey, BlockReason> FindBlocks(Revision revision, List<ResourceKey> resources)
     {
         var blocks = new Dictionary<ResourceKey, BlockReason>();
         if (resources.Count == 0)
@@ -31,10 +31,11 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
     private bool HasKindAndNamespaceOf(ResourceKey key) =>
         (Kind is null || Kind == key.Kind) && (Namespace is null || Namespace == key.Namespace);
 
-    private string Explain() => Name is not null
-        ? $"{File} still describes this resource, but .sourceignore hides it; "
-            + "delete the file to delete the resource, or negate the pattern to manage it"
-        : $".sourceignore hides {File}, which may describe this resource (its resource names could not be read); "
-            + "delete it or move it out of the source's path to delete the resource, "
-            + "or negate the pattern to manage it";
+    private string Explain() =>
+        Name is not null
+            ? $"{File} still describes this resource, but .sourceignore hides it; "
+                + "delete the file to delete the resource, or negate the pattern to manage it"
+            : $".sourceignore hides {File}, which may describe this resource (its resource names could not be read); "
+                + "delete it or move it out of the source's path to delete the resource, "
+                + "or negate the pattern to manage it";
 }

@@ -12,21 +12,21 @@ public static class LiveRatchet
 {
     /// <summary>Returns the validation function for the resources of a commit.</summary>
     /// <param name="live">Must contain all of our kinds.</param>
-    public static Func<Resource, INeighbours, Verdict> For(Commit commit, ObservedState live) =>
+    public static Func<Resource, IRelatedResources, ValidationResult> For(Commit commit, ObservedState live) =>
         (resource, related) =>
             Validate(new RuleInput(null, resource, related) { Time = commit.Time, IsFromGit = true }, live);
 
     /// <summary>Runs all rules, and turns the denials that the applied resource has too into warnings.</summary>
-    internal static Verdict Validate(RuleInput input, ObservedState live)
+    internal static ValidationResult Validate(RuleInput input, ObservedState live)
     {
-        var result = RuleSet.Judge(input);
+        var result = RuleSet.Validate(input);
         if (result.IsAllowed || LastApplied(input.Subject, live) is not { } applied)
             return result;
 
         // The applied resource is validated among the live resources. Otherwise a commit that breaks a topic by
         // changing its cluster would pass, because the topic itself is unchanged.
-        var before = RuleSet.Judge(input with { New = applied, Neighbours = new StoredNeighbours(live) });
-        return new Verdict([.. Ratchet.Soften(result.Violations, before.Violations)]);
+        var before = RuleSet.Validate(input with { New = applied, Related = new LiveRelatedResources(live) });
+        return new ValidationResult([.. Ratchet.DowngradeExisting(result.Violations, before.Violations)]);
     }
 
     /// <returns>Null if no worker has applied the resource, even though it may exist in Kubernetes.</returns>
@@ -42,6 +42,8 @@ public static class LiveRatchet
     {
         if (live.IsTerminating)
             return null;
-        return !HandApplied.Is(live) || HandApplied.IsTakenOn(live) ? live : HandApplied.Before(live);
+        return !UnmanagedResources.IsUnmanaged(live) || UnmanagedResources.IsAdopted(live)
+            ? live
+            : UnmanagedResources.LastApplied(live);
     }
 }

@@ -14,16 +14,16 @@ public static class MutatedResource
 {
     /// <summary>Returns whether admission changed the resource so that its generated objects may differ.</summary>
     public static bool IsMutated(KubeObject applied, KubeObject response) =>
-        ObjectDiff.Between(applied, response, Marks.FieldManager, Marks.Provenance).Any(IsAcceptable);
+        ObjectDiff.Between(applied, response, MetadataKeys.FieldManager, MetadataKeys.Provenance).Any(IsAcceptable);
 
     /// <summary>Moves the mutated values from the differences into the desired resource.</summary>
     internal static ResourceDifference Accept(ResourceDifference difference)
     {
         var desired = difference.Desired;
-        if (difference is not { Deltas.IsEmpty: false, IsAppliedBefore: true, Live: { } live } || desired.IsHandApplied)
+        if (difference is not { Deltas.IsEmpty: false, IsManifestApplied: true, Live: { } live } || desired.IsUnmanaged)
             return difference;
-        var mutations = difference.Deltas
-            .Where(delta => IsAcceptable(delta) && FieldOwners.IsOurs(live, delta.Path))
+        var mutations = difference
+            .Deltas.Where(delta => IsAcceptable(delta) && FieldOwners.IsAppliedByUs(live, delta.Path))
             .Where(delta => FieldOwners.Of(live, [delta]).IsEmpty)
             .ToImmutableArray();
         if (mutations.IsEmpty)
@@ -41,7 +41,7 @@ public static class MutatedResource
         var mutated = desired with { Value = value };
         return difference with
         {
-            Desired = desired.IsScaledByOthers ? Autoscaling.Adopt(mutated, live) : mutated,
+            Desired = desired.IsScaledExternally ? Autoscaling.AdoptLiveReplicas(mutated, live) : mutated,
             Deltas = difference.Deltas.RemoveAll(delta => mutations.Any(mutation => mutation.Path == delta.Path)),
         };
     }

@@ -3,22 +3,26 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
-/// <summary>What is wanted by other repositories that are followed beside the one that is planned. Immutable.</summary>
-/// <param name="Revisions">Those in force, in the order of their sources.</param>
-/// <param name="Unread">Sources that had a commit in force and have none now, as when the reconciler has just started: what they want is unknown. Sorted.</param>
-public sealed record OtherSources(ImmutableArray<Revision> Revisions, ImmutableArray<ResourceKey> Unread)
+/// <summary>The desired state of the sources other than the one being planned. Immutable.</summary>
+/// <param name="Revisions">The active revisions, sorted by source.</param>
+/// <param name="UnreadSources">
+/// The sources that had an active revision and have none now, as after a restart of the reconciler. Their desired state
+/// is unknown. Sorted.
+/// </param>
+public sealed record OtherSources(ImmutableArray<Revision> Revisions, ImmutableArray<ResourceKey> UnreadSources)
 {
     public static OtherSources None { get; } = new([], []);
 
-    /// <summary>Namespace of the reconciler.</summary>
-    public string Home { get; init; } = "gitopskafka";
+    /// <summary>The namespace of the reconciler.</summary>
+    public string ReconcilerNamespace { get; init; } = "gitopskafka";
 
-    public bool IsEmpty => Revisions.IsEmpty && Unread.IsEmpty;
+    public bool IsEmpty => Revisions.IsEmpty && UnreadSources.IsEmpty;
 
-    /// <summary>Whether one of them describes the resource.</summary>
-    public bool Want(ResourceKey key)
+    /// <summary>Returns whether one of the revisions contains the resource.</summary>
+    public bool Contain(ResourceKey key)
     {
-        // No lambda: every stored resource is asked for in every pass, and a closure would be allocated for each.
+        // This runs for every live resource in every pass, so it avoids a lambda, which would allocate a closure each
+        // time.
         foreach (var revision in Revisions)
         {
             if (revision.Resources.ContainsKey(key))
@@ -28,15 +32,21 @@ public sealed record OtherSources(ImmutableArray<Revision> Revisions, ImmutableA
         return false;
     }
 
-    /// <summary>A source that is unread and may describe the resource; null when there is none.</summary>
-    public ResourceKey? MayWant(ResourceKey key) => Unread.FirstOrDefault(source => IsInReach(key, source, Home));
+    /// <summary>Returns an unread source that may contain the resource, or null if there is none.</summary>
+    public ResourceKey? FindUnreadSourceFor(ResourceKey key) =>
+        UnreadSources.FirstOrDefault(source => IsInScope(key, source, ReconcilerNamespace));
 
     /// <summary>
-    /// A source beside the reconciler may describe resources of all namespaces, any other only of its own: whoever may store one there would else have the reconciler's say everywhere.
+    /// Returns whether the source may manage the resource. A source in the reconciler's namespace may manage all
+    /// namespaces, and any other source only its own. Otherwise a user who can create a GitSource in one namespace
+    /// would have the reconciler's permissions in all of them.
     /// </summary>
-    public static bool IsInReach(ResourceKey resource, ResourceKey source, string home) => source.Namespace == home || source.Namespace == resource.Namespace;
+    public static bool IsInScope(ResourceKey resource, ResourceKey source, string reconcilerNamespace) =>
+        source.Namespace == reconcilerNamespace || source.Namespace == resource.Namespace;
 
-    /// <summary>Whether both are of the very same revisions.</summary>
+    /// <summary>Returns whether both have the same revision instances and the same unread sources.</summary>
     public bool IsSame(OtherSources other) =>
-        Revisions.Length == other.Revisions.Length && Revisions.Zip(other.Revisions).All(pair => ReferenceEquals(pair.First, pair.Second)) && Unread.SequenceEqual(other.Unread);
+        Revisions.Length == other.Revisions.Length
+        && Revisions.Zip(other.Revisions).All(pair => ReferenceEquals(pair.First, pair.Second))
+        && UnreadSources.SequenceEqual(other.UnreadSources);
 }

@@ -13,13 +13,22 @@ namespace GitOpsKafka.Platform.Planning;
 /// <param name="Message">The message of the status condition; null if the status has none.</param>
 /// <param name="Effects">What remains to be done, as far as it was observed. May be empty.</param>
 public sealed record OutstandingWork(
-    ResourceKey Key, OutstandingState State, string? Reason, string? Message, ImmutableArray<Effect> Effects)
+    ResourceKey Key,
+    OutstandingState State,
+    string? Reason,
+    string? Message,
+    ImmutableArray<Effect> Effects
+)
 {
     /// <summary>Returns the outstanding work of the resources that the plan covers.</summary>
     /// <param name="changes">All planned changes, including those in progress.</param>
     /// <returns>In apply order. A resource that has a new change is left out.</returns>
     internal static ImmutableArray<OutstandingWork> Of(
-        Revision revision, ObservedState observed, PlanPolicy policy, ImmutableArray<Change> changes)
+        Revision revision,
+        ObservedState observed,
+        PlanPolicy policy,
+        ImmutableArray<Change> changes
+    )
     {
         var byKey = changes.ToLookup(change => change.Key);
         var outstanding = ImmutableArray.CreateBuilder<OutstandingWork>();
@@ -28,7 +37,7 @@ public sealed record OutstandingWork(
             foreach (var live in observed.OfType(kind.Type).Values.OrderBy(live => live.Key))
             {
                 var planned = byKey[ResourceKinds.ResourceOf(live.Key)].ToList();
-                var hasNewChange = planned.Exists(change => !change.IsUnderWay);
+                var hasNewChange = planned.Exists(change => !change.IsInProgress);
                 if (!hasNewChange && IsCovered(live, revision, policy) && StateOf(live) is { } state)
                     outstanding.Add(Of(live, state, planned));
             }
@@ -41,29 +50,31 @@ public sealed record OutstandingWork(
     {
         if (revision.Resources.ContainsKey(ResourceKinds.ResourceOf(live.Key)))
             return true;
-        return HandApplied.Is(live)
-            ? policy.HandApplied
-            : policy.Prune && live.Label(Marks.Source) == revision.Commit.Holder;
+        return UnmanagedResources.IsUnmanaged(live)
+            ? policy.ReconcileUnmanaged
+            : policy.Prune && live.Label(MetadataKeys.Source) == revision.Commit.SourceLabel;
     }
 
     private static OutstandingWork Of(KubeObject live, OutstandingState state, List<Change> planned)
     {
-        var condition = Progress.WhileTrue(live, "Stalled") ?? Progress.WhileTrue(live, "Reconciling");
+        var condition = ReconcileProgress.FindTrueCondition(live, "Stalled")
+            ?? ReconcileProgress.FindTrueCondition(live, "Reconciling");
         return new OutstandingWork(
             ResourceKinds.ResourceOf(live.Key),
             state,
             Text(condition, "reason"),
             Text(condition, "message"),
-            [.. planned.SelectMany(change => change.Effects)]);
+            [.. planned.SelectMany(change => change.Effects)]
+        );
     }
 
     private static OutstandingState? StateOf(KubeObject live)
     {
         if (live.IsTerminating)
             return OutstandingState.Deleting;
-        if (FailedAttempt.Of(live) is not null || Progress.ClusterMissingSince(live) is not null)
+        if (FailedAttempt.Of(live) is not null || ReconcileProgress.ClusterMissingSince(live) is not null)
             return OutstandingState.Retrying;
-        if (Progress.IsReconciling(live))
+        if (ReconcileProgress.IsReconciling(live))
             return OutstandingState.Progressing;
         return live.IsConditionTrue("Stalled") ? OutstandingState.Stalled : null;
     }

@@ -2,12 +2,15 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Platform.Planning;
 
-/// <summary>All changes that make the cluster as desired, in apply order. Equal inputs give a byte-identical plan. Immutable.</summary>
-/// <param name="Id">40 hex digits over the ids of all changes.</param>
+/// <summary>
+/// All changes that bring the live state to the desired state, in apply order. Equal inputs produce a byte-identical
+/// plan. Immutable.
+/// </summary>
+/// <param name="Id">A hash of the ids of all changes; 40 hex digits.</param>
 public sealed record Plan(string Id, ImmutableArray<Change> Changes)
 {
-    /// <summary>Blocks that are over and of which the status still tells.</summary>
-    public ImmutableArray<ToldBlock> EndedBlocks { get; init; } = [];
+    /// <summary>The blocks that are resolved but that a status still reports.</summary>
+    public ImmutableArray<ReportedBlock> ResolvedBlocks { get; init; } = [];
 
     /// <summary>Earlier changes that are not complete. Only <see cref="Planner.Preview"/> sets it.</summary>
     public ImmutableArray<OutstandingWork> Outstanding { get; init; } = [];

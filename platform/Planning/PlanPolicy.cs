@@ -1,22 +1,29 @@
 namespace GitOpsKafka.Platform.Planning;
 
-/// <summary>Safety as data: what a plan may do. Immutable.</summary>
+/// <summary>The safety limits of a plan. Immutable.</summary>
 public sealed record PlanPolicy
 {
     public static PlanPolicy Default { get; } = new();
 
-    /// <summary>Delete what this repository once applied and no longer holds. Default true.</summary>
+    /// <summary>
+    /// Whether to delete the resources that this source applied and no longer contains. The default is true.
+    /// </summary>
     public bool Prune { get; init; } = true;
 
-    /// <summary>Most deletes in one plan; with more, all deletes are blocked. Default 10.</summary>
-    public int MaximumDeletes { get; init; } = 10;
+    /// <summary>
+    /// The maximum number of deletions in one plan. If there are more, all deletions are blocked. The default is 10.
+    /// </summary>
+    public int MaxDeletes { get; init; } = 10;
 
-    /// <summary>Look after resources that no repository holds. Of several reconcilers of one cluster, one alone should. Default true.</summary>
-    public bool HandApplied { get; init; } = true;
+    /// <summary>
+    /// Whether to reconcile the resources that are not managed by Git. If several reconcilers share a Kubernetes
+    /// cluster, only one of them should. The default is true.
+    /// </summary>
+    public bool ReconcileUnmanaged { get; init; } = true;
 
-    /// <summary>Plan, but block everything. Default false.</summary>
+    /// <summary>Whether to block every planned change. The default is false.</summary>
     public bool IsPaused { get; init; }
 
-    /// <summary>Restore what others change, or only report it. Default true.</summary>
+    /// <summary>Whether to revert drift instead of only reporting it. The default is true.</summary>
     public bool RestoreDrift { get; init; } = true;
 }

@@ -1,45 +1,76 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Karapace;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.RestProxies;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Clusters;
-using GitOpsKafka.Platform.Planning.KafkaResources;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>
-/// Decides what must change. Pure: no clock, no I/O, and equal inputs give a byte-identical plan. The reconciler plans a whole
-/// revision; the worker plans one resource again, with a fresh observation, before it acts. So redelivery, a crash after apply and
-/// a hand-made fix all end in nothing to do.
+/// Decides what must change. The planner is pure: it uses no clock or I/O, and equal inputs produce a byte-identical
+/// plan. The reconciler plans a whole revision. Before it acts, the worker plans one resource again from a fresh
+/// observation. A redelivered event, a crash after the apply and a manual fix therefore all leave nothing to do.
 /// </summary>
 public static class Planner
 {
-    /// <summary>Everything that must change for the revision. Work that is under way is left to the worker that does it.</summary>
-    /// <param name="withUnderWay">Whether work that is under way is planned too, for who watches over it: its worker may be gone.</param>
-    /// <exception cref="ArgumentException">The revision has errors; such a revision is never planned.</exception>
-    public static Plan Plan(Revision revision, ObservedState observed, PlanPolicy policy, bool withUnderWay = false)
+    /// <summary>
+    /// Returns all changes for the revision. By default, work in progress is left to the worker that performs it.
+    /// </summary>
+    /// <param name="includeInProgress">
+    /// Whether to include work in progress, for a caller that monitors it in case its worker has stopped.
+    /// </param>
+    /// <exception cref="ArgumentException">The revision has errors. Such a revision is never planned.</exception>
+    public static Plan Plan(
+        Revision revision,
+        ObservedState observed,
+        PlanPolicy policy,
+        bool includeInProgress = false
+    )
     {
-        if (!revision.IsUsable)
+        if (!revision.IsValid)
             throw new ArgumentException($"commit {revision.Commit.Sha} has errors", nameof(revision));
-        var held = HeldPlanning.Plan(revision, observed);
-        var free = observed.Others.IsEmpty ? revision.Resources.Values : HeldPlanning.Free(revision, observed, held);
-        // The sort is stable and the resources are in the order of their keys.
-        var wanted = PlanEach(free.OrderBy(desired => ResourceKinds.Rank(desired.Key.Kind)), revision.Commit, observed, withUnderWay);
-        var changes = wanted.Concat(held).Concat(HandAppliedPlanning.Plan(revision, observed, policy, withUnderWay)).Concat(Pruning.Plan(revision, observed, policy))
+        var ownedElsewhere = SourceOwnership.Plan(revision, observed);
+        var available = observed.Others.IsEmpty
+            ? revision.Resources.Values
+            : SourceOwnership.AvailableResources(revision, observed, ownedElsewhere);
+        // The resources are sorted by key, and the sort by kind is stable.
+        var desiredChanges = PlanEach(
+            available.OrderBy(desired => ResourceKinds.Rank(desired.Key.Kind)),
+            revision.Commit,
+            observed,
+            includeInProgress
+        );
+        var changes = desiredChanges
+            .Concat(ownedElsewhere)
+            .Concat(UnmanagedPlanning.Plan(revision, observed, policy, includeInProgress))
+            .Concat(Pruning.Plan(revision, observed, policy))
             .Select(change => UpgradeWaves.Apply(change, observed))
-            .Select(change => Gate.Apply(change, policy))
-            .Select(change => IsUntold(change, observed) ? change with { IsUntold = true } : change)
-            .Select(change => withUnderWay ? WithRetryState(change, observed) : change)
+            .Select(change => PolicyGate.Apply(change, policy))
+            .Select(change => IsBlockUnreported(change, observed) ? change with { IsBlockUnreported = true } : change)
+            .Select(change => includeInProgress ? WithRetryState(change, observed) : change)
             .ToImmutableArray();
-        return new Plan(Hash(changes.Select(change => change.Id)), changes) { EndedBlocks = EndedBlocks.Of(revision, observed, policy, changes) };
+        return new Plan(Hash(changes.Select(change => change.Id)), changes)
+        {
+            ResolvedBlocks = ResolvedBlocks.Of(revision, observed, policy, changes),
+        };
     }
 
     /// <summary>Returns the new changes for the revision, and the earlier changes that are not complete.</summary>
     /// <exception cref="ArgumentException">The revision has errors.</exception>
     public static Plan Preview(Revision revision, ObservedState observed, PlanPolicy policy)
     {
-        var all = Plan(revision, observed, policy, withUnderWay: true);
-        var changes = all.Changes.RemoveAll(change => change.IsUnderWay);
+        var all = Plan(revision, observed, policy, includeInProgress: true);
+        var changes = all.Changes.RemoveAll(change => change.IsInProgress);
         return all with
         {
             Id = Hash(changes.Select(change => change.Id)),
@@ -48,20 +79,38 @@ public static class Planner
         };
     }
 
-    /// <summary>What must change for one resource; null when nothing.</summary>
-    /// <param name="changeId">The change that this carries on with; null gives it an id of its own.</param>
-    public static Change? PlanOne(DesiredResource desired, Commit commit, ObservedState observed, string? changeId = null) =>
-        PlanOne(ResourceDifference.Of(desired, commit, observed) with { ChangeId = changeId }, observed);
+    /// <summary>Returns the change for one resource, or null if it needs none.</summary>
+    /// <param name="changeId">The id of the change that is being continued; null to compute a new id.</param>
+    public static Change? PlanOne(
+        DesiredResource desired,
+        Commit commit,
+        ObservedState observed,
+        string? changeId = null
+    ) => PlanOne(ResourceDifference.Of(desired, commit, observed) with { ChangeId = changeId }, observed);
 
-    /// <summary>What must go for a resource that is no longer wanted; null when nothing is left of it.</summary>
-    public static Change? PlanDelete(ResourceKey key, Commit commit, ObservedState observed) => Pruning.PlanOne(key, commit, observed);
+    /// <summary>Returns the deletion of a resource that is no longer desired, or null if it no longer exists.</summary>
+    public static Change? PlanDelete(ResourceKey key, Commit commit, ObservedState observed) =>
+        Pruning.PlanOne(key, commit, observed);
 
-    internal static IEnumerable<Change> PlanEach(IEnumerable<DesiredResource> resources, Commit commit, ObservedState observed, bool withUnderWay) => resources
-        .Select(desired => ResourceDifference.Of(Autoscaling.Adopt(desired, observed.Find(desired.Manifest.Key)), commit, observed))
-        .Where(difference => withUnderWay || !difference.IsUnderWay)
-        .Select(
-            difference => difference.IsUnderWay ? PlanInProgress(difference, observed) : PlanOne(difference, observed))
-        .OfType<Change>();
+    internal static IEnumerable<Change> PlanEach(
+        IEnumerable<DesiredResource> resources,
+        Commit commit,
+        ObservedState observed,
+        bool includeInProgress
+    ) =>
+        resources
+            .Select(desired =>
+                ResourceDifference.Of(
+                    Autoscaling.AdoptLiveReplicas(desired, observed.Find(desired.Manifest.Key)),
+                    commit,
+                    observed
+                )
+            )
+            .Where(difference => includeInProgress || !difference.IsInProgress)
+            .Select(difference =>
+                difference.IsInProgress ? PlanInProgress(difference, observed) : PlanOne(difference, observed)
+            )
+            .OfType<Change>();
 
     /// <summary>
     /// Plans a resource whose status reports work in progress. A topic, user, schema or connector has a change even if
@@ -71,16 +120,19 @@ public static class Planner
     {
         var change = PlanOne(difference, observed);
         var live = difference.Live!;
-        if (Dependencies.IsAppliedInParent(live.Key.Type.Kind) && !BeingDeleted.Is(Dependencies.Of(live), observed))
+        if (
+            Dependencies.IsAppliedInParent(live.Key.Type.Kind)
+            && !TerminatingResources.IsBeingDeleted(Dependencies.Of(live), observed)
+        )
         {
-            change ??= difference.ToChange([], OtherDifferences.None, null);
+            change ??= difference.ToChange([], ExternalDifferences.None, null);
 
             // The server differs because the change is not complete, which is not drift.
             if (change.Cause is Cause.FromDrift)
-                change = change with { Operation = ChangeOperation.Update, Cause = difference.Wish };
+                change = change with { Operation = ChangeOperation.Update, Cause = difference.DesiredStateCause };
         }
 
-        return change is null ? null : change with { IsUnderWay = true, Step = Progress.Step(live) };
+        return change is null ? null : change with { IsInProgress = true, Step = ReconcileProgress.CurrentStep(live) };
     }
 
     private static Change WithRetryState(Change change, ObservedState observed)
@@ -94,29 +146,42 @@ public static class Planner
         };
     }
 
-    private static Change? PlanOne(ResourceDifference difference, ObservedState observed) => difference.Desired.Value switch
-    {
-        _ when difference is { Desired.IsHandApplied: true, Live: null or { IsTerminating: true } } or { IsLeftToOther: true } => null,
-        _ when difference.Live is { IsTerminating: true } going => BeingDeleted.Plan(difference, going),
-        KafkaCluster cluster => ClusterPlanning.Plan(difference, cluster, observed),
-        KafkaTopic topic when BeingDeleted.Is(topic.ClusterKey, observed) => null,
-        KafkaTopic topic => TopicPlanning.Plan(difference, topic, observed),
-        KafkaUser user when BeingDeleted.Is(user.ClusterKey, observed) => null,
-        KafkaUser user => UserPlanning.Plan(difference, user, observed),
-        GitSource => difference.MustApply ? difference.ToChange([], OtherDifferences.None, null) : null,
-        SchemaRegistry or RestProxy => KarapacePlanning.Plan(difference, observed),
-        Schema schema when BeingDeleted.Is(schema.RegistryKey, observed) => null,
-        Schema schema => SchemaPlanning.Plan(difference, schema, observed),
-        KafkaConnect connect => ConnectPlanning.Plan(difference, connect, observed),
-        KafkaConnector connector when BeingDeleted.Is(connector.ConnectKey, observed) => null,
-        KafkaConnector connector => ConnectorPlanning.Plan(difference, connector, observed),
-        _ => throw new System.Diagnostics.UnreachableException($"no planning for {difference.Desired.Key}"),
-    };
+    private static Change? PlanOne(ResourceDifference difference, ObservedState observed) =>
+        difference.Desired.Value switch
+        {
+            _ when difference
+                    is { Desired.IsUnmanaged: true, Live: null or { IsTerminating: true } }
+                        or { IsOwnedByOtherSource: true } => null,
+            _ when difference.Live is { IsTerminating: true } terminating => TerminatingResources.Plan(
+                difference,
+                terminating
+            ),
+            KafkaCluster cluster => ClusterPlanning.Plan(difference, cluster, observed),
+            KafkaTopic topic when TerminatingResources.IsBeingDeleted(topic.ClusterKey, observed) => null,
+            KafkaTopic topic => TopicPlanning.Plan(difference, topic, observed),
+            KafkaUser user when TerminatingResources.IsBeingDeleted(user.ClusterKey, observed) => null,
+            KafkaUser user => UserPlanning.Plan(difference, user, observed),
+            GitSource => difference.MustApply ? difference.ToChange([], ExternalDifferences.None, null) : null,
+            SchemaRegistry or RestProxy => KarapacePlanning.Plan(difference, observed),
+            Schema schema when TerminatingResources.IsBeingDeleted(schema.RegistryKey, observed) => null,
+            Schema schema => SchemaPlanning.Plan(difference, schema, observed),
+            KafkaConnect connect => ConnectPlanning.Plan(difference, connect, observed),
+            KafkaConnector connector when TerminatingResources.IsBeingDeleted(connector.ConnectKey, observed) => null,
+            KafkaConnector connector => ConnectorPlanning.Plan(difference, connector, observed),
+            _ => throw new System.Diagnostics.UnreachableException($"no planner exists for {difference.Desired.Key}"),
+        };
 
-    /// <summary>What is not stored, or on its way out, has no status to tell it.</summary>
-    private static bool IsUntold(Change change, ObservedState observed) =>
-        change.Blocked is { } reason && ToldBlock.IsForStatus(change.Key, reason) && observed.Find(ResourceKinds.ObjectOf(change.Key)) is { IsTerminating: false } live && ToldBlock.Of(live)?.Reason != reason;
+    /// <summary>
+    /// Returns whether the status must still report the block. A resource that does not exist or is being deleted has
+    /// no status to report it in.
+    /// </summary>
+    private static bool IsBlockUnreported(Change change, ObservedState observed) =>
+        change.Blocked is { } reason
+        && ReportedBlock.BelongsInStatus(change.Key, reason)
+        && observed.Find(ResourceKinds.ObjectOf(change.Key)) is { IsTerminating: false } live
+        && ReportedBlock.Of(live)?.Reason != reason;
 
-    /// <summary>40 hex digits.</summary>
-    internal static string Hash(IEnumerable<string> parts) => CanonicalJson.Hash(JsonSerializer.SerializeToElement(parts))[..40];
+    /// <summary>Returns a hash of the parts as 40 hex digits.</summary>
+    internal static string Hash(IEnumerable<string> parts) =>
+        CanonicalJson.Hash(JsonSerializer.SerializeToElement(parts))[..40];
 }

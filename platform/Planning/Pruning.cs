@@ -1,72 +1,114 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Clusters;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Planning;
 
-/// <summary>Deletes what a source once applied and no longer holds. Only objects with the source's own label are ever looked at.</summary>
+/// <summary>
+/// Deletes the resources that a source applied and no longer contains. Only objects with the label of that source are
+/// considered.
+/// </summary>
 internal static class Pruning
 {
     public static IEnumerable<Change> Plan(Revision revision, ObservedState observed, PlanPolicy policy)
     {
         if (!policy.Prune)
             yield break;
-        var holder = revision.Commit.Holder;
-        var gone = ResourceKinds.All
-            .SelectMany(kind => observed.OfType(kind.Type).Values)
-            .Where(live => live.Label(Marks.Source) == holder && !live.IsTerminating)
+        var sourceLabel = revision.Commit.SourceLabel;
+        var removed = ResourceKinds
+            .All.SelectMany(kind => observed.OfType(kind.Type).Values)
+            .Where(live => live.Label(MetadataKeys.Source) == sourceLabel && !live.IsTerminating)
             .Select(live => ResourceKinds.ResourceOf(live.Key))
-            .Where(key => !revision.Resources.ContainsKey(key) && !observed.Others.Want(key))
-            .OrderByDescending(key => ResourceKinds.Rank(key.Kind)).ThenBy(key => key)
+            .Where(key => !revision.Resources.ContainsKey(key) && !observed.Others.Contain(key))
+            .OrderByDescending(key => ResourceKinds.Rank(key.Kind))
+            .ThenBy(key => key)
             .ToList();
-        var ignored = IgnoredManifest.Blocks(revision, gone);
-        var guard = Guard(revision, gone.FindAll(key => !ignored.ContainsKey(key)), policy);
-        // Whatever refers to another comes before it: by then it is known what of it stays.
-        var going = new HashSet<ResourceKey>();
-        foreach (var change in gone.Select(key => PlanOne(key, revision.Commit, observed)).OfType<Change>())
+        var ignored = IgnoredManifest.FindBlocks(revision, removed);
+        var limitBlock = CheckDeletionLimits(revision, removed.FindAll(key => !ignored.ContainsKey(key)), policy);
+        // Dependents come before the resources that they reference, so it is known by then which dependents remain.
+        var deleting = new HashSet<ResourceKey>();
+        foreach (var change in removed.Select(key => PlanOne(key, revision.Commit, observed)).OfType<Change>())
         {
-            var blocked = ignored.GetValueOrDefault(change.Key) ?? change.Blocked ?? guard
-                ?? Unread(change.Key, observed.Others) ?? InUse(change.Key, observed, going)
-                ?? RenameGuard.Blocked(change.Key, revision, observed);
+            var blocked = ignored.GetValueOrDefault(change.Key)
+                ?? change.Blocked
+                ?? limitBlock
+                ?? CheckUnreadSources(change.Key, observed.Others)
+                ?? CheckInUse(change.Key, observed, deleting)
+                ?? RenameGuard.Check(change.Key, revision, observed);
             if (blocked is null)
-                going.Add(change.Key);
-            yield return change with { Blocked = blocked };
+                deleting.Add(change.Key);
+            yield return change with
+            {
+                Blocked = blocked,
+            };
         }
     }
 
-    /// <summary>The delete of one resource, also of one that is on its way out; null when nothing is left of it, or when another source has taken it over.</summary>
+    /// <summary>
+    /// Plans the deletion of one resource, even if it is already terminating. Returns null if it no longer exists or
+    /// another source has adopted it.
+    /// </summary>
     public static Change? PlanOne(ResourceKey key, Commit commit, ObservedState observed)
     {
         var objectKey = ResourceKinds.ObjectOf(key);
-        if (observed.Find(objectKey) is not { } live || (live.Label(Marks.Source) is { } holder && holder != commit.Holder))
+        if (
+            observed.Find(objectKey) is not { } live
+            || (live.Label(MetadataKeys.Source) is { } sourceLabel && sourceLabel != commit.SourceLabel)
+        )
             return null;
-        var isHandApplied = HandApplied.Is(live);
-        var id = Planner.Hash([isHandApplied ? "" : commit.Sha, key.ToString(), "delete", live.Uid]);
-        return new Change(id, key, ChangeOperation.Delete, isHandApplied ? new Cause.FromKubectl(commit, []) : new Cause.FromCommit(commit), null, Spec(live), [], [.. Effects(live, observed)], Protected(live) ?? Unreadable(live));
+        var isUnmanaged = UnmanagedResources.IsUnmanaged(live);
+        var id = Planner.Hash([isUnmanaged ? "" : commit.Sha, key.ToString(), "delete", live.Uid]);
+        return new Change(
+            id,
+            key,
+            ChangeOperation.Delete,
+            isUnmanaged ? new Cause.FromKubectl(commit, []) : new Cause.FromCommit(commit),
+            null,
+            ToManifest(live),
+            [],
+            [.. PlanEffects(live, observed)],
+            CheckDeletionProtection(live) ?? CheckReadable(live)
+        );
     }
 
-    private static IEnumerable<Effect> Effects(KubeObject live, ObservedState observed)
+    private static IEnumerable<Effect> PlanEffects(KubeObject live, ObservedState observed)
     {
-        if (live.Key.Type.Kind == KafkaTopic.KindName && ResourceJson.TryRead<KafkaTopic>(live.Json) is { } topic
-            && (!observed.Topics.TryGetValue(topic.ClusterKey, out var topics) || topics.ContainsKey(topic.TopicName)))
+        if (
+            live.Key.Type.Kind == KafkaTopic.KindName
+            && ResourceJson.TryRead<KafkaTopic>(live.Json) is { } topic
+            && (!observed.Topics.TryGetValue(topic.ClusterKey, out var topics) || topics.ContainsKey(topic.TopicName))
+        )
         {
-            yield return new Effect.DeleteTopic(topic.TopicName);
+            yield return new TopicEffect.DeleteTopic(topic.TopicName);
         }
 
-        if (live.Key.Type.Kind == Schema.KindName && ResourceJson.TryRead<Schema>(live.Json) is { } schema
-            && (!observed.Registries.TryGetValue(schema.RegistryKey, out var registry) || registry.Subjects.ContainsKey(schema.SubjectName)))
+        if (
+            live.Key.Type.Kind == Schema.KindName
+            && ResourceJson.TryRead<Schema>(live.Json) is { } schema
+            && (
+                !observed.Registries.TryGetValue(schema.RegistryKey, out var registry)
+                || registry.Subjects.ContainsKey(schema.SubjectName)
+            )
+        )
         {
-            yield return new Effect.DeleteSubject(schema.SubjectName);
+            yield return new SchemaEffect.DeleteSubject(schema.SubjectName);
         }
 
         yield return new Effect.DeleteObject(live.Key, live.Uid);
     }
 
-    /// <summary>What was stored, without what the server keeps about it.</summary>
-    private static JsonElement Spec(KubeObject live)
+    /// <summary>
+    /// Returns the live resource without its status and with only its name and namespace as metadata.
+    /// </summary>
+    private static JsonElement ToManifest(KubeObject live)
     {
         var json = live.ToNode();
         json.Remove("status");
@@ -74,44 +116,87 @@ internal static class Pruning
         return JsonSerializer.SerializeToElement(json);
     }
 
-    private static BlockReason? Protected(KubeObject live) => Teardown.IsProtected(live)
-        ? new BlockReason("DeletionProtected", "spec.deletionProtection is true; set it to false in a commit of its own, then delete")
-        : null;
+    private static BlockReason? CheckDeletionProtection(KubeObject live) =>
+        Teardown.IsProtected(live)
+            ? new BlockReason(
+                "DeletionProtected",
+                "spec.deletionProtection is true; set it to false in a separate commit, then delete the resource"
+            )
+            : null;
 
-    /// <summary>The stored object would go and leave its topic, or its subject, behind.</summary>
-    private static BlockReason? Unreadable(KubeObject live)
+    /// <summary>
+    /// Blocks the deletion of a resource that cannot be parsed, because its topic or subject would be orphaned.
+    /// </summary>
+    private static BlockReason? CheckReadable(KubeObject live)
     {
-        var left = live.Key.Type.Kind switch
+        var orphan = live.Key.Type.Kind switch
         {
             KafkaTopic.KindName when ResourceJson.TryRead<KafkaTopic>(live.Json) is null => "topic in Kafka",
             Schema.KindName when ResourceJson.TryRead<Schema>(live.Json) is null => "subject in the registry",
             _ => null,
         };
-        return left is null ? null : new BlockReason("Unreadable", $"{live.Key.Type.Kind} {live.Key.Name} does not fit its kind, so its {left} is not known; put its spec right with kubectl, then it is deleted");
+        return orphan is null
+            ? null
+            : new BlockReason(
+                "Unreadable",
+                $"{live.Key.Type.Kind} {live.Key.Name} does not match the schema of its kind, so its {orphan} "
+                    + "is unknown; fix its spec with kubectl, and the deletion will proceed"
+            );
     }
 
-    private static BlockReason? Guard(Revision revision, List<ResourceKey> gone, PlanPolicy policy) =>
-        gone.Count > 0 && revision.Resources.IsEmpty
-            ? new BlockReason("EmptyRevision", $"the commit holds no manifest at all; {gone.Count} resources stay. Delete them one by one, or suspend the source")
-        : gone.Count > policy.MaximumDeletes
-            ? new BlockReason("TooManyDeletes", $"the commit deletes {gone.Count} resources, at most {policy.MaximumDeletes} are allowed at once; delete in several commits or raise the limit")
+    private static BlockReason? CheckDeletionLimits(Revision revision, List<ResourceKey> removed, PlanPolicy policy) =>
+        removed.Count > 0 && revision.Resources.IsEmpty
+            ? new BlockReason(
+                "EmptyRevision",
+                $"the commit contains no manifests, so pruning of {Print.Count(removed.Count, "resource")} is "
+                    + "blocked; delete the resources individually, or suspend the source"
+            )
+        : removed.Count > policy.MaxDeletes
+            ? new BlockReason(
+                "TooManyDeletes",
+                $"the commit deletes {Print.Count(removed.Count, "resource")}, but the limit is "
+                    + $"{policy.MaxDeletes}; split the deletions over several commits, or raise the limit"
+            )
         : null;
 
-    /// <summary>What moves to another repository is taken over with its data, and nobody knows yet whether it does.</summary>
-    private static BlockReason? Unread(ResourceKey key, OtherSources others) => others.MayWant(key) is not { } source ? null
-        : new BlockReason("SourceUnread", $"{source} may describe it now, and no commit of that source is in force; mend it or delete it");
+    /// <summary>
+    /// Blocks the deletion while an unread source may contain the resource. A resource that has moved to another source
+    /// must be adopted with its data.
+    /// </summary>
+    private static BlockReason? CheckUnreadSources(ResourceKey key, OtherSources otherSources) =>
+        otherSources.FindUnreadSourceFor(key) is not { } source
+            ? null
+            : new BlockReason(
+                "SourceUnread",
+                $"{source} may now contain this resource, but it has no active revision; fix or delete that source"
+            );
 
     /// <summary>
-    /// What is on its way out holds nothing up: a user whose Kafka does not answer goes only once its cluster does. One that is held by its protection goes nowhere.
+    /// Blocks the deletion of a resource that others still reference. A terminating dependent does not block it,
+    /// because a user whose Kafka does not respond is deleted only after its cluster. A terminating dependent with
+    /// deletion protection does block it, because it stays.
     /// </summary>
-    /// <param name="going">What is deleted with it.</param>
-    private static BlockReason? InUse(ResourceKey key, ObservedState observed, HashSet<ResourceKey> going)
+    /// <param name="deleting">The resources that the same plan deletes.</param>
+    private static BlockReason? CheckInUse(ResourceKey key, ObservedState observed, HashSet<ResourceKey> deleting)
     {
         if (key.Kind is not (KafkaCluster.KindName or SchemaRegistry.KindName or KafkaConnect.KindName))
             return null;
-        var others = ResourceKinds.All.SelectMany(kind => observed.OfType(kind.Type).Values)
-            .Where(live => (!live.IsTerminating || Teardown.IsProtected(live)) && ResourceKinds.HomeOf(live) == key && !going.Contains(ResourceKinds.ResourceOf(live.Key)))
-            .CountBy(live => live.Key.Type.Kind).Select(kind => Print.Count(kind.Value, kind.Key)).ToList();
-        return others.Count == 0 ? null : new BlockReason("InUse", $"{string.Join(" and ", others)} still refer to this {(key.Kind == KafkaCluster.KindName ? "cluster" : key.Kind)}; delete them first or in the same commit");
+        var dependents = ResourceKinds
+            .All.SelectMany(kind => observed.OfType(kind.Type).Values)
+            .Where(live =>
+                (!live.IsTerminating || Teardown.IsProtected(live))
+                && ResourceKinds.ParentOf(live) == key
+                && !deleting.Contains(ResourceKinds.ResourceOf(live.Key))
+            )
+            .CountBy(live => live.Key.Type.Kind)
+            .Select(kind => Print.Count(kind.Value, kind.Key))
+            .ToList();
+        return dependents.Count == 0
+            ? null
+            : new BlockReason(
+                "InUse",
+                $"this {(key.Kind == KafkaCluster.KindName ? "cluster" : key.Kind)} is still referenced by "
+                    + $"{string.Join(" and ", dependents)}; delete the dependents first or in the same commit"
+            );
     }
 }

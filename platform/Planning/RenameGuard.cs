@@ -1,29 +1,47 @@
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>
-/// Whether Git still has what a resource stands for, under another <c>metadata.name</c>: a topic would go with its records, or a user be shut out, before the new resource takes them on.
-/// Pure.
+/// Blocks pruning if Git still contains the same topic, user or subject under another <c>metadata.name</c>. Otherwise a
+/// topic would be deleted with its records, or a user would be locked out, before the new resource adopts it. Pure.
 /// </summary>
 internal static class RenameGuard
 {
-    /// <param name="gone">Stored, and no longer in Git.</param>
-    public static BlockReason? Blocked(ResourceKey gone, Revision revision, ObservedState observed)
+    /// <param name="removed">A live resource that is no longer in Git.</param>
+    public static BlockReason? Check(ResourceKey removed, Revision revision, ObservedState observed)
     {
-        if (observed.Find(ResourceKinds.ObjectOf(gone)) is not { } live || ResourceJson.TryRead(ResourceKinds.Get(gone.Kind), live.Json, out _) is not { } old || SubjectOf(old) is not { } subject)
+        if (
+            observed.Find(ResourceKinds.ObjectOf(removed)) is not { } live
+            || ResourceJson.TryRead(ResourceKinds.Get(removed.Kind), live.Json, out _) is not { } old
+            || TargetOf(old) is not { } target
+        )
             return null;
-        var heir = observed.Others.Revisions.Prepend(revision).SelectMany(wanted => wanted.Resources.Values)
-            .FirstOrDefault(desired => desired.Key.Kind == gone.Kind && SubjectOf(desired.Value) == subject);
-        return heir is null ? null : new BlockReason("StillWanted", $"{heir.Key} stands for {subject.Name}, too, which would be deleted: take back the new name of the resource, or delete {gone} with kubectl");
+        var successor = observed
+            .Others.Revisions.Prepend(revision)
+            .SelectMany(candidate => candidate.Resources.Values)
+            .FirstOrDefault(desired => desired.Key.Kind == removed.Kind && TargetOf(desired.Value) == target);
+        return successor is null
+            ? null
+            : new BlockReason(
+                "StillWanted",
+                $"{successor.Key} also manages {target.Name}, which would be deleted: "
+                    + $"revert the rename of the resource, or delete {removed} with kubectl"
+            );
     }
 
-    /// <returns>Where it lives, and its name there; null for what Kubernetes alone has.</returns>
-    private static (ResourceKey Home, string Name)? SubjectOf(Resource resource) => resource switch
-    {
-        KafkaTopic topic => (topic.ClusterKey, topic.TopicName),
-        KafkaUser user => (user.ClusterKey, user.UserName),
-        Schema schema => (schema.RegistryKey, schema.SubjectName),
-        _ => null,
-    };
+    /// <returns>
+    /// The parent of the resource and its name in that parent; null for a resource that exists only in Kubernetes.
+    /// </returns>
+    private static (ResourceKey Parent, string Name)? TargetOf(Resource resource) =>
+        resource switch
+        {
+            KafkaTopic topic => (topic.ClusterKey, topic.TopicName),
+            KafkaUser user => (user.ClusterKey, user.UserName),
+            Schema schema => (schema.RegistryKey, schema.SubjectName),
+            _ => null,
+        };
 }

@@ -6,119 +6,204 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
-/// <summary>One resource as desired next to the stored one. Immutable.</summary>
-/// <param name="Live">Null when there is none.</param>
-/// <param name="Deltas">Fields that differ; empty when there is no stored one.</param>
-internal sealed record ResourceDifference(DesiredResource Desired, Commit Commit, KubeObject? Live, ImmutableArray<FieldDelta> Deltas)
+/// <summary>Compares one desired resource with the live resource. Immutable.</summary>
+/// <param name="Live">The live resource; null if it does not exist.</param>
+/// <param name="Deltas">The differing fields; empty if there is no live resource.</param>
+internal sealed record ResourceDifference(
+    DesiredResource Desired,
+    Commit Commit,
+    KubeObject? Live,
+    ImmutableArray<FieldDelta> Deltas
+)
 {
     public static ResourceDifference Of(DesiredResource desired, Commit commit, ObservedState observed)
     {
         var live = observed.Find(desired.Manifest.Key);
-        var deltas = live is null ? [] : desired.IsHandApplied ? HandApplied.Deltas(live) : ObjectDiff.Between(desired.Applied, live, Marks.FieldManager, Marks.Provenance);
-        var gone = live is null ? observed.Deleted.GetValueOrDefault(desired.Manifest.Key) : null;
-        return MutatedResource.Accept(new ResourceDifference(desired, commit, live, deltas) { Gone = gone });
+        var deltas =
+            live is null ? []
+            : desired.IsUnmanaged ? UnmanagedResources.ChangesSinceLastApplied(live)
+            : ObjectDiff.Between(desired.Applied, live, MetadataKeys.FieldManager, MetadataKeys.Provenance);
+        var deletion = live is null ? observed.Deleted.GetValueOrDefault(desired.Manifest.Key) : null;
+        return MutatedResource.Accept(
+            new ResourceDifference(desired, commit, live, deltas) { ObservedDeletion = deletion }
+        );
     }
 
-    /// <summary>The change that planning carries on with, or null for a new one.</summary>
+    /// <summary>The id of the change that is being continued, or null for a new change.</summary>
     public string? ChangeId { get; init; }
 
-    /// <summary>The deletion of the stored resource, which is not back; null when there was none, or none is known.</summary>
-    public Deletion? Gone { get; init; }
+    /// <summary>
+    /// The deletion of the live resource, if it has not been recreated; null if no deletion is known.
+    /// </summary>
+    public ObservedDeletion? ObservedDeletion { get; init; }
 
     /// <summary>
-    /// The stored resource came from the very manifest that is desired: what differs now was done by others. One that has gone counts only where this source had it: another may have
-    /// let it go on purpose, before the manifest came here.
+    /// Whether the live resource was applied from exactly the desired manifest, so that any difference is drift. A
+    /// deleted resource counts only if this source owned it, because another source may have pruned it on purpose
+    /// before the manifest moved here.
     /// </summary>
-    public bool IsAppliedBefore => Live is null
-        ? Gone is { } gone && (gone.Holder, gone.DesiredHash) == (Commit.Holder, Desired.Hash)
-        : Live.Annotation(Marks.DesiredHash) == Desired.Hash;
+    public bool IsManifestApplied =>
+        Live is null
+            ? ObservedDeletion is { } deletion
+                && (deletion.SourceLabel, deletion.DesiredHash) == (Commit.SourceLabel, Desired.Hash)
+            : Live.Annotation(MetadataKeys.DesiredHash) == Desired.Hash;
 
-    public bool MustApply => Live is null || !IsAppliedBefore || (Desired.IsHandApplied
-        ? TeardownFinalizer.IsOn(Desired.Applied) && !TeardownFinalizer.IsOn(Live)
-        : !Deltas.IsEmpty || Live.Label(Marks.Source) != Commit.Holder);
-
-    /// <summary>Another source took the resource over, and this one asks for the same as then: the two would take it from each other for ever.</summary>
-    public bool IsLeftToOther => !Desired.IsLetGo && Live?.Label(Marks.Source) is { } holder && holder != Commit.Holder && Live.Annotation(Marks.TakenFrom) == $"{Commit.Holder}/{Desired.Hash}";
-
-    /// <summary>What was wanted before this change; null for a new resource, and while what is desired stays the same.</summary>
-    public KubeObject? Before => IsAppliedBefore || Live is null ? null : Desired.IsHandApplied ? HandApplied.Before(Live) : Live;
-
-    /// <summary>The status does not tell how the stored resource is, or says that somebody is at it.</summary>
-    public bool IsUnsettled => Live is not null && Progress.IsReconciling(Live);
+    public bool MustApply =>
+        Live is null
+        || !IsManifestApplied
+        || (
+            Desired.IsUnmanaged
+                ? TeardownFinalizer.IsSetOn(Desired.Applied) && !TeardownFinalizer.IsSetOn(Live)
+                : !Deltas.IsEmpty || Live.Label(MetadataKeys.Source) != Commit.SourceLabel
+        );
 
     /// <summary>
-    /// The status tells of a change that was refused. Where nothing else differs, its wish was taken back since, or somebody has put things right; that a change has
-    /// failed only the next one takes back.
+    /// Whether another source adopted the resource and this source still has the same manifest as at that time. Without
+    /// this check, the two sources would take the resource from each other forever.
     /// </summary>
-    public bool WasRefused => Live is not null && Progress.WhileTrue(Live, "Stalled") is { } stalled && !stalled.GetProperty("reason").ValueEquals(Progress.DeadlineExceeded);
+    public bool IsOwnedByOtherSource =>
+        !Desired.IsReleased
+        && Live?.Label(MetadataKeys.Source) is { } sourceLabel
+        && sourceLabel != Commit.SourceLabel
+        && Live.Annotation(MetadataKeys.TakenFrom) == $"{Commit.SourceLabel}/{Desired.Hash}";
 
-    /// <summary>Since when the status says that the cluster of this topic does not exist; null when it does not say so.</summary>
-    public string? ClusterMissingSince => Live is null ? null : Progress.ClusterMissingSince(Live);
+    /// <summary>
+    /// The desired state before this change; null for a new resource, and if the desired state is unchanged.
+    /// </summary>
+    public KubeObject? Previous =>
+        IsManifestApplied || Live is null ? null
+        : Desired.IsUnmanaged ? UnmanagedResources.LastApplied(Live)
+        : Live;
 
-    /// <summary>The manifest is stored as desired and a worker is at it: what is made from it may differ without that being drift.</summary>
-    public bool IsUnderWay => !MustApply && !Live!.IsTerminating && Progress.IsReconciling(Live);
+    /// <summary>Whether the status is behind the live resource or reports that a worker is reconciling it.</summary>
+    public bool IsUnsettled => Live is not null && ReconcileProgress.IsReconciling(Live);
 
-    /// <summary>Who wants it so.</summary>
-    public Cause Wish => Desired.IsHandApplied ? ByHand("spec") : new Cause.FromCommit(Commit);
+    /// <summary>
+    /// Whether the status reports a rejected change. If nothing else differs, that change has since been reverted or
+    /// its cause has been fixed. Only the next change clears the failure from the status.
+    /// </summary>
+    public bool WasRejected =>
+        Live is not null
+        && ReconcileProgress.FindTrueCondition(Live, "Stalled") is { } stalled
+        && !stalled.GetProperty("reason").ValueEquals(ReconcileProgress.DeadlineExceeded);
 
-    /// <summary>Those who own a field of the stored resource want it so.</summary>
-    public Cause ByHand(string path) =>
-        new Cause.FromKubectl(Commit, [.. FieldOwners.Of(Live!, [new FieldDelta(path, null, null)]).Select(owner => owner.Manager).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)]);
+    /// <summary>
+    /// The time since which the status reports that the cluster of this topic does not exist; null if it does not
+    /// report that.
+    /// </summary>
+    public string? ClusterMissingSince => Live is null ? null : ReconcileProgress.ClusterMissingSince(Live);
 
-    public Change ToChange(IEnumerable<Effect> effects, OtherDifferences others, BlockReason? blocked)
+    /// <summary>
+    /// Whether the manifest is applied and a worker is reconciling it. Its generated objects can then differ without
+    /// that being drift.
+    /// </summary>
+    public bool IsInProgress => !MustApply && !Live!.IsTerminating && ReconcileProgress.IsReconciling(Live);
+
+    /// <summary>The origin of the desired state: a commit or kubectl.</summary>
+    public Cause DesiredStateCause => Desired.IsUnmanaged ? KubectlCause("spec") : new Cause.FromCommit(Commit);
+
+    /// <summary>Returns a cause that names the field managers that own the given field of the live resource.</summary>
+    public Cause KubectlCause(string path) =>
+        new Cause.FromKubectl(
+            Commit,
+            [
+                .. FieldOwners
+                    .Of(Live!, [new FieldDelta(path, null, null)])
+                    .Select(owner => owner.Manager)
+                    .Distinct(StringComparer.Ordinal)
+                    .Order(StringComparer.Ordinal),
+            ]
+        );
+
+    public Change ToChange(IEnumerable<Effect> effects, ExternalDifferences external, BlockReason? blocked)
     {
-        var deltas = Live is null && IsAppliedBefore ? [Gone!.ToDelta(Desired.Manifest.Key)] : Deltas.AddRange(others.Deltas);
-        // Whoever scales the resource has a wish, as an author has: what was made from it follows.
-        var isScaled = IsAppliedBefore && Desired.IsScaledByOthers && Deltas.IsEmpty && others.IsScale;
-        var isDrift = IsAppliedBefore && !isScaled && (Live is null || !Deltas.IsEmpty || others.IsDrift);
-        var managers = Live is null ? others.Managers : [.. FieldOwners.Of(Live, Deltas).Select(owner => owner.Manager).Concat(others.Managers).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+        var deltas =
+            Live is null && IsManifestApplied
+                ? [ObservedDeletion!.ToDelta(Desired.Manifest.Key)]
+                : Deltas.AddRange(external.Deltas);
+        // Scaling the resource changes the desired state, as editing the manifest does, so the generated objects follow
+        // it.
+        var isScaled = IsManifestApplied && Desired.IsScaledExternally && Deltas.IsEmpty && external.IsScaling;
+        var isDrift = IsManifestApplied && !isScaled && (Live is null || !Deltas.IsEmpty || external.IsDrift);
+        var managers = Live is null
+            ? external.Managers
+            :
+            [
+                .. FieldOwners
+                    .Of(Live, Deltas)
+                    .Select(owner => owner.Manager)
+                    .Concat(external.Managers)
+                    .Distinct(StringComparer.Ordinal)
+                    .Order(StringComparer.Ordinal),
+            ];
         // A new manifest is one change, whether or not Kafka has been observed yet. Otherwise it is requested twice.
-        var id = ChangeId ?? NewId(IsAppliedBefore ? deltas : Deltas, others.Versions);
+        var id = ChangeId ?? NewId(IsManifestApplied ? deltas : Deltas, external.Versions);
         return new Change(
             id,
             Desired.Key,
-            isDrift ? ChangeOperation.Restore : IsNew ? ChangeOperation.Create : ChangeOperation.Update,
-            isDrift ? new Cause.FromDrift(Commit, managers) : isScaled ? ByHand(Autoscaling.PathOf(Desired.Value)) : Wish,
+            isDrift ? ChangeOperation.Restore
+                : IsNew ? ChangeOperation.Create
+                : ChangeOperation.Update,
+            isDrift ? new Cause.FromDrift(Commit, managers)
+                : isScaled ? KubectlCause(Autoscaling.ReplicasPathOf(Desired.Value))
+                : DesiredStateCause,
             Desired,
             Desired.Manifest.Json,
             deltas,
-            [.. MustApply ? [Apply(id)] : Enumerable.Empty<Effect>(), .. effects],
-            blocked);
+            [.. MustApply ? [ApplyEffect(id)] : Enumerable.Empty<Effect>(), .. effects],
+            blocked
+        );
     }
 
-    private bool IsNew => Live is null || (Desired.IsHandApplied && Live.Annotation(Marks.DesiredHash) is null);
+    private bool IsNew => Live is null || (Desired.IsUnmanaged && Live.Annotation(MetadataKeys.DesiredHash) is null);
 
-    private Effect.ApplyObject Apply(string changeId) =>
-        Desired.IsHandApplied ? HandApplied.Mark(Desired, Live!, changeId, Deltas) : new Effect.ApplyObject(Marked(changeId), Live is not null, Deltas);
+    private Effect.ApplyObject ApplyEffect(string changeId) =>
+        Desired.IsUnmanaged
+            ? UnmanagedResources.ApplyMetadata(Desired, Live!, changeId, Deltas)
+            : new Effect.ApplyObject(WithProvenance(changeId), Live is not null, Deltas);
 
-    /// <summary>What is applied: the manifest, and where it came from.</summary>
-    private KubeObject Marked(string changeId)
+    /// <summary>
+    /// Returns the object to apply: the manifest with the label and annotations that record its origin.
+    /// </summary>
+    private KubeObject WithProvenance(string changeId)
     {
         var json = Desired.Applied.ToNode();
         var metadata = json["metadata"]!.AsObject();
-        Entries(metadata, "labels")[Marks.Source] = Commit.Holder;
-        var annotations = Entries(metadata, "annotations");
-        annotations[Marks.DesiredHash] = Desired.Hash;
-        annotations[Marks.Commit] = Commit.Sha;
-        annotations[Marks.Sequence] = Commit.Sequence.ToString();
-        annotations[Marks.Change] = changeId;
-        if (TakenFrom is { } other)
-            annotations[Marks.TakenFrom] = other;
+        GetOrAddMap(metadata, "labels")[MetadataKeys.Source] = Commit.SourceLabel;
+        var annotations = GetOrAddMap(metadata, "annotations");
+        annotations[MetadataKeys.DesiredHash] = Desired.Hash;
+        annotations[MetadataKeys.Commit] = Commit.Sha;
+        annotations[MetadataKeys.Sequence] = Commit.Sequence.ToString();
+        annotations[MetadataKeys.Change] = changeId;
+        if (TakenFrom is { } previousOwner)
+            annotations[MetadataKeys.TakenFrom] = previousOwner;
         return KubeObject.Of(Desired.Applied.Key.Type, json);
     }
 
-    private string? TakenFrom => Live?.Label(Marks.Source) is not { } holder ? null
-        : holder == Commit.Holder ? Live.Annotation(Marks.TakenFrom)
-        : $"{holder}/{Live.Annotation(Marks.DesiredHash)}";
+    private string? TakenFrom =>
+        Live?.Label(MetadataKeys.Source) is not { } sourceLabel ? null
+        : sourceLabel == Commit.SourceLabel ? Live.Annotation(MetadataKeys.TakenFrom)
+        : $"{sourceLabel}/{Live.Annotation(MetadataKeys.DesiredHash)}";
 
-    private static JsonObject Entries(JsonObject metadata, string map)
+    private static JsonObject GetOrAddMap(JsonObject metadata, string map)
     {
         if (metadata[map] is not JsonObject entries)
             metadata[map] = entries = [];
         return entries;
     }
 
-    /// <summary>The observed part is the stored generation and what differs: the same until somebody writes. One deleted again is another situation than the one before.</summary>
-    private string NewId(ImmutableArray<FieldDelta> deltas, ImmutableArray<string> versions) => Planner.Hash(
-        [Desired.IsHandApplied ? "" : Commit.Sha, Desired.Key.ToString(), Desired.Hash, Live?.Uid ?? Gone?.Uid ?? "", Live?.Generation.ToString() ?? "", .. deltas.Select(delta => delta.ToString()), .. versions]);
+    /// <summary>
+    /// Computes the change id. The observed part is the live generation and the deltas, which stay the same until the
+    /// next write. The uid distinguishes one deletion of the resource from the next.
+    /// </summary>
+    private string NewId(ImmutableArray<FieldDelta> deltas, ImmutableArray<string> versions) =>
+        Planner.Hash([
+            Desired.IsUnmanaged ? "" : Commit.Sha,
+            Desired.Key.ToString(),
+            Desired.Hash,
+            Live?.Uid ?? ObservedDeletion?.Uid ?? "",
+            Live?.Generation.ToString() ?? "",
+            .. deltas.Select(delta => delta.ToString()),
+            .. versions,
+        ]);
 }

@@ -4,17 +4,20 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
-/// <summary>One commit, read: everything it wants, or everything that is wrong with it. Immutable.</summary>
-/// <param name="Resources">Empty when there are errors: a revision is used whole or not at all.</param>
-/// <param name="Errors">Sorted by file, line, column.</param>
-/// <param name="Warnings">Broken rules that only warn; sorted likewise.</param>
+/// <summary>
+/// One parsed and validated commit, with either all of its resources or all of its errors. Immutable.
+/// </summary>
+/// <param name="Resources">Empty if there are errors, because a revision is used completely or not at all.</param>
+/// <param name="Errors">Sorted by file, line and column.</param>
+/// <param name="Warnings">The violations of rules that only warn, sorted like the errors.</param>
 public sealed record Revision(
     Commit Commit,
     ImmutableSortedDictionary<ResourceKey, DesiredResource> Resources,
     ImmutableArray<ManifestError> Errors,
-    ImmutableArray<ManifestError> Warnings)
+    ImmutableArray<ManifestError> Warnings
+)
 {
-    public bool IsUsable => Errors.IsEmpty;
+    public bool IsValid => Errors.IsEmpty;
 
     /// <summary>How many documents were skipped because they belong to other tools.</summary>
     public int Skipped { get; init; }
@@ -23,7 +26,8 @@ public sealed record Revision(
     public ImmutableArray<IgnoredManifest> Ignored { get; init; } = [];
 
     /// <summary>
-    /// Of a revision with errors: the newest commit before it that can be used, which is in force in its place. Null when there is none since the last that was: then nothing is.
+    /// For a revision with errors, the newest valid commit before it, which is active in its place. Null if there is no
+    /// valid commit since the last active one, in which case no revision is active.
     /// </summary>
-    public Revision? LastUsable { get; init; }
+    public Revision? LastValid { get; init; }
 }

@@ -1,13 +1,13 @@
 namespace GitOpsKafka.Platform.Planning;
 
-/// <summary>What could go wrong, worst last.</summary>
+/// <summary>The risk of a change, in increasing order of severity.</summary>
 public enum RiskClass
 {
     Safe,
 
-    /// <summary>Nodes restart; clients may see a stall.</summary>
+    /// <summary>Nodes restart, and clients may see a brief stall.</summary>
     Restart,
 
-    /// <summary>Data goes away.</summary>
+    /// <summary>Data is deleted.</summary>
     DataLoss,
 }

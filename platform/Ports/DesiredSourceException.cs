@@ -1,8 +1,14 @@
 namespace GitOpsKafka.Platform.Ports;
 
-/// <summary>The source could not be read: unreachable, no such branch or path, no right to read.</summary>
-/// <param name="reason">One word in CamelCase: Unreachable, BranchNotFound, PathNotFound, AuthenticationFailed …</param>
-public sealed class DesiredSourceException(string reason, string message, Exception? inner = null) : Exception(message, inner)
+/// <summary>
+/// Thrown when a source cannot be read, for example because it is unreachable, the branch or path does not exist, or
+/// access is denied.
+/// </summary>
+/// <param name="reason">
+/// A CamelCase reason, such as Unreachable, BranchNotFound, PathNotFound or AuthenticationFailed.
+/// </param>
+public sealed class DesiredSourceException(string reason, string message, Exception? inner = null)
+    : Exception(message, inner)
 {
     public string Reason => reason;
 }

@@ -1,32 +1,43 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Ports;
 
 /// <summary>
-/// What the processes ask of the workers of one KafkaConnect. A failure is a <see cref="KafkaAdminException"/>. Implementations are thread-safe.
+/// A client for the REST API of one KafkaConnect. Failures throw <see cref="KafkaAdminException"/>. Implementations are
+/// thread-safe.
 /// </summary>
 public interface IConnectApi
 {
     /// <summary>Returns all connectors by name. A connector that has no status yet is UNASSIGNED.</summary>
     Task<ImmutableSortedDictionary<string, ConnectorView>> DescribeConnectorsAsync(CancellationToken cancellationToken);
 
-    /// <summary>All plugins of any type that the workers have, in one request.</summary>
+    /// <summary>Returns the installed plugins of all types, in one request.</summary>
     Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken);
 
-    /// <summary>Makes a connector that never runs before it has the state.</summary>
-    Task CreateConnectorAsync(string name, ConnectorState state, IReadOnlyDictionary<string, string> config, CancellationToken cancellationToken);
+    /// <summary>Creates a connector with an initial state, so that a paused or stopped connector never runs.</summary>
+    Task CreateConnectorAsync(
+        string name,
+        ConnectorState state,
+        IReadOnlyDictionary<string, string> config,
+        CancellationToken cancellationToken
+    );
 
-    /// <summary>Gives a connector these settings and no others. Its state stays.</summary>
-    Task ConfigureConnectorAsync(string name, IReadOnlyDictionary<string, string> config, CancellationToken cancellationToken);
+    /// <summary>Replaces the entire configuration of a connector. Its state does not change.</summary>
+    Task ConfigureConnectorAsync(
+        string name,
+        IReadOnlyDictionary<string, string> config,
+        CancellationToken cancellationToken
+    );
 
     Task SetStateAsync(string name, ConnectorState state, CancellationToken cancellationToken);
 
-    /// <summary>Starts the connector and its tasks again, as far as they have failed.</summary>
+    /// <summary>Restarts the connector if it has failed, and any of its tasks that have failed.</summary>
     Task RestartFailedAsync(string name, CancellationToken cancellationToken);
 
-    /// <summary>Ends a connector. How far it was stays known to Connect.</summary>
-    /// <returns>False when there was no such connector.</returns>
+    /// <summary>Deletes a connector. Kafka Connect keeps its offsets.</summary>
+    /// <returns>False if the connector did not exist.</returns>
     Task<bool> DeleteConnectorAsync(string name, CancellationToken cancellationToken);
 }

@@ -3,15 +3,18 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Ports;
 
-/// <summary>Where the desired state comes from: a branch and path of a Git repository.</summary>
+/// <summary>A source of desired state, which is a branch and path of a Git repository.</summary>
 public interface IDesiredSource
 {
-    /// <summary>The source's own key, <c>GitSource/namespace/name</c>; resources applied from it have the name as a label.</summary>
+    /// <summary>
+    /// The key of the source, <c>GitSource/namespace/name</c>. Resources that are applied from the source have its name
+    /// in a label.
+    /// </summary>
     ResourceKey Key { get; }
 
     /// <summary>
-    /// Asks for the newest revision. The same object is returned while the commit has not changed.
-    /// A source that cannot be reached or read throws <see cref="DesiredSourceException"/>: unknown is not empty.
+    /// Returns the latest revision. It returns the same instance until the commit changes. If the source cannot be
+    /// reached or read, it throws <see cref="DesiredSourceException"/>, so that an unknown state never looks empty.
     /// </summary>
     Task<Revision> ReadAsync(CancellationToken cancellationToken);
 }

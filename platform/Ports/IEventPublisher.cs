@@ -2,12 +2,13 @@ using GitOpsKafka.Platform.Events;
 
 namespace GitOpsKafka.Platform.Ports;
 
-/// <summary>Puts events on the trail. Thread-safe.</summary>
+/// <summary>Publishes events to the event topic. Thread-safe.</summary>
 public interface IEventPublisher
 {
     /// <summary>
-    /// Completes when all the events are durable (on the bus, or in the local spool while the bus is down), in the order given.
-    /// Nothing is applied to a cluster before its <c>change.requested</c> has completed here.
+    /// Publishes the events in order. The task completes when all of them are durable, either in the event topic or,
+    /// while Kafka is unavailable, in the local spool. No change is applied before its <c>change.requested</c> event is
+    /// durable.
     /// </summary>
     Task PublishAsync(IReadOnlyList<PlatformEvent> events, CancellationToken cancellationToken);
 }

@@ -4,51 +4,92 @@ using GitOpsKafka.Platform.Observation;
 namespace GitOpsKafka.Platform.Ports;
 
 /// <summary>
-/// What the processes ask of one Kafka cluster. A failure is a <see cref="KafkaAdminException"/>. Implementations are thread-safe.
-/// What stands between a caller and a cluster derives from <see cref="RelayedKafkaAdmin"/>.
+/// An admin client for one Kafka cluster. Failures throw <see cref="KafkaAdminException"/>. Implementations are
+/// thread-safe. Decorators derive from <see cref="DelegatingKafkaAdmin"/>.
 /// </summary>
 public interface IKafkaAdmin : IKafkaPlacement, IKafkaMembership, IKafkaFeatures, IKafkaUsers, IKafkaQuotas
 {
     Task<KafkaView> DescribeClusterAsync(CancellationToken cancellationToken);
 
-    /// <summary>How well the cluster is. Fails only when no broker can be reached; what single brokers do not tell is unknown in the answer.</summary>
-    /// <param name="hasQuorum">Its metadata is in KRaft, so its quorum is asked for, too.</param>
+    /// <summary>
+    /// Returns the health of the cluster. The call fails only if no broker is reachable. Data that an individual broker
+    /// does not report is marked as unknown in the result.
+    /// </summary>
+    /// <param name="hasQuorum">
+    /// Whether the cluster uses KRaft, in which case the metadata quorum is also described.
+    /// </param>
     Task<KafkaHealthView> DescribeHealthAsync(bool hasQuorum, CancellationToken cancellationToken);
 
-    /// <summary>Where all replicas are. What single brokers do not tell of their disks is unknown in the answer.</summary>
+    /// <summary>
+    /// Returns the placement of all replicas. Disk data that an individual broker does not report is marked as unknown
+    /// in the result.
+    /// </summary>
     Task<KafkaPlacementView> DescribePlacementAsync(CancellationToken cancellationToken);
 
     /// <summary>
-    /// The topics named, or (null) all but internal ones, by name. A name that is missing from the result does not exist;
-    /// when that is not certain, the call fails.
+    /// Describes the named topics, or all non-internal topics if <paramref name="names"/> is null. A topic that is
+    /// missing from the result does not exist. If its existence is uncertain, the call fails.
     /// </summary>
-    Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(IReadOnlyCollection<string>? names, CancellationToken cancellationToken);
+    Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
+        IReadOnlyCollection<string>? names,
+        CancellationToken cancellationToken
+    );
 
-    Task CreateTopicAsync(string name, int partitions, int replicationFactor, IReadOnlyDictionary<string, string> config, CancellationToken cancellationToken);
+    Task CreateTopicAsync(
+        string name,
+        int partitions,
+        int replicationFactor,
+        IReadOnlyDictionary<string, string> config,
+        CancellationToken cancellationToken
+    );
 
-    /// <param name="changes">New value by key; null removes the topic's own value, so that the broker's default holds again.</param>
-    Task AlterTopicConfigAsync(string name, IReadOnlyDictionary<string, string?> changes, CancellationToken cancellationToken);
+    /// <summary>Changes the configuration of a topic.</summary>
+    /// <param name="changes">
+    /// The new value of each key. Null removes the topic's override, so the broker default applies.
+    /// </param>
+    Task AlterTopicConfigAsync(
+        string name,
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    );
 
-    /// <param name="count">The new total.</param>
+    /// <summary>Adds partitions to a topic.</summary>
+    /// <param name="count">The new total number of partitions.</param>
     Task IncreasePartitionsAsync(string name, int count, CancellationToken cancellationToken);
 
-    /// <returns>False when there was no such topic.</returns>
+    /// <summary>Deletes a topic.</summary>
+    /// <returns>False if the topic did not exist.</returns>
     Task<bool> DeleteTopicAsync(string name, CancellationToken cancellationToken);
 
-    /// <summary>The settings of all live brokers. When one of them does not answer, the call fails.</summary>
-    Task<ClusterSettingsView> DescribeSettingsAsync(CancellationToken cancellationToken);
+    /// <summary>
+    /// Returns the configuration of all live brokers. The call fails if any of them does not respond.
+    /// </summary>
+    Task<ClusterSettingsView> DescribeBrokerConfigsAsync(CancellationToken cancellationToken);
 
-    /// <summary>Changes settings of running brokers, all or none. Brokers take them on a moment after it has returned.</summary>
-    /// <param name="broker">Null for all brokers, also those that are still to come.</param>
-    /// <param name="changes">New value by name; null removes the value that was set so.</param>
-    Task AlterSettingsAsync(int? broker, IReadOnlyDictionary<string, string?> changes, CancellationToken cancellationToken);
+    /// <summary>
+    /// Atomically changes the dynamic configuration of running brokers. The brokers apply the change shortly after the
+    /// call returns.
+    /// </summary>
+    /// <param name="broker">
+    /// The broker ID, or null for the cluster-wide default, which also applies to future brokers.
+    /// </param>
+    /// <param name="changes">The new value of each key. Null removes the dynamic value.</param>
+    Task AlterBrokerConfigAsync(
+        int? broker,
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    );
 
-    /// <summary>Asks Kafka whether it would accept a change of the settings of all brokers. Changes nothing.</summary>
-    /// <param name="changes">New value by name; null removes the value.</param>
+    /// <summary>
+    /// Checks whether Kafka would accept a change to the cluster-wide configuration, without applying it.
+    /// </summary>
+    /// <param name="changes">The new value of each key. Null removes the value.</param>
     /// <exception cref="KafkaAdminException">Kafka rejects the change, or does not respond.</exception>
-    Task ValidateSettingsAsync(IReadOnlyDictionary<string, string?> changes, CancellationToken cancellationToken);
+    Task ValidateBrokerConfigAsync(IReadOnlyDictionary<string, string?> changes, CancellationToken cancellationToken);
 
-    /// <summary>Makes a broker read the certificate files of all its listeners again, where they have changed. Connections stay.</summary>
-    /// <param name="listener">Any of its listeners with TLS, as in Kafka's settings.</param>
+    /// <summary>
+    /// Makes a broker reload the changed certificate files of all its listeners. Existing connections stay open.
+    /// </summary>
+    /// <param name="listener">Any TLS listener of the broker, by its name in the Kafka configuration.</param>
     Task ReloadCertificatesAsync(int broker, string listener, CancellationToken cancellationToken);
 }

@@ -2,17 +2,27 @@ using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Ports;
 
-/// <summary>What the nodes of one Kafka cluster agreed to use. A failure is a <see cref="KafkaAdminException"/>. Implementations are thread-safe.</summary>
+/// <summary>
+/// Reads and upgrades the finalized feature levels of one Kafka cluster. Failures throw
+/// <see cref="KafkaAdminException"/>. Implementations are thread-safe.
+/// </summary>
 public interface IKafkaFeatures
 {
-    /// <summary>Fails only when no broker tells its own.</summary>
+    /// <summary>
+    /// Returns the supported and finalized feature levels. The call fails only if no broker reports its features.
+    /// </summary>
     Task<FeaturesView> DescribeFeaturesAsync(CancellationToken cancellationToken);
 
     /// <summary>
-    /// Raises features, all or none. Nodes that do not support a level make it fail; trying again helps once they do. Kafka before 4.0 tells of each
-    /// feature why it cannot be raised, later ones of the first.
+    /// Atomically upgrades feature levels. The call fails while any node does not support a level, and a retry succeeds
+    /// once all nodes do. Kafka before 4.0 reports an error for each feature that cannot be upgraded. Later versions
+    /// report only the first.
     /// </summary>
-    /// <param name="levels">New level by feature, not below the one it has.</param>
-    /// <param name="isTrial">Only find out whether it would succeed.</param>
-    Task RaiseFeaturesAsync(IReadOnlyDictionary<string, int> levels, bool isTrial, CancellationToken cancellationToken);
+    /// <param name="levels">The new level of each feature, which must not be lower than its current level.</param>
+    /// <param name="validateOnly">Whether to only check that the upgrade would succeed.</param>
+    Task UpgradeFeaturesAsync(
+        IReadOnlyDictionary<string, int> levels,
+        bool validateOnly,
+        CancellationToken cancellationToken
+    );
 }

@@ -2,25 +2,33 @@ using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Ports;
 
-/// <summary>Who belongs to one Kafka cluster in KRaft mode. A failure is a <see cref="KafkaAdminException"/>. Implementations are thread-safe.</summary>
+/// <summary>
+/// Manages the voters and broker registrations of one KRaft cluster. Failures throw <see cref="KafkaAdminException"/>.
+/// Implementations are thread-safe.
+/// </summary>
 public interface IKafkaMembership
 {
     Task<QuorumView> DescribeQuorumAsync(CancellationToken cancellationToken);
 
-    /// <summary>Returns when the vote of the new controller counts. That it votes already is a failure: look at the quorum. Source: KIP-853.</summary>
-    /// <param name="clusterId">Another cluster refuses it.</param>
+    /// <summary>
+    /// Adds a controller to the quorum, and returns once it is a voter. The call fails if the controller is already a
+    /// voter, so describe the quorum after a failure. Source: KIP-853.
+    /// </summary>
+    /// <param name="clusterId">The expected cluster ID. A cluster with a different ID rejects the request.</param>
     Task AddVoterAsync(string clusterId, NewVoter voter, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Returns when the others decide without it. That it does not vote is a failure: look at the quorum. The controller stays registered with the
-    /// levels of features that it supports, and none can be raised above them until a node of its id registers anew (KAFKA-20395).
+    /// Removes a voter, and returns once the quorum operates without it. The call fails if the controller is not a
+    /// voter, so describe the quorum after a failure. The controller stays registered with its supported feature
+    /// levels, and no feature can be upgraded beyond them until a node with the same ID registers again (KAFKA-20395).
     /// </summary>
     /// <inheritdoc cref="AddVoterAsync"/>
     Task RemoveVoterAsync(string clusterId, int id, DirectoryId directory, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Forgets a broker that has been shut down. Kafka also forgets one that still has replicas or is running: look first. Source: KIP-631.
+    /// Unregisters a broker that has shut down. Kafka also unregisters a broker that is running or still has replicas,
+    /// so the caller must check first. Source: KIP-631.
     /// </summary>
-    /// <returns>False when there was no such broker.</returns>
+    /// <returns>False if the broker was not registered.</returns>
     Task<bool> UnregisterBrokerAsync(int id, CancellationToken cancellationToken);
 }

@@ -4,29 +4,54 @@ using GitOpsKafka.Platform.Observation;
 namespace GitOpsKafka.Platform.Ports;
 
 /// <summary>
-/// Where the replicas of one Kafka cluster are, and how they get elsewhere. A failure of a whole request is a
-/// <see cref="KafkaAdminException"/>; what went wrong for single partitions is in the answer, all of it. Implementations are thread-safe.
+/// Reads and changes the replica placement of one Kafka cluster. A failure of a whole request throws
+/// <see cref="KafkaAdminException"/>. All errors for individual partitions are returned in the result. Implementations
+/// are thread-safe.
 /// </summary>
 public interface IKafkaPlacement
 {
-    /// <summary>All that are under way, by topic and number.</summary>
+    /// <summary>Returns all reassignments that are in progress, sorted by topic and partition.</summary>
     Task<ImmutableArray<ReassignmentView>> ListReassignmentsAsync(CancellationToken cancellationToken);
 
     /// <summary>
-    /// Begins to move replicas; a move that is under way gets the new goal instead. To move a partition to where it is, is done at once. The
-    /// number of replicas may change, too.
+    /// Starts partition reassignments, which may also change the number of replicas. A reassignment that is in progress
+    /// gets the new target. A reassignment to the current replicas completes immediately.
     /// </summary>
-    /// <returns>Partitions that are not moved, in the order of the answer; empty when all are.</returns>
-    Task<ImmutableArray<PartitionFault>> ReassignAsync(IReadOnlyCollection<PartitionPlacement> placements, CancellationToken cancellationToken);
+    /// <returns>
+    /// The partitions that Kafka did not reassign, in response order. Empty if it accepted all of them.
+    /// </returns>
+    Task<ImmutableArray<PartitionError>> ReassignAsync(
+        IReadOnlyCollection<PartitionPlacement> placements,
+        CancellationToken cancellationToken
+    );
 
-    /// <summary>Ends moves; replicas are where they were before. A partition that is not on the move is no fault.</summary>
-    Task<ImmutableArray<PartitionFault>> CancelReassignmentsAsync(IReadOnlyCollection<PartitionId> partitions, CancellationToken cancellationToken);
+    /// <summary>
+    /// Cancels reassignments, which restores the original replicas. A partition without a reassignment in progress is
+    /// not an error.
+    /// </summary>
+    Task<ImmutableArray<PartitionError>> CancelReassignmentsAsync(
+        IReadOnlyCollection<PartitionId> partitions,
+        CancellationToken cancellationToken
+    );
 
-    /// <summary>Gives leadership back to the first of each partition's replicas. A partition that is led by it already is no fault.</summary>
-    /// <param name="partitions">Null for all.</param>
-    /// <returns>Partitions that keep their leader, such as one whose preferred leader is not in sync.</returns>
-    Task<ImmutableArray<PartitionFault>> ElectPreferredLeadersAsync(IReadOnlyCollection<PartitionId>? partitions, CancellationToken cancellationToken);
+    /// <summary>
+    /// Elects the preferred leader of each partition, which is its first replica. A partition that already has its
+    /// preferred leader is not an error.
+    /// </summary>
+    /// <param name="partitions">The partitions, or null for all partitions.</param>
+    /// <returns>
+    /// The partitions whose election failed, for example because the preferred leader is not in sync.
+    /// </returns>
+    Task<ImmutableArray<PartitionError>> ElectPreferredLeadersAsync(
+        IReadOnlyCollection<PartitionId>? partitions,
+        CancellationToken cancellationToken
+    );
 
-    /// <summary>By id, what each live broker has on its disks; what single brokers do not tell is unknown in the answer.</summary>
-    Task<ImmutableSortedDictionary<int, Told<ImmutableArray<LogDirContents>>>> DescribeLogDirsAsync(CancellationToken cancellationToken);
+    /// <summary>
+    /// Returns the log directories of each live broker, by broker ID. The entry of a broker that does not report them
+    /// is marked as unknown.
+    /// </summary>
+    Task<ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirContents>>>> DescribeLogDirsAsync(
+        CancellationToken cancellationToken
+    );
 }

@@ -3,13 +3,16 @@ using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Ports;
 
-/// <summary>How much clients may take from one Kafka cluster. A failure is a <see cref="KafkaAdminException"/>. Implementations are thread-safe.</summary>
+/// <summary>
+/// Manages the client quotas of one Kafka cluster. Failures throw <see cref="KafkaAdminException"/>. Implementations
+/// are thread-safe.
+/// </summary>
 public interface IKafkaQuotas
 {
-    /// <summary>All that are set. A broker may tell of a change a moment after it was made.</summary>
+    /// <summary>Returns all configured quotas. A broker may report a change with a short delay.</summary>
     Task<ImmutableDictionary<QuotaEntity, QuotaLimits>> DescribeQuotasAsync(CancellationToken cancellationToken);
 
-    /// <summary>Sets all limits of an entity, or none when one of them is refused.</summary>
-    /// <param name="limits">Limits that are null are taken away.</param>
+    /// <summary>Atomically sets all limits of an entity. If Kafka rejects one limit, none is changed.</summary>
+    /// <param name="limits">The new limits. A null limit is removed.</param>
     Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken);
 }

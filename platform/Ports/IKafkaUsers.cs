@@ -5,26 +5,31 @@ using GitOpsKafka.Platform.Observation;
 namespace GitOpsKafka.Platform.Ports;
 
 /// <summary>
-/// Who may do what in one Kafka cluster; quotas are set by <see cref="IKafkaQuotas"/>. A failure is a <see cref="KafkaAdminException"/>. Implementations are
-/// thread-safe.
+/// Manages the SCRAM credentials and ACLs of one Kafka cluster. <see cref="IKafkaQuotas"/> manages its quotas. Failures
+/// throw <see cref="KafkaAdminException"/>. Implementations are thread-safe.
 /// </summary>
 public interface IKafkaUsers
 {
     /// <summary>
-    /// The user of that name, or (null) all, in three requests however many there are. A name that is missing from the result has no password, no ACL and no
-    /// quota; when that is not certain, the call fails. A broker may tell of a change a moment after it was made.
+    /// Describes the named user, or all users if <paramref name="name"/> is null. It takes three requests regardless of
+    /// the number of users. A user that is missing from the result has no password, ACLs or quotas. If that is
+    /// uncertain, the call fails. A broker may report a change with a short delay.
     /// </summary>
-    Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(string? name, CancellationToken cancellationToken);
+    Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
+        string? name,
+        CancellationToken cancellationToken
+    );
 
-    /// <summary>Gives a user a password for SCRAM-SHA-512, in place of the one that it has. Clients that are connected stay so.</summary>
+    /// <summary>Sets or replaces the SCRAM-SHA-512 password of a user. Connected clients stay connected.</summary>
     Task SetPasswordAsync(string user, Password password, int iterations, CancellationToken cancellationToken);
 
-    /// <returns>False when the user had none.</returns>
+    /// <summary>Removes the SCRAM-SHA-512 password of a user.</summary>
+    /// <returns>False if the user had no password.</returns>
     Task<bool> RemovePasswordAsync(string user, CancellationToken cancellationToken);
 
-    /// <summary>Those that are there already stay.</summary>
+    /// <summary>Creates ACLs for a user. An ACL that already exists is not an error.</summary>
     Task AddAclsAsync(string user, IReadOnlyCollection<AclBinding> acls, CancellationToken cancellationToken);
 
-    /// <summary>Those that are not there are no failure.</summary>
+    /// <summary>Deletes ACLs of a user. An ACL that does not exist is not an error.</summary>
     Task RemoveAclsAsync(string user, IReadOnlyCollection<AclBinding> acls, CancellationToken cancellationToken);
 }

@@ -4,52 +4,86 @@ using GitOpsKafka.Platform.Objects;
 namespace GitOpsKafka.Platform.Ports;
 
 /// <summary>
-/// What the processes ask of a Kubernetes API server. A refusal or a failure is a <see cref="KubernetesApiException"/>;
-/// "not there" is a value and is returned only when the server said so. Implementations are thread-safe.
+/// A client for a Kubernetes API server. Rejections and failures throw <see cref="KubernetesApiException"/>. "Not
+/// found" is a return value, which is used only if the server reported it. Implementations are thread-safe.
 /// </summary>
 public interface IKubernetesApi
 {
-    /// <summary>All objects of the type, in one namespace or (null) in all, with the version to watch from.</summary>
-    Task<ObjectList> ListAsync(ResourceType type, string? @namespace, string? labelSelector, CancellationToken cancellationToken);
+    /// <summary>
+    /// Lists the objects of a type in one namespace, or in all namespaces if the namespace is null. The result includes
+    /// the resource version from which to start a watch.
+    /// </summary>
+    Task<ObjectList> ListAsync(
+        ResourceType type,
+        string? @namespace,
+        string? labelSelector,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>
-    /// Changes after the version, until the server ends the watch (then the sequence ends) or the version is gone
-    /// (<see cref="KubernetesApiException.IsExpired"/>: list again).
+    /// Streams the changes after a resource version. The sequence ends when the server closes the watch. If the version
+    /// has expired (<see cref="KubernetesApiException.IsExpired"/>), the caller must list again.
     /// </summary>
-    IAsyncEnumerable<WatchEvent> WatchAsync(ResourceType type, string? @namespace, string? labelSelector, string resourceVersion, CancellationToken cancellationToken);
+    IAsyncEnumerable<WatchEvent> WatchAsync(
+        ResourceType type,
+        string? @namespace,
+        string? labelSelector,
+        string resourceVersion,
+        CancellationToken cancellationToken
+    );
 
-    /// <returns>Null when the server says that there is no such object.</returns>
+    /// <summary>Reads an object.</summary>
+    /// <returns>Null if the server reports that the object does not exist.</returns>
     Task<KubeObject?> GetAsync(ObjectKey key, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Server-side apply: creates or changes so that the fields given are as given, and drops fields that this field manager
-    /// applied before and does not give now. Source: https://kubernetes.io/docs/reference/using-api/server-side-apply/.
+    /// Creates or updates an object with server-side apply. It sets the given fields, and removes the fields that this
+    /// field manager applied earlier and now omits. Source:
+    /// https://kubernetes.io/docs/reference/using-api/server-side-apply/.
     /// </summary>
-    /// <param name="desired">With a uid a conflict when that object is gone or was made anew.</param>
+    /// <param name="desired">
+    /// The object to apply. If it has a UID, the call fails with a conflict when that object was deleted or recreated.
+    /// </param>
     Task<KubeObject> ApplyAsync(KubeObject desired, ApplyOptions options, CancellationToken cancellationToken);
 
-    /// <summary>Server-side apply of the status subresource. Only the status of the object given is looked at.</summary>
+    /// <summary>
+    /// Updates the status subresource with server-side apply. Only the status of the given object is applied.
+    /// </summary>
     Task<KubeObject> ApplyStatusAsync(KubeObject desired, ApplyOptions options, CancellationToken cancellationToken);
 
-    /// <summary>Deletes the object; with a uid only if it still has that uid (else a conflict).</summary>
-    /// <returns>False when there was no such object.</returns>
+    /// <summary>
+    /// Deletes an object. If a UID is given and the object has a different one, the call fails with a conflict.
+    /// </summary>
+    /// <returns>False if the object did not exist.</returns>
     Task<bool> DeleteAsync(ObjectKey key, string? uid, CancellationToken cancellationToken);
 
-    /// <summary>Deletes the object, if it still has that uid (else a conflict), but nothing that it owns: that is left without an owner.</summary>
-    /// <returns>False when there was no such object. It may be there for a moment after, marked as terminating.</returns>
-    Task<bool> DeleteAloneAsync(ObjectKey key, string uid, CancellationToken cancellationToken);
+    /// <summary>
+    /// Deletes an object and orphans its dependents. If the object has a different UID, the call fails with a conflict.
+    /// </summary>
+    /// <returns>
+    /// False if the object did not exist. A deleted object may remain for a moment, marked as terminating.
+    /// </returns>
+    Task<bool> DeleteAndOrphanAsync(ObjectKey key, string uid, CancellationToken cancellationToken);
 
-    /// <summary>Takes a finalizer off an object that is being deleted, whoever put it there; it goes with the last one.</summary>
-    /// <param name="live">A conflict when an object with another uid has its name by now.</param>
-    /// <returns>False when there was no such object.</returns>
-    Task<bool> ReleaseAsync(KubeObject live, string finalizer, CancellationToken cancellationToken);
+    /// <summary>
+    /// Removes a finalizer from a terminating object, regardless of which field manager added it. Kubernetes deletes
+    /// the object when its last finalizer is removed.
+    /// </summary>
+    /// <param name="live">
+    /// The object. The call fails with a conflict if an object with a different UID now has its name.
+    /// </param>
+    /// <returns>False if the object did not exist.</returns>
+    Task<bool> RemoveFinalizerAsync(KubeObject live, string finalizer, CancellationToken cancellationToken);
 
-    /// <summary>Says anew who owns which fields of an object; the fields stay as they are.</summary>
-    /// <param name="live">A conflict when it was written meanwhile.</param>
-    /// <param name="managedFields">As in <c>metadata.managedFields</c>, all of it.</param>
-    /// <returns>False when there was no such object.</returns>
-    Task<bool> SetFieldManagersAsync(KubeObject live, JsonArray managedFields, CancellationToken cancellationToken);
+    /// <summary>Replaces the field ownership of an object, without changing the values of the fields.</summary>
+    /// <param name="live">The object. The call fails with a conflict if it was modified after it was read.</param>
+    /// <param name="managedFields">The complete new value of <c>metadata.managedFields</c>.</param>
+    /// <returns>False if the object did not exist.</returns>
+    Task<bool> SetManagedFieldsAsync(KubeObject live, JsonArray managedFields, CancellationToken cancellationToken);
 
-    /// <summary>Creates an object whose name the server may choose from <c>metadata.generateName</c>; used for Kubernetes events.</summary>
+    /// <summary>
+    /// Creates an object, such as a Kubernetes event. The server may generate its name from
+    /// <c>metadata.generateName</c>.
+    /// </summary>
     Task CreateAsync(KubeObject desired, CancellationToken cancellationToken);
 }

@@ -1,32 +1,47 @@
+using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Ports;
 
 /// <summary>
-/// What the processes ask of one schema registry. A failure is a <see cref="KafkaAdminException"/>; "not there" is a value and is returned only when the
-/// registry said so. Implementations are thread-safe. Source: https://docs.confluent.io/platform/current/schema-registry/develop/api.html.
+/// A client for one schema registry. Failures throw <see cref="KafkaAdminException"/>. "Not found" is a return value,
+/// which is used only if the registry reported it. Implementations are thread-safe. Source:
+/// https://docs.confluent.io/platform/current/schema-registry/develop/api.html.
 /// </summary>
 public interface ISchemaRegistry
 {
-    /// <summary>What <see cref="KafkaAdminException.Server"/> calls it.</summary>
+    /// <summary>The value of <see cref="KafkaAdminException.Server"/> for errors from a registry.</summary>
     const string Server = "Registry";
 
-    /// <summary>All subjects, in three requests however many there are, and one for each subject that is asked for its own level.</summary>
-    /// <param name="levels">Subjects that are asked what they say of compatibility.</param>
-    Task<RegistryView> DescribeAsync(IReadOnlyCollection<string> levels, CancellationToken cancellationToken);
+    /// <summary>
+    /// Describes all subjects. It takes three requests regardless of the number of subjects, plus one for each subject
+    /// whose compatibility level is requested.
+    /// </summary>
+    /// <param name="subjectsWithCompatibility">The subjects whose own compatibility level is read.</param>
+    Task<RegistryView> DescribeAsync(
+        IReadOnlyCollection<string> subjectsWithCompatibility,
+        CancellationToken cancellationToken
+    );
 
-    /// <summary>The subject of a schema, and where in it the schema stands.</summary>
+    /// <summary>Describes the subject of a schema, and looks up the version of the schema in that subject.</summary>
     Task<RegistryView> FindAsync(Schema schema, CancellationToken cancellationToken);
 
-    /// <summary>Makes the schema a version of its subject, unless it is one. What it refers to comes first: until that is there, the failure is no refusal.</summary>
+    /// <summary>
+    /// Registers the schema as a version of its subject, unless it is already registered. Referenced schemas must be
+    /// registered first. While one is missing, the failure is retriable and not a rejection.
+    /// </summary>
     Task RegisterAsync(Schema schema, CancellationToken cancellationToken);
 
-    /// <param name="subject">Null for all that say nothing themselves.</param>
-    /// <param name="level">Null, for a subject alone, takes back what it says.</param>
+    /// <summary>Sets a compatibility level.</summary>
+    /// <param name="subject">The subject, or null for the registry's default level.</param>
+    /// <param name="level">The level. Null removes the subject's own level, and is valid only with a subject.</param>
     Task SetCompatibilityAsync(string? subject, SchemaCompatibility? level, CancellationToken cancellationToken);
 
-    /// <summary>Deletes all versions of the subject softly: who has the id of a schema still finds it. While others refer to it, the failure is no refusal.</summary>
-    /// <returns>False when there was no such subject, or when it stays because schemas that were deleted refer to it.</returns>
+    /// <summary>
+    /// Soft-deletes all versions of a subject, so clients can still look up its schemas by ID. While other schemas
+    /// reference the subject, the failure is retriable and not a rejection.
+    /// </summary>
+    /// <returns>False if the subject did not exist, or if it is kept because deleted schemas reference it.</returns>
     Task<bool> DeleteAsync(string subject, CancellationToken cancellationToken);
 }

@@ -1,8 +1,10 @@
 namespace GitOpsKafka.Platform.Ports;
 
-/// <summary>Looks at the certificates that servers present. Thread-safe.</summary>
+/// <summary>Reads the certificates that TLS servers present. Thread-safe.</summary>
 public interface ITlsProbe
 {
-    /// <returns>SHA-256 of the certificate, hexadecimal; null when the server could not be asked.</returns>
+    /// <summary>
+    /// Returns the hexadecimal SHA-256 of the server's certificate, or null if the server is unreachable.
+    /// </summary>
     Task<string?> ThumbprintAsync(string host, int port, CancellationToken cancellationToken);
 }

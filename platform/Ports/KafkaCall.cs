@@ -1,10 +1,12 @@
 namespace GitOpsKafka.Platform.Ports;
 
-/// <summary>One call of an <see cref="IKafkaAdmin"/>, for who relays it. Immutable.</summary>
-/// <param name="Kind">Always the same for one method, such as <c>create-topic</c>.</param>
-/// <param name="What">The topic, user or broker that it is about; empty where it is about the cluster.</param>
-/// <param name="IsWrite">It changes something.</param>
-public sealed record KafkaCall(string Kind, string What, bool IsWrite)
+/// <summary>Describes one call of an <see cref="IKafkaAdmin"/> to a decorator. Immutable.</summary>
+/// <param name="Operation">A fixed name for the method, such as <c>create-topic</c>.</param>
+/// <param name="Target">
+/// The topic, user or broker that the call concerns. Empty if it concerns the whole cluster.
+/// </param>
+/// <param name="IsWrite">Whether the call modifies the cluster.</param>
+public sealed record KafkaCall(string Operation, string Target, bool IsWrite)
 {
-    public override string ToString() => What.Length == 0 ? Kind : $"{Kind} {What}";
+    public override string ToString() => Target.Length == 0 ? Operation : $"{Operation} {Target}";
 }

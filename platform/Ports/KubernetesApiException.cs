@@ -2,10 +2,15 @@ using System.Net;
 
 namespace GitOpsKafka.Platform.Ports;
 
-/// <summary>The API server refused a request, or could not be asked.</summary>
-/// <param name="status">HTTP status; 0 when there was no answer.</param>
-/// <param name="reason">The <c>reason</c> of the Status object: Conflict, Invalid, Expired …</param>
-public sealed class KubernetesApiException(HttpStatusCode status, string reason, string message, Exception? inner = null) : Exception(message, inner)
+/// <summary>Thrown when the API server rejects a request or is unreachable.</summary>
+/// <param name="status">The HTTP status, or 0 if there was no response.</param>
+/// <param name="reason">The <c>reason</c> of the Status object, such as Conflict, Invalid or Expired.</param>
+public sealed class KubernetesApiException(
+    HttpStatusCode status,
+    string reason,
+    string message,
+    Exception? inner = null
+) : Exception(message, inner)
 {
     public HttpStatusCode Status => status;
 
@@ -13,20 +18,37 @@ public sealed class KubernetesApiException(HttpStatusCode status, string reason,
 
     public bool IsConflict => status == HttpStatusCode.Conflict;
 
-    /// <summary>The version to watch from is too old (410 Gone): list again.</summary>
+    /// <summary>Whether the resource version of a watch is too old (410 Gone). The caller must list again.</summary>
     public bool IsExpired => status == HttpStatusCode.Gone;
 
-    /// <summary>The same request can never succeed: the object itself is refused (400, 403, 404 of the type, 422).</summary>
-    public bool IsRefusal => status is HttpStatusCode.BadRequest or HttpStatusCode.Forbidden or HttpStatusCode.NotFound or HttpStatusCode.UnprocessableEntity
-        or HttpStatusCode.RequestEntityTooLarge or HttpStatusCode.UnsupportedMediaType or HttpStatusCode.MethodNotAllowed;
+    /// <summary>
+    /// Whether the same request can never succeed, because the server rejects the object itself (400, 403, 404 for the
+    /// type, 405, 413, 415 or 422).
+    /// </summary>
+    public bool IsRejection =>
+        status
+            is HttpStatusCode.BadRequest
+                or HttpStatusCode.Forbidden
+                or HttpStatusCode.NotFound
+                or HttpStatusCode.UnprocessableEntity
+                or HttpStatusCode.RequestEntityTooLarge
+                or HttpStatusCode.UnsupportedMediaType
+                or HttpStatusCode.MethodNotAllowed;
 
     /// <summary>
-    /// What a refusal means. Once an object was made anew, a write with its old uid is answered with 422, as if it were to change the uid. That is a conflict,
-    /// whatever else is wrong: all of it was compared with another object. Source: https://github.com/kubernetes/kubernetes/issues/127625.
+    /// Creates the exception for an error response. After an object is recreated, the server responds to a write with
+    /// the old UID with 422, as if the write tried to change the UID. This is reported as a conflict regardless of any
+    /// other invalid fields, because the server compared all fields with a different object. Source:
+    /// https://github.com/kubernetes/kubernetes/issues/127625.
     /// </summary>
-    /// <param name="invalid">Fields that it finds wrong; may be empty.</param>
-    public static KubernetesApiException Of(HttpStatusCode status, string reason, string message, IEnumerable<string?> invalid) =>
-        status == HttpStatusCode.UnprocessableEntity && invalid.Contains("metadata.uid")
+    /// <param name="invalidFields">The fields that the server reported as invalid. May be empty.</param>
+    public static KubernetesApiException FromResponse(
+        HttpStatusCode status,
+        string reason,
+        string message,
+        IEnumerable<string?> invalidFields
+    ) =>
+        status == HttpStatusCode.UnprocessableEntity && invalidFields.Contains("metadata.uid")
             ? new KubernetesApiException(HttpStatusCode.Conflict, "Conflict", message)
             : new KubernetesApiException(status, reason, message);
 }

@@ -3,10 +3,13 @@ using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Platform.Ports;
 
-/// <param name="ResourceVersion">The version of the list; a watch from it misses nothing.</param>
+/// <summary>The result of a list request.</summary>
+/// <param name="ResourceVersion">
+/// The resource version of the list. A watch that starts from it misses no changes.
+/// </param>
 public sealed record ObjectList(ImmutableArray<KubeObject> Items, string ResourceVersion);
 
-/// <summary>One line of a watch. A bookmark carries only a newer version and no object.</summary>
+/// <summary>An event in a watch stream. A bookmark has a newer resource version and no object.</summary>
 public sealed record WatchEvent(WatchEventType Type, KubeObject? Object, string ResourceVersion);
 
 public enum WatchEventType
@@ -17,7 +20,10 @@ public enum WatchEventType
     Bookmark,
 }
 
-/// <param name="FieldManager">Owns the fields applied; ours is <c>gitopskafka</c>.</param>
-/// <param name="Force">Takes over fields that another manager owns, instead of a conflict.</param>
-/// <param name="DryRun">Says what would be, changes nothing.</param>
+/// <summary>The options of a server-side apply.</summary>
+/// <param name="FieldManager">The field manager that owns the applied fields, such as <c>gitopskafka</c>.</param>
+/// <param name="Force">
+/// Whether to take ownership of another manager's fields instead of failing with a conflict.
+/// </param>
+/// <param name="DryRun">Whether to return the result without persisting it.</param>
 public sealed record ApplyOptions(string FieldManager, bool Force = true, bool DryRun = false);

@@ -7,14 +7,17 @@ public static class TopicRequests
     public const int ClusterDefault = -1;
 
     /// <summary>
-    /// The most metadata records that a KRaft controller writes for one request.
-    /// Source: <c>MAX_RECORDS_PER_USER_OP</c> in Kafka's <c>QuorumController</c>.
+    /// The maximum number of metadata records that a KRaft controller writes for one request. Source:
+    /// <c>MAX_RECORDS_PER_USER_OP</c> in Kafka's <c>QuorumController</c>.
     /// </summary>
     public const int MaxMetadataRecords = 10_000;
 
     /// <summary>Kafka's error code INVALID_PARTITIONS.</summary>
     public const int InvalidPartitionsError = 37;
 
-    /// <summary>Returns the metadata records of a new topic: one each for the topic, a partition and a config.</summary>
+    /// <summary>
+    /// Returns the number of metadata records for a new topic: one for the topic, one per partition and one per
+    /// configuration key.
+    /// </summary>
     public static int MetadataRecords(int partitions, int configs) => 1 + partitions + configs;
 }

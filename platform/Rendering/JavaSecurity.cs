@@ -1,9 +1,9 @@
 namespace GitOpsKafka.Platform.Rendering;
 
 /// <summary>
-/// Security properties of a node's Java virtual machine. Java keeps an address for 30 s and a name that was not found for 10 s;
-/// here a node's address changes with every restart, and a name is not there until its pod is.
-/// Source: https://docs.oracle.com/en/java/javase/21/core/java-networking.html.
+/// The security properties of a node's JVM, which shorten DNS caching. By default, Java caches an address for 30
+/// seconds and a failed lookup for 10 seconds. A node's address changes with every restart, and its name does not
+/// resolve until its pod exists. Source: https://docs.oracle.com/en/java/javase/21/core/java-networking.html.
 /// </summary>
 internal static class JavaSecurity
 {

@@ -1,18 +1,22 @@
 using System.Text;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
 namespace GitOpsKafka.Platform.Rendering;
 
-/// <summary>The JMX exporter in a node's Java virtual machine. It reads its configuration again when the file changes, so rules need no restart.</summary>
+/// <summary>
+/// Configures the JMX exporter in a node's JVM. The exporter reloads its configuration when the file changes, so
+/// changing its rules needs no restart.
+/// </summary>
 internal static class JmxExporter
 {
     public const int Port = 9404;
 
     public const string PortName = "metrics";
 
-    /// <summary>Name in the ConfigMap.</summary>
+    /// <summary>The name of the configuration file in the ConfigMap.</summary>
     public const string File = "jmx-exporter.yaml";
 
     private const string UrlVariable = "METRICS_JAR_URL";
@@ -23,12 +27,12 @@ internal static class JmxExporter
     /// The part of a start script that loads the last matching jar of the image. A node without the jar still starts,
     /// because losing metrics is better than losing brokers. This text is part of the configuration hash.
     /// </summary>
-    public const string Script = Find + Load;
+    public const string Script = FindJar + LoadAgent;
 
     /// <summary>Replaces <see cref="Script"/> where the pod downloads a missing jar.</summary>
-    public const string ScriptWithDownload = Find + Download + Load;
+    public const string ScriptWithDownload = FindJar + DownloadJar + LoadAgent;
 
-    private const string Find = """
+    private const string FindJar = """
         agent=''
         for jar in $METRICS_JAR; do if [ -f "$jar" ]; then agent=$jar; fi; done
 
@@ -38,7 +42,7 @@ internal static class JmxExporter
     /// Keeps the jar on the node's first volume (<c>data</c> is that of a ZooKeeper server), so that a restart does not
     /// depend on the download. The checksum is verified at every start. No failure here stops the script.
     /// </summary>
-    private const string Download = $$"""
+    private const string DownloadJar = $$"""
         if [ -z "$agent" ]; then
           exporter_store=${data:-/tmp}
           exporter=${FACTS_STORE:-$exporter_store}/jmx-exporter.jar
@@ -57,7 +61,7 @@ internal static class JmxExporter
 
         """;
 
-    private const string Load = """
+    private const string LoadAgent = """
         if [ -n "$agent" ]; then
           export KAFKA_OPTS="$KAFKA_OPTS -javaagent:$agent=9404:/etc/kafka-config/jmx-exporter.yaml"
         else
@@ -78,17 +82,27 @@ internal static class JmxExporter
         yield return new V1EnvVar { Name = Sha256Variable, Value = download.Sha256 };
     }
 
-    /// <summary>What it tells, and under which names. JSON is YAML, too.</summary>
-    public static string Text(NodeRoleView role) => Text(role.Identity.Cluster.Spec.Metrics, role.IsEnsemble ? JmxRules.ZooKeeper : JmxRules.Kafka);
+    /// <summary>
+    /// Returns the exporter configuration, which selects and names the metrics. A custom configuration is written as
+    /// JSON, which is valid YAML.
+    /// </summary>
+    public static string RenderConfig(NodeRoleView role) =>
+        RenderConfig(role.Identity.Cluster.Spec.Metrics, role.IsZooKeeper ? JmxRules.ZooKeeper : JmxRules.Kafka);
 
-    /// <param name="rules">What is told where the manifest does not say.</param>
-    public static string Text(Metrics? metrics, string rules) => metrics?.JmxExporterConfig is { } own ? Encoding.UTF8.GetString(CanonicalJson.Write(own.Json)) + "\n" : rules;
+    /// <param name="defaultRules">The configuration to use if the manifest has none.</param>
+    public static string RenderConfig(Metrics? metrics, string defaultRules) =>
+        metrics?.JmxExporterConfig is { } customConfig
+            ? Encoding.UTF8.GetString(CanonicalJson.Write(customConfig.Json)) + "\n"
+            : defaultRules;
 
-    /// <summary>By which many a Prometheus finds pods.</summary>
-    public static IEnumerable<KeyValuePair<string, string>> Annotations(Metrics? metrics) => metrics is not { JmxExporter: true } ? [] :
-    [
-        KeyValuePair.Create("prometheus.io/scrape", "true"),
-        KeyValuePair.Create("prometheus.io/port", $"{Port}"),
-        KeyValuePair.Create("prometheus.io/path", "/metrics"),
-    ];
+    /// <summary>Returns the annotations with which many Prometheus installations discover pods.</summary>
+    public static IEnumerable<KeyValuePair<string, string>> Annotations(Metrics? metrics) =>
+        metrics is not { JmxExporter: true }
+            ? []
+            :
+            [
+                KeyValuePair.Create("prometheus.io/scrape", "true"),
+                KeyValuePair.Create("prometheus.io/port", $"{Port}"),
+                KeyValuePair.Create("prometheus.io/path", "/metrics"),
+            ];
 }

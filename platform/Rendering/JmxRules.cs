@@ -1,9 +1,10 @@
 namespace GitOpsKafka.Platform.Rendering;
 
 /// <summary>
-/// What the JMX exporter tells of nodes, beside the Java virtual machine itself: what dashboards and alerts need, and of each topic only its traffic.
-/// With a rule for everything a broker has 12 000 lines. The first rule that fits is used.
-/// Source: https://kafka.apache.org/documentation/#monitoring and https://zookeeper.apache.org/doc/r3.8.4/zookeeperJMX.html.
+/// The default rules of the JMX exporter. In addition to the JVM metrics, they export what dashboards and alerts need,
+/// and only the traffic of each topic. With a catch-all rule, a broker would export 12,000 lines. The first matching
+/// rule applies. Source: https://kafka.apache.org/documentation/#monitoring and
+/// https://zookeeper.apache.org/doc/r3.8.4/zookeeperJMX.html.
 /// </summary>
 internal static class JmxRules
 {
@@ -100,7 +101,10 @@ internal static class JmxRules
 
         """;
 
-    /// <summary>Of workers of Connect: connectors and tasks by state, what tasks copy, and what they could not.</summary>
+    /// <summary>
+    /// The rules for Connect workers: connectors and tasks by state, and the records that tasks copied or failed to
+    /// copy.
+    /// </summary>
     public const string Connect = """
         lowercaseOutputName: true
         lowercaseOutputLabelNames: true

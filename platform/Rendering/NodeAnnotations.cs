@@ -2,15 +2,15 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rendering;
 
-/// <summary>What a node's pod says of itself, so that the reason for a restart can be named.</summary>
+/// <summary>The annotations on a node's pod from which the reason for a restart is derived.</summary>
 public static class NodeAnnotations
 {
-    /// <summary>Kafka version that the node runs.</summary>
-    public const string Version = Marks.Prefix + "version";
+    /// <summary>The Kafka version that the node runs.</summary>
+    public const string Version = MetadataKeys.Prefix + "version";
 
-    /// <summary>Hash of the settings that the node was started with and keeps until it is restarted.</summary>
-    public const string ConfigHash = Marks.Prefix + "config-hash";
+    /// <summary>The hash of the configuration that the node reads only at startup.</summary>
+    public const string ConfigHash = MetadataKeys.Prefix + "config-hash";
 
-    /// <summary>Told to a pod that must restart though nothing of its settings has changed: the reason.</summary>
-    public const string RestartFor = Marks.Prefix + "restart-for";
+    /// <summary>The reason why a pod must restart although its configuration has not changed.</summary>
+    public const string RestartReason = MetadataKeys.Prefix + "restart-for";
 }

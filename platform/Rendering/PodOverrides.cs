@@ -6,65 +6,99 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Rendering;
 
 /// <summary>
-/// Applies a <see cref="PodTemplate"/> to a StatefulSet. Names in <see cref="ReservedInPods"/> are skipped: the rules
+/// Applies a <see cref="PodTemplate"/> to a StatefulSet. Names in <see cref="ReservedPodNames"/> are skipped: the rules
 /// deny them, and a resource that predates a rule must not break its pods.
 /// </summary>
 internal static class PodOverrides
 {
-    public static KubeObject Add(KubeObject statefulSet, PodTemplate? wanted)
+    public static KubeObject Add(KubeObject statefulSet, PodTemplate? podTemplate)
     {
-        if (wanted is null)
+        if (podTemplate is null)
             return statefulSet;
         var json = statefulSet.ToNode();
         var template = json["spec"]!["template"]!.AsObject();
-        Add(template["metadata"]!.AsObject(), "labels", wanted.Labels.Where(label => !ReservedInPods.IsLabel(label.Key)));
-        Add(template["metadata"]!.AsObject(), "annotations", wanted.Annotations.Where(annotation => !ReservedInPods.IsAnnotation(annotation.Key)));
+        Add(
+            template["metadata"]!.AsObject(),
+            "labels",
+            podTemplate.Labels.Where(label => !ReservedPodNames.IsLabel(label.Key))
+        );
+        Add(
+            template["metadata"]!.AsObject(),
+            "annotations",
+            podTemplate.Annotations.Where(annotation => !ReservedPodNames.IsAnnotation(annotation.Key))
+        );
         var pod = template["spec"]!.AsObject();
         // This runs before sidecars are added, because they have their own security contexts.
-        OverrideSecurity(pod, wanted);
-        AddToPod(pod, wanted);
-        AddSpreadConstraints(pod, wanted.TopologySpreadConstraints, json["spec"]!["selector"]!);
+        OverrideSecurity(pod, podTemplate);
+        AddToPod(pod, podTemplate);
+        AddSpreadConstraints(pod, podTemplate.TopologySpreadConstraints, json["spec"]!["selector"]!);
         return KubeObject.Of(statefulSet.Key.Type, json);
     }
 
-    private static void AddToPod(JsonObject pod, PodTemplate wanted)
+    private static void AddToPod(JsonObject pod, PodTemplate podTemplate)
     {
         var kafka = pod["containers"]![0]!.AsObject();
-        Add(kafka, "env", wanted.ExtraEnv.Where(variable => !ReservedInPods.IsVariable(variable.Name)).Select(Node));
-        Add(kafka, "volumeMounts", wanted.ExtraVolumeMounts.Where(mount => mount.Text("mountPath") is { } path && !ReservedInPods.IsPath(path)).Select(Node));
-        Add(pod, "containers", wanted.Sidecars.Where(container => container.Text("name") is { } name && name != ReservedInPods.Container).Select(Node));
-        Add(pod, "volumes", wanted.ExtraVolumes.Where(volume => volume.Text("name") is { } name && !ReservedInPods.IsVolume(name)).Select(Node));
-        Add(pod, "tolerations", wanted.Tolerations.Select(Node));
-        Add(pod, "nodeSelector", wanted.NodeSelector);
-        Add(pod, "imagePullSecrets", wanted.ImagePullSecrets.DistinctBy(secret => secret.Name).Select(Node));
-        if (wanted.ServiceAccountName is not null)
-            pod["serviceAccountName"] = wanted.ServiceAccountName;
-        if (wanted.TerminationGracePeriodSeconds is { } seconds)
+        Add(
+            kafka,
+            "env",
+            podTemplate.ExtraEnv.Where(variable => !ReservedPodNames.IsVariable(variable.Name)).Select(ToJson)
+        );
+        Add(
+            kafka,
+            "volumeMounts",
+            podTemplate
+                .ExtraVolumeMounts.Where(mount =>
+                    mount.GetString("mountPath") is { } path && !ReservedPodNames.IsPath(path)
+                )
+                .Select(ToJson)
+        );
+        Add(
+            pod,
+            "containers",
+            podTemplate
+                .Sidecars.Where(container =>
+                    container.GetString("name") is { } name && name != ReservedPodNames.Container
+                )
+                .Select(ToJson)
+        );
+        Add(
+            pod,
+            "volumes",
+            podTemplate
+                .ExtraVolumes.Where(volume => volume.GetString("name") is { } name && !ReservedPodNames.IsVolume(name))
+                .Select(ToJson)
+        );
+        Add(pod, "tolerations", podTemplate.Tolerations.Select(ToJson));
+        Add(pod, "nodeSelector", podTemplate.NodeSelector);
+        Add(pod, "imagePullSecrets", podTemplate.ImagePullSecrets.DistinctBy(secret => secret.Name).Select(ToJson));
+        if (podTemplate.ServiceAccountName is not null)
+            pod["serviceAccountName"] = podTemplate.ServiceAccountName;
+        if (podTemplate.TerminationGracePeriodSeconds is { } seconds)
             pod["terminationGracePeriodSeconds"] = seconds;
-        if (wanted.PriorityClassName is not null)
-            pod["priorityClassName"] = wanted.PriorityClassName;
-        if (wanted.Affinity is not null)
-            Merge(pod["affinity"]!.AsObject(), Node(wanted.Affinity)!.AsObject());
+        if (podTemplate.PriorityClassName is not null)
+            pod["priorityClassName"] = podTemplate.PriorityClassName;
+        if (podTemplate.Affinity is not null)
+            Merge(pod["affinity"]!.AsObject(), ToJson(podTemplate.Affinity)!.AsObject());
     }
 
-    private static void OverrideSecurity(JsonObject pod, PodTemplate wanted)
+    private static void OverrideSecurity(JsonObject pod, PodTemplate podTemplate)
     {
         var context = pod["securityContext"]!.AsObject();
-        if (wanted.ArbitraryUserId is true)
+        if (podTemplate.ArbitraryUserId is true)
         {
             context.Remove("runAsUser");
             context.Remove("runAsGroup");
             context.Remove("fsGroup");
         }
 
-        if (wanted.SecurityContext is not null)
-            Override(context, Node(wanted.SecurityContext)!.AsObject());
-        if (wanted.ContainerSecurityContext is null)
+        if (podTemplate.SecurityContext is not null)
+            Override(context, ToJson(podTemplate.SecurityContext)!.AsObject());
+        if (podTemplate.ContainerSecurityContext is null)
             return;
         foreach (var container in pod["containers"]!.AsArray().Concat(pod["initContainers"]?.AsArray() ?? []))
         {
             var defaults = container!["securityContext"] ??= new JsonObject();
-            Override(defaults.AsObject(), Node(wanted.ContainerSecurityContext)!.AsObject());
+            Override(defaults.AsObject(), ToJson(podTemplate.ContainerSecurityContext)!.AsObject());
         }
     }
 
@@ -81,12 +115,18 @@ internal static class PodOverrides
     }
 
     /// <summary>A constraint without a selector would match no pods, so it gets the StatefulSet's selector.</summary>
-    private static void AddSpreadConstraints(JsonObject pod, IReadOnlyList<FreeObject> constraints, JsonNode selector)
+    private static void AddSpreadConstraints(
+        JsonObject pod,
+        IReadOnlyList<FreeFormObject> constraints,
+        JsonNode selector
+    )
     {
         const string Field = "topologySpreadConstraints";
-        var keys = constraints.Select(constraint => constraint.Text("topologyKey")).ToHashSet(StringComparer.Ordinal);
-        pod[Field]?.AsArray().RemoveAll(ours => keys.Contains(ours!["topologyKey"]!.GetValue<string>()));
-        var added = constraints.Select(constraint => Node(constraint)!).ToList();
+        var keys = constraints
+            .Select(constraint => constraint.GetString("topologyKey"))
+            .ToHashSet(StringComparer.Ordinal);
+        pod[Field]?.AsArray().RemoveAll(existing => keys.Contains(existing!["topologyKey"]!.GetValue<string>()));
+        var added = constraints.Select(constraint => ToJson(constraint)!).ToList();
         foreach (var constraint in added)
             constraint["labelSelector"] ??= selector.DeepClone();
         Add(pod, Field, added);
@@ -104,19 +144,21 @@ internal static class PodOverrides
             (owner[field] ??= new JsonArray()).AsArray().Add(item);
     }
 
-    /// <summary>Objects field by field, lists one after the other; where neither can be, ours stays.</summary>
-    private static void Merge(JsonObject ours, JsonObject theirs)
+    /// <summary>
+    /// Merges objects field by field and concatenates lists. In any other conflict, the rendered value wins.
+    /// </summary>
+    private static void Merge(JsonObject defaults, JsonObject overrides)
     {
-        foreach (var (name, value) in theirs)
+        foreach (var (name, value) in overrides)
         {
-            if (ours[name] is JsonObject below && value is JsonObject other)
-                Merge(below, other);
-            else if (ours[name] is JsonArray && value is JsonArray more)
-                Add(ours, name, more.Select(item => item?.DeepClone()));
+            if (defaults[name] is JsonObject inner && value is JsonObject innerOverrides)
+                Merge(inner, innerOverrides);
+            else if (defaults[name] is JsonArray && value is JsonArray extraItems)
+                Add(defaults, name, extraItems.Select(item => item?.DeepClone()));
             else
-                ours[name] ??= value?.DeepClone();
+                defaults[name] ??= value?.DeepClone();
         }
     }
 
-    private static JsonNode? Node<T>(T value) => JsonSerializer.SerializeToNode(value, ResourceJson.Options);
+    private static JsonNode? ToJson<T>(T value) => JsonSerializer.SerializeToNode(value, ResourceJson.Options);
 }

@@ -3,28 +3,32 @@ using k8s.Models;
 namespace GitOpsKafka.Platform.Rendering;
 
 /// <summary>
-/// What our pods may do: the restricted pod security standard. Source: https://kubernetes.io/docs/concepts/security/pod-security-standards/.
+/// The security contexts of the rendered pods, which meet the restricted Pod Security Standard. Source:
+/// https://kubernetes.io/docs/concepts/security/pod-security-standards/.
 /// </summary>
 internal static class PodSecurity
 {
-    /// <summary>User and group of Apache Kafka's image; other images run as the same.</summary>
-    private const long KafkaUser = 1000;
+    /// <summary>The user and group ID of the Apache Kafka image. Other images run with the same ID.</summary>
+    private const long KafkaUserId = 1000;
 
-    public static V1PodSecurityContext OfPod() => new()
-    {
-        RunAsNonRoot = true,
-        RunAsUser = KafkaUser,
-        RunAsGroup = KafkaUser,
-        FsGroup = KafkaUser,
-        // Else the kubelet visits every file of a volume at each start, which takes minutes where there are many.
-        FsGroupChangePolicy = "OnRootMismatch",
-        SeccompProfile = new V1SeccompProfile { Type = "RuntimeDefault" },
-    };
+    public static V1PodSecurityContext PodContext() =>
+        new()
+        {
+            RunAsNonRoot = true,
+            RunAsUser = KafkaUserId,
+            RunAsGroup = KafkaUserId,
+            FsGroup = KafkaUserId,
+            // Otherwise the kubelet visits every file of a volume at each start, which takes minutes for a volume with
+            // many files.
+            FsGroupChangePolicy = "OnRootMismatch",
+            SeccompProfile = new V1SeccompProfile { Type = "RuntimeDefault" },
+        };
 
-    public static V1SecurityContext OfContainer() => new()
-    {
-        AllowPrivilegeEscalation = false,
-        ReadOnlyRootFilesystem = true,
-        Capabilities = new V1Capabilities { Drop = ["ALL"] },
-    };
+    public static V1SecurityContext ContainerContext() =>
+        new()
+        {
+            AllowPrivilegeEscalation = false,
+            ReadOnlyRootFilesystem = true,
+            Capabilities = new V1Capabilities { Drop = ["ALL"] },
+        };
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 
 namespace GitOpsKafka.Platform.Rendering;
 
@@ -11,13 +12,16 @@ internal static class PropertiesTemplate
 {
     /// <param name="placeholders">The placeholders that the start script replaces in this file.</param>
     /// <param name="templates">The keys whose values may contain real placeholders.</param>
-    public static string Text(
-        IEnumerable<KeyValuePair<string, string>> settings, string[] placeholders, params string[] templates)
+    public static string Render(
+        IEnumerable<KeyValuePair<string, string>> settings,
+        string[] placeholders,
+        params string[] templates
+    )
     {
         var text = new StringBuilder(ServerProperties.Header);
         foreach (var (key, value) in settings.OrderBy(pair => pair.Key, StringComparer.Ordinal))
         {
-            var name = Literal(ServerProperties.Name(key), placeholders);
+            var name = Literal(ServerProperties.EscapeKey(key), placeholders);
             var content = ServerProperties.Escape(value);
             if (!templates.Contains(key, StringComparer.Ordinal))
                 content = Literal(content, placeholders);

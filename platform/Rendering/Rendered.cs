@@ -4,8 +4,9 @@ using k8s;
 
 namespace GitOpsKafka.Platform.Rendering;
 
-/// <summary>A typed Kubernetes model → the JSON that is applied.</summary>
+/// <summary>Converts a typed Kubernetes model to the JSON object that is applied.</summary>
 internal static class Rendered
 {
-    public static KubeObject Object<T>(ResourceType type, T model) => KubeObject.Of(type, JsonSerializer.Deserialize<JsonElement>(KubernetesJson.Serialize(model)));
+    public static KubeObject Object<T>(ResourceType type, T model) =>
+        KubeObject.Of(type, JsonSerializer.Deserialize<JsonElement>(KubernetesJson.Serialize(model)));
 }

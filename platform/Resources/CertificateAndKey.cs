@@ -3,10 +3,18 @@ using System.ComponentModel.DataAnnotations;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>A certificate and its private key in a Secret, by default as in one of type <c>kubernetes.io/tls</c>. Immutable.</summary>
+/// <summary>
+/// References a certificate and its private key in a Secret. The default keys are those of a <c>kubernetes.io/tls</c>
+/// Secret. Immutable.
+/// </summary>
 public record CertificateAndKey
 {
-    [Required, MinLength(1), MaxLength(NamePatterns.SubdomainLength), RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)]
+    [
+        Required,
+        MinLength(1),
+        MaxLength(NamePatterns.MaxSubdomainLength),
+        RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
+    ]
     [Description("Name of the Secret, in the same namespace.")]
     public string SecretName { get; init; } = "";
 

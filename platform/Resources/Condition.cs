@@ -4,15 +4,18 @@ using System.ComponentModel.DataAnnotations;
 namespace GitOpsKafka.Platform.Resources;
 
 /// <summary>
-/// One status condition: <c>Ready</c>, <c>Reconciling</c>, <c>Stalled</c>, which kstatus reads, <c>Blocked</c>, or what a health check found. Immutable.
-/// Source: https://github.com/kubernetes-sigs/cli-utils/blob/master/pkg/kstatus/README.md.
+/// A status condition: one of the kstatus conditions <c>Ready</c>, <c>Reconciling</c> and <c>Stalled</c>, the condition
+/// <c>Blocked</c> or <c>RetryPending</c>, or the result of a health check. Immutable. Source:
+/// https://github.com/kubernetes-sigs/cli-utils/blob/master/pkg/kstatus/README.md.
 /// </summary>
 public sealed record Condition
 {
     [ListKey, Required]
-    [Description("Condition type: Ready, Reconciling, Stalled, Blocked (a change is not allowed) or RetryPending (a "
-        + "failed change is waiting to be retried). "
-        + "A KafkaCluster also reports PartitionsHealthy, QuorumHealthy, DiskHealthy and CertificatesHealthy.")]
+    [Description(
+        "Condition type: Ready, Reconciling, Stalled, Blocked (a change is not allowed) or RetryPending (a "
+            + "failed change is waiting to be retried). "
+            + "A KafkaCluster also reports PartitionsHealthy, QuorumHealthy, DiskHealthy and CertificatesHealthy."
+    )]
     public required string Type { get; init; }
 
     [Required, AllowedValues("True", "False", "Unknown")]

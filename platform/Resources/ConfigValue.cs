@@ -4,8 +4,8 @@ using System.Text.Json.Serialization;
 namespace GitOpsKafka.Platform.Resources;
 
 /// <summary>
-/// A Kafka setting as text. YAML authors may write <c>3</c>, <c>true</c> or <c>"3"</c>; all mean the same to Kafka,
-/// so they are equal here. Immutable.
+/// A Kafka configuration value as text. A manifest may contain a number, a boolean or a string. Kafka does not
+/// distinguish <c>3</c> from <c>"3"</c>, so they are equal here. Immutable.
 /// </summary>
 [JsonConverter(typeof(Converter))]
 public sealed record ConfigValue(string Text)
@@ -14,15 +14,21 @@ public sealed record ConfigValue(string Text)
 
     internal sealed class Converter : JsonConverter<ConfigValue>
     {
-        public override ConfigValue Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => reader.TokenType switch
-        {
-            JsonTokenType.String => new ConfigValue(reader.GetString()!),
-            JsonTokenType.True => new ConfigValue("true"),
-            JsonTokenType.False => new ConfigValue("false"),
-            JsonTokenType.Number => new ConfigValue(JsonElement.ParseValue(ref reader).GetRawText()),
-            _ => throw new JsonException("a setting must be a string, number or boolean"),
-        };
+        public override ConfigValue Read(
+            ref Utf8JsonReader reader,
+            Type typeToConvert,
+            JsonSerializerOptions options
+        ) =>
+            reader.TokenType switch
+            {
+                JsonTokenType.String => new ConfigValue(reader.GetString()!),
+                JsonTokenType.True => new ConfigValue("true"),
+                JsonTokenType.False => new ConfigValue("false"),
+                JsonTokenType.Number => new ConfigValue(JsonElement.ParseValue(ref reader).GetRawText()),
+                _ => throw new JsonException("a configuration value must be a string, number or boolean"),
+            };
 
-        public override void Write(Utf8JsonWriter writer, ConfigValue value, JsonSerializerOptions options) => writer.WriteStringValue(value.Text);
+        public override void Write(Utf8JsonWriter writer, ConfigValue value, JsonSerializerOptions options) =>
+            writer.WriteStringValue(value.Text);
     }
 }

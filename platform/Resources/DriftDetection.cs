@@ -14,8 +14,10 @@ public sealed record DriftDetection
 public sealed record DriftIgnoreRule
 {
     [Required, MinLength(1), MaxLength(32)]
-    [Description("Field paths as drift events print them, such as spec.template.spec.containers[name=kafka].resources. "
-        + "A * at the end of a key in brackets matches any text. The fields are set on creation and never updated.")]
+    [Description(
+        "Field paths as drift events print them, such as spec.template.spec.containers[name=kafka].resources. "
+            + "A * at the end of a key in brackets matches any text. The fields are set on creation and never updated."
+    )]
     public IReadOnlyList<string> Paths { get; init; } = [];
 
     [Description("The objects that the rule applies to. Defaults to all generated objects.")]
@@ -26,7 +28,14 @@ public sealed record DriftIgnoreRule
 public sealed record DriftIgnoreTarget
 {
     [AllowedValues(
-        "StatefulSet", "Service", "Ingress", "ConfigMap", "ServiceAccount", "NetworkPolicy", "PodDisruptionBudget")]
+        "StatefulSet",
+        "Service",
+        "Ingress",
+        "ConfigMap",
+        "ServiceAccount",
+        "NetworkPolicy",
+        "PodDisruptionBudget"
+    )]
     [Description("Kind of the objects. Defaults to all kinds.")]
     public string? Kind { get; init; }
 

@@ -3,10 +3,10 @@ using System.ComponentModel.DataAnnotations;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>Where pods download the JMX exporter if their image does not contain it. Immutable.</summary>
+/// <summary>Configures where pods download the JMX exporter if their image does not contain it. Immutable.</summary>
 public sealed record ExporterDownload
 {
-    /// <summary>A release from the project's own download page.</summary>
+    /// <summary>The URL of an official release of the JMX exporter.</summary>
     public const string DefaultUrl =
         "https://github.com/prometheus/jmx_exporter/releases/download/1.6.0/jmx_prometheus_javaagent-1.6.0.jar";
 
@@ -17,7 +17,8 @@ public sealed record ExporterDownload
     [DefaultValue(DefaultUrl), MaxLength(2048)]
     [RegularExpression(
         "^https?://[A-Za-z0-9.:-]+/[A-Za-z0-9._~%+/-]+$",
-        ErrorMessage = "must be an http or https URL without credentials or a query")]
+        ErrorMessage = "must be an http or https URL without credentials or a query"
+    )]
     [Description("URL of the exporter's jar, for example on your own mirror.")]
     public string Url { get; init; } = DefaultUrl;
 

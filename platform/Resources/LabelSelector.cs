@@ -4,8 +4,8 @@ using System.ComponentModel.DataAnnotations;
 namespace GitOpsKafka.Platform.Resources;
 
 /// <summary>
-/// Selects objects by their labels, written as everywhere in Kubernetes; an empty one selects all. Immutable.
-/// Source: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors.
+/// A standard Kubernetes label selector. An empty selector matches all objects. Immutable. Source:
+/// https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors.
 /// </summary>
 public sealed record LabelSelector
 {

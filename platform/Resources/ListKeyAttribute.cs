@@ -1,8 +1,9 @@
 namespace GitOpsKafka.Platform.Resources;
 
 /// <summary>
-/// Marks the property that names an entry of a list. No two entries may share it, and the API server merges such lists entry
-/// by entry. Source: https://kubernetes.io/docs/reference/using-api/server-side-apply/#merge-strategy.
+/// Identifies the property that is the key of a list entry. Its value must be unique in the list, and the API server
+/// merges the list entry by entry. Source:
+/// https://kubernetes.io/docs/reference/using-api/server-side-apply/#merge-strategy.
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class ListKeyAttribute : Attribute;

@@ -2,14 +2,14 @@ using System.Text.Json.Serialization;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>How clients prove who they are.</summary>
+/// <summary>The mechanism with which clients authenticate.</summary>
 public enum ListenerAuthenticationType
 {
-    /// <summary>A certificate of the clients CA; its common name is the principal.</summary>
+    /// <summary>A client certificate that the clients CA issued. Its common name is the principal.</summary>
     [JsonStringEnumMemberName("mtls")]
     Mtls,
 
-    /// <summary>User and password, of which only a salted hash is stored and sent (RFC 5802).</summary>
+    /// <summary>A user name and password. Only a salted hash of the password is stored and sent (RFC 5802).</summary>
     [JsonStringEnumMemberName("scram-sha-512")]
     ScramSha512,
 }

@@ -3,25 +3,37 @@ using System.ComponentModel.DataAnnotations;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>What nodes tell of themselves for Prometheus. Immutable. Source: https://prometheus.github.io/jmx_exporter/.</summary>
+/// <summary>
+/// Configures the Prometheus metrics that pods expose. Immutable. Source: https://prometheus.github.io/jmx_exporter/.
+/// </summary>
 public sealed record Metrics
 {
     public const string DefaultJar = "/opt/kafka/libs/jmx_prometheus_javaagent-*.jar";
 
     [DefaultValue(false)]
-    [Description("If true, each pod runs the Prometheus JMX exporter as a Java agent and serves "
-        + "/metrics on port 9404.")]
+    [Description(
+        "If true, each pod runs the Prometheus JMX exporter as a Java agent and serves " + "/metrics on port 9404."
+    )]
     public bool JmxExporter { get; init; }
 
-    [DefaultValue(DefaultJar), MinLength(1), MaxLength(256), RegularExpression("^/[A-Za-z0-9._*/-]+$", ErrorMessage = "must be an absolute path")]
-    [Description("Path of the exporter JAR in the image, with * as a wildcard. "
-        + "If the path is not the default, the JAR is downloaded only if jmxExporterDownload is set.")]
+    [
+        DefaultValue(DefaultJar),
+        MinLength(1),
+        MaxLength(256),
+        RegularExpression("^/[A-Za-z0-9._*/-]+$", ErrorMessage = "must be an absolute path")
+    ]
+    [Description(
+        "Path of the exporter JAR in the image, with * as a wildcard. "
+            + "If the path is not the default, the JAR is downloaded only if jmxExporterDownload is set."
+    )]
     public string JmxExporterJar { get; init; } = DefaultJar;
 
-    [Description("Location from which a pod downloads the exporter if its image does not contain it. "
-        + "Defaults to the exporter's GitHub release. If the download fails, the pod starts without metrics.")]
+    [Description(
+        "Location from which a pod downloads the exporter if its image does not contain it. "
+            + "Defaults to the exporter's GitHub release. If the download fails, the pod starts without metrics."
+    )]
     public ExporterDownload? JmxExporterDownload { get; init; }
 
     [Description("Exporter configuration, including its rules. Replaces the built-in configuration.")]
-    public FreeObject? JmxExporterConfig { get; init; }
+    public FreeFormObject? JmxExporterConfig { get; init; }
 }

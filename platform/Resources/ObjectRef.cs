@@ -3,10 +3,16 @@ using System.ComponentModel.DataAnnotations;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>Names another object of the same namespace; its kind follows from the field. Immutable.</summary>
+/// <summary>References an object in the same namespace. The referencing field determines its kind. Immutable.</summary>
 public sealed record ObjectRef
 {
-    [ListKey, Required, MinLength(1), MaxLength(NamePatterns.SubdomainLength), RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)]
+    [
+        ListKey,
+        Required,
+        MinLength(1),
+        MaxLength(NamePatterns.MaxSubdomainLength),
+        RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
+    ]
     [Description("Name of the object, in the same namespace.")]
     public string Name { get; init; } = "";
 }

@@ -3,7 +3,10 @@ using System.ComponentModel.DataAnnotations;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>What is added to the pods of a role. What the product itself sets stays as it is; see <see cref="ReservedInPods"/>. Immutable.</summary>
+/// <summary>
+/// Customizes the pods of a role. It cannot override the values that GitOpsKafka manages (see
+/// <see cref="ReservedPodNames"/>). Immutable.
+/// </summary>
 public sealed record PodTemplate
 {
     [MaxLength(64), Description("Additional labels for the pods.")]
@@ -18,59 +21,73 @@ public sealed record PodTemplate
     [MaxLength(64), Description("Taints of Kubernetes nodes that the pods tolerate.")]
     public IReadOnlyList<Toleration> Tolerations { get; init; } = [];
 
-    [Description("Affinity rules, as in a pod spec. "
-        + "They are added to the default preferred anti-affinity, which spreads the pods of a role across hosts.")]
-    public FreeObject? Affinity { get; init; }
+    [Description(
+        "Affinity rules, as in a pod spec. "
+            + "They are added to the default preferred anti-affinity, which spreads the pods of a role across hosts."
+    )]
+    public FreeFormObject? Affinity { get; init; }
 
     [MaxLength(253), Description("Priority class of the pods.")]
     public string? PriorityClassName { get; init; }
 
     [MaxLength(16)]
-    [Description("Topology spread constraints, as in a pod spec. A constraint without labelSelector selects these "
-        + "pods. A constraint on the rack's topology key replaces the default constraint.")]
-    public IReadOnlyList<FreeObject> TopologySpreadConstraints { get; init; } = [];
+    [Description(
+        "Topology spread constraints, as in a pod spec. A constraint without labelSelector selects these "
+            + "pods. A constraint on the rack's topology key replaces the default constraint."
+    )]
+    public IReadOnlyList<FreeFormObject> TopologySpreadConstraints { get; init; } = [];
 
     [MaxLength(16), Description("Secrets with the credentials for pulling the images.")]
     public IReadOnlyList<ObjectRef> ImagePullSecrets { get; init; } = [];
 
-    [MinLength(1), MaxLength(NamePatterns.SubdomainLength)]
+    [MinLength(1), MaxLength(NamePatterns.MaxSubdomainLength)]
     [RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)]
     [Description("An existing ServiceAccount for the pods, instead of the default one. Its token is not mounted.")]
     public string? ServiceAccountName { get; init; }
 
     [Range(1, 86_400)]
-    [Description("Time in seconds that a pod has to shut down, from 1 to 86400. "
-        + "Defaults to 600 for Kafka and ZooKeeper, at least 60 for Kafka Connect, and 30 for Karapace.")]
+    [Description(
+        "Time in seconds that a pod has to shut down, from 1 to 86400. "
+            + "Defaults to 600 for Kafka and ZooKeeper, at least 60 for Kafka Connect, and 30 for Karapace."
+    )]
     public int? TerminationGracePeriodSeconds { get; init; }
 
     [Description("Security context of the pod, merged into the defaults field by field.")]
-    public FreeObject? SecurityContext { get; init; }
+    public FreeFormObject? SecurityContext { get; init; }
 
     [Description("Security context of all containers except sidecars, merged into the defaults field by field.")]
-    public FreeObject? ContainerSecurityContext { get; init; }
+    public FreeFormObject? ContainerSecurityContext { get; init; }
 
-    [Description("Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. "
-        + "Set it to true for OpenShift's restricted-v2 SCC.")]
+    [Description(
+        "Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. "
+            + "Set it to true for OpenShift's restricted-v2 SCC."
+    )]
     public bool? ArbitraryUserId { get; init; }
 
     [MaxLength(64)]
-    [Description("Additional environment variables of the main container. As in a pod, $(NAME) refers to another "
-        + "variable and $$ stands for one dollar sign.")]
+    [Description(
+        "Additional environment variables of the main container. As in a pod, $(NAME) refers to another "
+            + "variable and $$ stands for one dollar sign."
+    )]
     public IReadOnlyList<EnvironmentVariable> ExtraEnv { get; init; } = [];
 
     [MaxLength(16)]
-    [Description("Sidecar containers, as in a pod spec. "
-        + "The generated NetworkPolicy allows all traffic to their ports.")]
-    public IReadOnlyList<FreeObject> Sidecars { get; init; } = [];
+    [Description(
+        "Sidecar containers, as in a pod spec. " + "The generated NetworkPolicy allows all traffic to their ports."
+    )]
+    public IReadOnlyList<FreeFormObject> Sidecars { get; init; } = [];
 
     [MaxLength(32), Description("Additional volumes for sidecars and extraVolumeMounts, as in a pod spec.")]
-    public IReadOnlyList<FreeObject> ExtraVolumes { get; init; } = [];
+    public IReadOnlyList<FreeFormObject> ExtraVolumes { get; init; } = [];
 
     [MaxLength(32), Description("Mounts of extraVolumes in the main container, as in a pod spec.")]
-    public IReadOnlyList<FreeObject> ExtraVolumeMounts { get; init; } = [];
+    public IReadOnlyList<FreeFormObject> ExtraVolumeMounts { get; init; } = [];
 }
 
-/// <summary>Source: https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/.</summary>
+/// <summary>
+/// A toleration, as in a pod spec. Source:
+/// https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/.
+/// </summary>
 public sealed record Toleration
 {
     [MaxLength(317)]
@@ -87,8 +104,9 @@ public sealed record Toleration
     [Description("Taint effect to match: NoSchedule, PreferNoSchedule or NoExecute. Defaults to all effects.")]
     public string? Effect { get; init; }
 
-    [Description("Time in seconds that the pod tolerates a NoExecute taint before it is evicted. "
-        + "Unlimited by default.")]
+    [Description(
+        "Time in seconds that the pod tolerates a NoExecute taint before it is evicted. " + "Unlimited by default."
+    )]
     public long? TolerationSeconds { get; init; }
 }
 
@@ -101,5 +119,5 @@ public sealed record EnvironmentVariable
     public string? Value { get; init; }
 
     [Description("Source of the value, as in a pod spec: configMapKeyRef, secretKeyRef, fieldRef or resourceFieldRef.")]
-    public FreeObject? ValueFrom { get; init; }
+    public FreeFormObject? ValueFrom { get; init; }
 }

@@ -6,9 +6,9 @@ using System.Text.Json.Serialization;
 namespace GitOpsKafka.Platform.Resources;
 
 /// <summary>
-/// A Kubernetes quantity such as <c>100Gi</c>, <c>500m</c> or <c>1e3</c>. Equal when the amounts are equal, however written:
-/// <c>1Gi</c> = <c>1024Mi</c>. Keeps the text as written. Immutable.
-/// Source: https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/.
+/// A Kubernetes quantity such as <c>100Gi</c>, <c>500m</c> or <c>1e3</c>. It keeps its original text, but equality
+/// compares the amounts, so <c>1Gi</c> equals <c>1024Mi</c>. Immutable. Source:
+/// https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/.
 /// </summary>
 [JsonConverter(typeof(Converter))]
 public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
@@ -39,7 +39,7 @@ public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
 
     public static Quantity Zero { get; } = new(0, "0");
 
-    /// <summary>The amount in base units: cores, bytes.</summary>
+    /// <summary>The amount in base units, such as cores or bytes.</summary>
     public decimal Value { get; }
 
     public static bool TryParse(string? text, [NotNullWhen(true)] out Quantity? quantity)
@@ -47,10 +47,19 @@ public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
         quantity = null;
         if (string.IsNullOrEmpty(text) || text.Length > 64)
             return false;
-        var digits = text.AsSpan().IndexOfAnyExceptInRange('0', '9') is var end && end < 0 ? text.Length : NumberLength(text);
+        var digits =
+            text.AsSpan().IndexOfAnyExceptInRange('0', '9') is var end && end < 0 ? text.Length : NumberLength(text);
         var suffix = text[digits..];
-        var scale = Suffixes.TryGetValue(suffix, out var known) ? known : Exponent(suffix);
-        if (scale is not { } factor || !decimal.TryParse(text.AsSpan(0, digits), NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number))
+        var scale = Suffixes.TryGetValue(suffix, out var suffixFactor) ? suffixFactor : ParseExponent(suffix);
+        if (
+            scale is not { } factor
+            || !decimal.TryParse(
+                text.AsSpan(0, digits),
+                NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint,
+                CultureInfo.InvariantCulture,
+                out var number
+            )
+        )
             return false;
         try
         {
@@ -63,8 +72,12 @@ public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
         }
     }
 
-    /// <exception cref="FormatException">The text is no quantity.</exception>
-    public static Quantity Parse(string text) => TryParse(text, out var quantity) ? quantity : throw new FormatException($"\"{text}\" is no quantity such as 500m or 100Gi");
+    /// <summary>Parses a quantity.</summary>
+    /// <exception cref="FormatException">The text is not a valid quantity.</exception>
+    public static Quantity Parse(string text) =>
+        TryParse(text, out var quantity)
+            ? quantity
+            : throw new FormatException($"\"{text}\" is not a quantity such as 500m or 100Gi");
 
     public bool Equals(Quantity? other) => other is not null && Value == other.Value;
 
@@ -76,7 +89,8 @@ public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
 
     public override string ToString() => _text;
 
-    public static bool operator ==(Quantity? left, Quantity? right) => left is null ? right is null : left.Equals(right);
+    public static bool operator ==(Quantity? left, Quantity? right) =>
+        left is null ? right is null : left.Equals(right);
 
     public static bool operator !=(Quantity? left, Quantity? right) => !(left == right);
 
@@ -96,8 +110,11 @@ public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
         return length;
     }
 
-    private static decimal? Exponent(string suffix) =>
-        suffix.Length > 1 && suffix[0] is 'e' or 'E' && int.TryParse(suffix.AsSpan(1), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var power) && Math.Abs(power) <= 24
+    private static decimal? ParseExponent(string suffix) =>
+        suffix.Length > 1
+        && suffix[0] is 'e' or 'E'
+        && int.TryParse(suffix.AsSpan(1), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var power)
+        && Math.Abs(power) <= 24
             ? (decimal)Math.Pow(10, power)
             : null;
 
@@ -105,10 +122,16 @@ public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
     {
         public override Quantity Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
         {
-            var text = reader.TokenType == JsonTokenType.String ? reader.GetString()! : JsonElement.ParseValue(ref reader).GetRawText();
-            return TryParse(text, out var quantity) ? quantity : throw new JsonException($"\"{text}\" is no quantity such as 500m or 100Gi");
+            var text =
+                reader.TokenType == JsonTokenType.String
+                    ? reader.GetString()!
+                    : JsonElement.ParseValue(ref reader).GetRawText();
+            return TryParse(text, out var quantity)
+                ? quantity
+                : throw new JsonException($"\"{text}\" is not a quantity such as 500m or 100Gi");
         }
 
-        public override void Write(Utf8JsonWriter writer, Quantity value, JsonSerializerOptions options) => writer.WriteStringValue(value._text);
+        public override void Write(Utf8JsonWriter writer, Quantity value, JsonSerializerOptions options) =>
+            writer.WriteStringValue(value._text);
     }
 }

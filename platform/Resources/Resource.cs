@@ -1,6 +1,8 @@
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>A managed resource of group <c>gitopskafka.io</c>, as typed values. Derived types are the kinds. Immutable.</summary>
+/// <summary>
+/// The typed form of a resource in the API group <c>gitopskafka.io</c>. Each derived type is one kind. Immutable.
+/// </summary>
 public abstract record Resource
 {
     public string ApiVersion { get; init; } = ResourceKinds.ApiVersion;

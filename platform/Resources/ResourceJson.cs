@@ -3,39 +3,50 @@ using System.Text.Json.Serialization;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>How resources are written as JSON: camelCase names, enums by name, nothing written for null. Thread-safe.</summary>
+/// <summary>
+/// Serializes resources as JSON, with camelCase property names, enums as strings and null values omitted. Thread-safe.
+/// </summary>
 public static class ResourceJson
 {
-    public static JsonSerializerOptions Options { get; } = Create();
+    public static JsonSerializerOptions Options { get; } = CreateOptions();
 
-    /// <summary>For rules: null in a field that has no null would reach those that rely on it.</summary>
-    public static JsonSerializerOptions WithoutNulls { get; } = CreateWithoutNulls();
+    /// <summary>
+    /// Options that reject null in a non-nullable field, because the rules rely on such fields not being null.
+    /// </summary>
+    public static JsonSerializerOptions NonNullableOptions { get; } = CreateNonNullableOptions();
 
-    /// <exception cref="JsonException">A value does not fit its type; manifests are checked against the schema before.</exception>
-    public static Resource Read(ResourceKind kind, JsonElement json) => (Resource)json.Deserialize(kind.ClrType, Options)!;
+    /// <summary>Deserializes a resource that has already been validated against the schema.</summary>
+    /// <exception cref="JsonException">A value does not match its type.</exception>
+    public static Resource Read(ResourceKind kind, JsonElement json) =>
+        (Resource)json.Deserialize(kind.ClrType, Options)!;
 
     public static T Read<T>(JsonElement json)
         where T : Resource => json.Deserialize<T>(Options)!;
 
-    /// <summary>For rules, which also judge what is at odds with the schema.</summary>
-    /// <param name="misfit">Path of the value that does not fit its type, <c>$.spec.partitions</c>; empty when all fit.</param>
-    /// <returns>Null when a value does not fit its type.</returns>
-    public static Resource? TryRead(ResourceKind kind, JsonElement json, out string misfit)
+    /// <summary>Deserializes a resource for the rules, which also validate resources that violate the schema.</summary>
+    /// <param name="invalidPath">
+    /// The path of the value that does not match its type, such as <c>$.spec.partitions</c>. Empty on success.
+    /// </param>
+    /// <returns>Null if a value does not match its type.</returns>
+    public static Resource? TryRead(ResourceKind kind, JsonElement json, out string invalidPath)
     {
-        misfit = "";
+        invalidPath = "";
         try
         {
-            return (Resource?)json.Deserialize(kind.ClrType, WithoutNulls);
+            return (Resource?)json.Deserialize(kind.ClrType, NonNullableOptions);
         }
         catch (JsonException exception)
         {
-            misfit = exception.Path ?? "";
+            invalidPath = exception.Path ?? "";
             return null;
         }
     }
 
-    /// <summary>For what is stored: the schema may have become stricter since, and no schema knows all that a value must be.</summary>
-    /// <returns>Null when a value does not fit its type.</returns>
+    /// <summary>
+    /// Deserializes a live resource. This can fail, because the schema may have become stricter since the resource was
+    /// stored, and a schema cannot express every constraint on a value.
+    /// </summary>
+    /// <returns>Null if a value does not match its type.</returns>
     public static T? TryRead<T>(JsonElement json)
         where T : Resource
     {
@@ -49,7 +60,7 @@ public static class ResourceJson
         }
     }
 
-    private static JsonSerializerOptions Create()
+    private static JsonSerializerOptions CreateOptions()
     {
         var options = new JsonSerializerOptions(JsonSerializerDefaults.Web)
         {
@@ -62,7 +73,7 @@ public static class ResourceJson
         return options;
     }
 
-    private static JsonSerializerOptions CreateWithoutNulls()
+    private static JsonSerializerOptions CreateNonNullableOptions()
     {
         var options = new JsonSerializerOptions(Options) { RespectNullableAnnotations = true };
         options.MakeReadOnly(populateMissingResolver: true);

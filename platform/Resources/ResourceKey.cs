@@ -3,12 +3,13 @@ using System.Diagnostics.CodeAnalysis;
 namespace GitOpsKafka.Platform.Resources;
 
 /// <summary>
-/// Names one managed resource: <c>Kind/namespace/name</c>. It is the record key of every event about the resource,
-/// so all events of one resource stay in one partition, in order. Ordered by kind, namespace, name (ordinal). Immutable.
+/// Identifies a managed resource as <c>Kind/namespace/name</c>. It is the record key of every event about the resource,
+/// so those events stay in order in one partition. Keys are ordered by kind, namespace and name (ordinal). Immutable.
 /// </summary>
 public sealed record ResourceKey : IComparable<ResourceKey>
 {
-    private ResourceKey(string kind, string @namespace, string name) => (Kind, Namespace, Name) = (kind, @namespace, name);
+    private ResourceKey(string kind, string @namespace, string name) =>
+        (Kind, Namespace, Name) = (kind, @namespace, name);
 
     public string Kind { get; }
 
@@ -16,25 +17,35 @@ public sealed record ResourceKey : IComparable<ResourceKey>
 
     public string Name { get; }
 
-    /// <exception cref="FormatException">A part is empty or holds a slash.</exception>
+    /// <summary>Creates a key from its parts.</summary>
+    /// <exception cref="FormatException">A part is empty or contains a slash.</exception>
     public static ResourceKey Of(string kind, string @namespace, string name) =>
-        TryOf(kind, @namespace, name) ?? throw new FormatException($"\"{kind}/{@namespace}/{name}\" is no resource key: Kind/namespace/name, no part empty or with a slash");
+        TryOf(kind, @namespace, name)
+        ?? throw new FormatException(
+            $"\"{kind}/{@namespace}/{name}\" is not a valid resource key: "
+                + "the kind, namespace and name must not be empty or contain a slash"
+        );
 
-    /// <summary>For names that nobody has checked yet.</summary>
-    /// <returns>Null when a part is empty or holds a slash.</returns>
+    /// <summary>Creates a key from parts that have not been validated.</summary>
+    /// <returns>Null if a part is empty or contains a slash.</returns>
     public static ResourceKey? TryOf(string kind, string @namespace, string name) =>
-        IsPart(kind) && IsPart(@namespace) && IsPart(name) ? new ResourceKey(kind, @namespace, name) : null;
+        IsValidPart(kind) && IsValidPart(@namespace) && IsValidPart(name)
+            ? new ResourceKey(kind, @namespace, name)
+            : null;
 
     public static bool TryParse(string? text, [NotNullWhen(true)] out ResourceKey? key)
     {
         var parts = text?.Split('/') ?? [];
-        key = parts.Length == 3 && parts.All(IsPart) ? new ResourceKey(parts[0], parts[1], parts[2]) : null;
+        key = parts.Length == 3 && parts.All(IsValidPart) ? new ResourceKey(parts[0], parts[1], parts[2]) : null;
         return key is not null;
     }
 
-    /// <exception cref="FormatException">The text is not <c>Kind/namespace/name</c>.</exception>
+    /// <summary>Parses a key.</summary>
+    /// <exception cref="FormatException">The text does not have the form <c>Kind/namespace/name</c>.</exception>
     public static ResourceKey Parse(string text) =>
-        TryParse(text, out var key) ? key : throw new FormatException($"\"{text}\" is no resource key: expected Kind/namespace/name");
+        TryParse(text, out var key)
+            ? key
+            : throw new FormatException($"\"{text}\" is not a valid resource key: expected Kind/namespace/name");
 
     public int CompareTo(ResourceKey? other) =>
         other is null ? 1
@@ -52,5 +63,5 @@ public sealed record ResourceKey : IComparable<ResourceKey>
 
     public static bool operator >=(ResourceKey left, ResourceKey right) => left.CompareTo(right) >= 0;
 
-    private static bool IsPart(string? part) => part is { Length: > 0 } && !part.Contains('/');
+    private static bool IsValidPart(string? part) => part is { Length: > 0 } && !part.Contains('/');
 }

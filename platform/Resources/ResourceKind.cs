@@ -3,20 +3,20 @@ using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>One kind: its type in the API, its C# type, and how kubectl shows it. Immutable.</summary>
+/// <summary>Describes a kind: its API resource type, its C# type and how kubectl displays it. Immutable.</summary>
 public sealed record ResourceKind(ResourceType Type, Type ClrType, string Singular, ImmutableArray<string> ShortNames)
 {
     public ImmutableArray<PrinterColumn> Columns { get; init; } = [];
 
-    /// <summary>Paths of the scale subresource; null where the kind has none.</summary>
+    /// <summary>The paths of the scale subresource, or null if the kind has no scale subresource.</summary>
     public ScalePaths? Scale { get; init; }
 }
 
-/// <summary>A column of <c>kubectl get</c>.</summary>
-/// <param name="Type">OpenAPI type: string, integer, date.</param>
+/// <summary>A column in the output of <c>kubectl get</c>.</summary>
+/// <param name="Type">The OpenAPI type, such as string, integer or date.</param>
 public sealed record PrinterColumn(string Name, string Type, string JsonPath)
 {
-    /// <summary>What every kind shows last: how it is, and how old.</summary>
+    /// <summary>The last columns of every kind, which show its conditions and its age.</summary>
     public static ImmutableArray<PrinterColumn> Common { get; } =
     [
         new("Ready", "string", ".status.conditions[?(@.type==\"Ready\")].status"),
@@ -25,12 +25,13 @@ public sealed record PrinterColumn(string Name, string Type, string JsonPath)
         new("Age", "date", ".metadata.creationTimestamp"),
     ];
 
-    /// <summary>What kinds with equal pods show of them.</summary>
-    public static ImmutableArray<PrinterColumn> Pods { get; } = [new("Pods", "integer", ".spec.replicas"), new("Ready pods", "integer", ".status.readyReplicas")];
+    /// <summary>The replica counts of the kinds that run <see cref="StatelessPods"/>.</summary>
+    public static ImmutableArray<PrinterColumn> ForStatelessPods { get; } =
+    [new("Pods", "integer", ".spec.replicas"), new("Ready pods", "integer", ".status.readyReplicas")];
 }
 
 public sealed record ScalePaths(string SpecReplicas, string StatusReplicas, string LabelSelector)
 {
-    /// <summary>Of kinds with equal pods.</summary>
-    public static ScalePaths OfPods { get; } = new(".spec.replicas", ".status.replicas", ".status.selector");
+    /// <summary>The scale paths of the kinds that run <see cref="StatelessPods"/>.</summary>
+    public static ScalePaths ForStatelessPods { get; } = new(".spec.replicas", ".status.replicas", ".status.selector");
 }

@@ -2,7 +2,7 @@ using System.ComponentModel;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>What the status of every kind tells. Immutable.</summary>
+/// <summary>The status fields that all kinds have. Immutable.</summary>
 public abstract record ResourceStatus
 {
     [Description("The metadata.generation that this status is based on.")]

@@ -4,7 +4,7 @@ using System.Globalization;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>Lets a resource break one rule for a while. Immutable.</summary>
+/// <summary>Temporarily exempts a resource from one validation rule. Immutable.</summary>
 public sealed record RuleException
 {
     [ListKey, Required, MinLength(1), MaxLength(16)]
@@ -17,10 +17,17 @@ public sealed record RuleException
     [Required, MinLength(1), MaxLength(1024), Description("Why the exception is needed.")]
     public string Reason { get; init; } = "";
 
-    [Required, MaxLength(10), RegularExpression("^[0-9]{4}-[0-9]{2}-[0-9]{2}$", ErrorMessage = "must be a day such as 2027-03-31")]
+    [
+        Required,
+        MaxLength(10),
+        RegularExpression("^[0-9]{4}-[0-9]{2}-[0-9]{2}$", ErrorMessage = "must be a date such as 2027-03-31")
+    ]
     [Description("Last day (UTC) on which the exception applies, such as 2027-03-31.")]
     public string Until { get; init; } = "";
 
-    /// <summary>The last day; null when the text is none.</summary>
-    internal DateOnly? LastDay => DateOnly.TryParseExact(Until, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
+    /// <summary>The last day of the exception, or null if <see cref="Until"/> is not a valid date.</summary>
+    internal DateOnly? LastDay =>
+        DateOnly.TryParseExact(Until, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+            ? day
+            : null;
 }

@@ -2,25 +2,28 @@ using System.Text.Json.Serialization;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>What a new version of a schema may change. Source: https://docs.confluent.io/platform/current/schema-registry/fundamentals/schema-evolution.html.</summary>
+/// <summary>
+/// A compatibility level, which limits how a new version of a schema may differ from earlier versions. Source:
+/// https://docs.confluent.io/platform/current/schema-registry/fundamentals/schema-evolution.html.
+/// </summary>
 public enum SchemaCompatibility
 {
     [JsonStringEnumMemberName("NONE")]
     None,
 
-    /// <summary>Who has the new schema can read what was written with the last one.</summary>
+    /// <summary>Consumers with the new schema can read records that were written with the previous schema.</summary>
     [JsonStringEnumMemberName("BACKWARD")]
     Backward,
 
-    /// <summary>Who has the new schema can read what was written with any.</summary>
+    /// <summary>Consumers with the new schema can read records that were written with any earlier schema.</summary>
     [JsonStringEnumMemberName("BACKWARD_TRANSITIVE")]
     BackwardTransitive,
 
-    /// <summary>Who has the last schema can read what is written with the new one.</summary>
+    /// <summary>Consumers with the previous schema can read records that are written with the new schema.</summary>
     [JsonStringEnumMemberName("FORWARD")]
     Forward,
 
-    /// <summary>Who has any schema can read what is written with the new one.</summary>
+    /// <summary>Consumers with any earlier schema can read records that are written with the new schema.</summary>
     [JsonStringEnumMemberName("FORWARD_TRANSITIVE")]
     ForwardTransitive,
 

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>What may be done with the schemas of a registry or a subject.</summary>
+/// <summary>The mode of a registry or subject, which determines the allowed operations on its schemas.</summary>
 public enum SchemaMode
 {
     [JsonStringEnumMemberName("READWRITE")]
@@ -11,7 +11,7 @@ public enum SchemaMode
     [JsonStringEnumMemberName("READONLY")]
     ReadOnly,
 
-    /// <summary>Schemas are given their ids, as they had them in another registry.</summary>
+    /// <summary>Schemas are registered with the IDs that they had in another registry.</summary>
     [JsonStringEnumMemberName("IMPORT")]
     Import,
 }

@@ -3,7 +3,10 @@ using System.ComponentModel.DataAnnotations;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>A value that stands in a Secret and never in the manifest, written as <c>valueFrom</c> of a container. Immutable.</summary>
+/// <summary>
+/// References a value that is stored in a Secret instead of the manifest. It has the same form as a container's
+/// <c>valueFrom</c>. Immutable.
+/// </summary>
 public sealed record SecretValue
 {
     [Required, Description("Selects the Secret key that contains the value.")]
@@ -12,7 +15,12 @@ public sealed record SecretValue
 
 public sealed record SecretKeyRef
 {
-    [Required, MinLength(1), MaxLength(NamePatterns.SubdomainLength), RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)]
+    [
+        Required,
+        MinLength(1),
+        MaxLength(NamePatterns.MaxSubdomainLength),
+        RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
+    ]
     [Description("Name of the Secret, in the same namespace.")]
     public string Name { get; init; } = "";
 

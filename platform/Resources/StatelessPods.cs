@@ -1,21 +1,29 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Kinds.Clusters;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>Equal pods that use a cluster and keep what they know in its topics: Connect workers, schema registries, REST proxies. Immutable.</summary>
+/// <summary>
+/// The spec fields of identical pods that keep all their state in the topics of a Kafka cluster: Connect workers,
+/// schema registries and REST proxies. Immutable.
+/// </summary>
 public abstract record StatelessPods
 {
     [DefaultValue(1), Range(0, 1000), Description("Number of pods, from 0 to 1000.")]
     public int Replicas { get; init; } = 1;
 
     [MaxLength(512)]
-    [Description("Container image with a fixed tag or digest. Defaults to apache/kafka:<version> for a KafkaConnect, "
-        + "and otherwise to the Karapace image that the operator selects.")]
+    [Description(
+        "Container image with a fixed tag or digest. Defaults to apache/kafka:<version> for a KafkaConnect, "
+            + "and otherwise to the Karapace image that the operator selects."
+    )]
     public string? Image { get; init; }
 
-    [Description("The KafkaUser whose credentials the pods use to connect to the cluster. "
-        + "If omitted, the pods connect anonymously.")]
+    [Description(
+        "The KafkaUser whose credentials the pods use to connect to the cluster. "
+            + "If omitted, the pods connect anonymously."
+    )]
     public ObjectRef? UserRef { get; init; }
 
     [MaxLength(512)]
@@ -28,8 +36,10 @@ public abstract record StatelessPods
     [Description("JVM options of each pod. Supported only for a KafkaConnect.")]
     public JvmOptions? Jvm { get; init; }
 
-    [Description("Configures the Prometheus JMX exporter, which is disabled by default. "
-        + "Supported only for a KafkaConnect. Karapace serves /metrics on its own port.")]
+    [Description(
+        "Configures the Prometheus JMX exporter, which is disabled by default. "
+            + "Supported only for a KafkaConnect. Karapace serves /metrics on its own port."
+    )]
     public Metrics? Metrics { get; init; }
 
     [Description("Customizes the pods. Values that the operator manages are rejected.")]
@@ -42,7 +52,7 @@ public abstract record StatelessPods
     public bool DeletionProtection { get; init; }
 }
 
-/// <summary>How <see cref="StatelessPods"/> are. Immutable.</summary>
+/// <summary>The status of a resource that runs <see cref="StatelessPods"/>. Immutable.</summary>
 public abstract record StatelessPodsStatus : ResourceStatus
 {
     [Description("Current number of pods. Used by the scale subresource.")]

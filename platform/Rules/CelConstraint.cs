@@ -1,23 +1,34 @@
 namespace GitOpsKafka.Platform.Rules;
 
 /// <summary>
-/// What CEL can say of a rule, so that API servers refuse the same where no webhook answers. Immutable.
-/// Source: https://kubernetes.io/docs/reference/using-api/cel/.
+/// The part of a rule that CEL can express, so that the API server enforces it while the webhook is unavailable.
+/// Immutable. Source: https://kubernetes.io/docs/reference/using-api/cel/.
 /// </summary>
-/// <param name="Path">The field that is refused; <c>spec.listeners[].name</c> for that of each item.</param>
-/// <param name="Expression">True where the rule holds. <c>self</c> is the value at <see cref="Place"/>, <c>oldSelf</c> what it was.</param>
-/// <param name="Detail">As in the findings of the rule. With a <see cref="Value"/>, for which <c>%s</c> or <c>%d</c> stands, it has no single quotes.</param>
+/// <param name="Path">
+/// The field that is rejected. <c>spec.listeners[].name</c> refers to the field of each list item.
+/// </param>
+/// <param name="Expression">
+/// True if the rule holds. <c>self</c> is the value at <see cref="Scope"/>, and <c>oldSelf</c> is its previous value.
+/// </param>
+/// <param name="Detail">
+/// The same text as in the rule's findings. If there is a <see cref="Value"/>, which replaces <c>%s</c> or <c>%d</c>,
+/// the text must not contain single quotes.
+/// </param>
 internal sealed record CelConstraint(string Path, string Expression, FieldErrorType Type, string Detail)
 {
-    /// <summary>What the expression looks at: the field itself, or one that it is in; empty for the whole object.</summary>
-    public string Place { get; init; } = Path;
+    /// <summary>
+    /// The field that the expression is evaluated on: the rejected field or one of its ancestors. Empty for the whole
+    /// object.
+    /// </summary>
+    public string Scope { get; init; } = Path;
 
-    /// <summary>An expression for what the detail tells of the object; null where that is nothing.</summary>
+    /// <summary>An expression for the value that the detail includes, or null if the detail is constant.</summary>
     public string? Value { get; init; }
 
-    /// <summary>The message with the id of the rule, and the field of Kubernetes that takes it.</summary>
-    /// <param name="before">Text to begin with.</param>
-    public (string Field, string Text) Message(string ruleId, string before = "") => Value is null
-        ? ("message", $"{before}{Detail} [{ruleId}]")
-        : ("messageExpression", $"'{before}{Detail} [{ruleId}]'.format([{Value}])");
+    /// <summary>Returns the message with the rule id, and the name of the Kubernetes field that holds it.</summary>
+    /// <param name="prefix">The text that the message starts with.</param>
+    public (string Field, string Text) FormatMessage(string ruleId, string prefix = "") =>
+        Value is null
+            ? ("message", $"{prefix}{Detail} [{ruleId}]")
+            : ("messageExpression", $"'{prefix}{Detail} [{ruleId}]'.format([{Value}])");
 }

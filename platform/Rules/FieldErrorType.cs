@@ -3,8 +3,8 @@ using System.Diagnostics;
 namespace GitOpsKafka.Platform.Rules;
 
 /// <summary>
-/// Kinds of field errors of the API server, and two of our own for warnings that are plain sentences.
-/// Source: https://pkg.go.dev/k8s.io/apimachinery/pkg/util/validation/field#ErrorType.
+/// The field error types of the API server, plus two of our own for warnings that are plain sentences. Source:
+/// https://pkg.go.dev/k8s.io/apimachinery/pkg/util/validation/field#ErrorType.
 /// </summary>
 public enum FieldErrorType
 {
@@ -17,34 +17,40 @@ public enum FieldErrorType
     TooLong,
     TooMany,
 
-    /// <summary>A warning that says by itself what it speaks of; printed without the path.</summary>
+    /// <summary>A warning whose text names its own subject. It is printed without the path.</summary>
     Remark,
 
-    /// <summary>A warning printed as path and sentence.</summary>
+    /// <summary>A warning that is printed as the path followed by a sentence.</summary>
     FieldRemark,
 }
 
 public static class FieldErrorTypes
 {
-    /// <summary>The words in the message: <c>Invalid value</c>; empty for remarks.</summary>
-    public static string Text(this FieldErrorType type) => type switch
-    {
-        FieldErrorType.Invalid => "Invalid value",
-        FieldErrorType.Required => "Required value",
-        FieldErrorType.Duplicate => "Duplicate value",
-        FieldErrorType.NotSupported => "Unsupported value",
-        FieldErrorType.Forbidden => "Forbidden",
-        FieldErrorType.NotFound => "Not found",
-        FieldErrorType.TooLong => "Too long",
-        FieldErrorType.TooMany => "Too many",
-        FieldErrorType.Remark or FieldErrorType.FieldRemark => "",
-        _ => throw new UnreachableException(),
-    };
+    /// <summary>
+    /// Returns the text of the type in a message, such as <c>Invalid value</c>. It is empty for remarks.
+    /// </summary>
+    public static string Text(this FieldErrorType type) =>
+        type switch
+        {
+            FieldErrorType.Invalid => "Invalid value",
+            FieldErrorType.Required => "Required value",
+            FieldErrorType.Duplicate => "Duplicate value",
+            FieldErrorType.NotSupported => "Unsupported value",
+            FieldErrorType.Forbidden => "Forbidden",
+            FieldErrorType.NotFound => "Not found",
+            FieldErrorType.TooLong => "Too long",
+            FieldErrorType.TooMany => "Too many",
+            FieldErrorType.Remark or FieldErrorType.FieldRemark => "",
+            _ => throw new UnreachableException(),
+        };
 
-    /// <summary>The machine-readable reason in <c>status.details.causes</c>: <c>FieldValueInvalid</c>.</summary>
-    public static string Reason(this FieldErrorType type) => type switch
-    {
-        FieldErrorType.Remark or FieldErrorType.FieldRemark => "FieldValueInvalid",
-        _ => $"FieldValue{type}",
-    };
+    /// <summary>
+    /// Returns the machine-readable reason for <c>status.details.causes</c>, such as <c>FieldValueInvalid</c>.
+    /// </summary>
+    public static string Reason(this FieldErrorType type) =>
+        type switch
+        {
+            FieldErrorType.Remark or FieldErrorType.FieldRemark => "FieldValueInvalid",
+            _ => $"FieldValue{type}",
+        };
 }

@@ -5,8 +5,8 @@ using System.Text;
 namespace GitOpsKafka.Platform.Rules;
 
 /// <summary>
-/// Where in an object: <c>spec.storage.volumes[0].size</c>, and <c>spec.config[log.dirs]</c> for the key of a map.
-/// Written as the Kubernetes API server writes field paths. Immutable.
+/// The path of a field in an object, such as <c>spec.storage.volumes[0].size</c>, or <c>spec.config[log.dirs]</c> for a
+/// map key. It is formatted as the Kubernetes API server formats field paths. Immutable.
 /// </summary>
 public sealed class FieldPath : IEquatable<FieldPath>
 {
@@ -21,31 +21,33 @@ public sealed class FieldPath : IEquatable<FieldPath>
 
     public static FieldPath Metadata { get; } = Root.Field("metadata");
 
-    /// <summary><c>metadata.name</c>.</summary>
+    /// <summary>The path <c>metadata.name</c>.</summary>
     public static FieldPath Name { get; } = Metadata.Field("name");
 
-    /// <summary>From the top.</summary>
+    /// <summary>The steps from the root to the field.</summary>
     public ImmutableArray<FieldStep> Steps => _parent is null ? [] : _parent.Steps.Add(_last!);
 
-    public FieldPath Then(FieldStep step) => new(this, step);
+    public FieldPath Append(FieldStep step) => new(this, step);
 
-    public FieldPath Field(string name) => Then(new FieldStep.Field(name));
+    public FieldPath Field(string name) => Append(new FieldStep.Field(name));
 
-    public FieldPath Index(int index) => Then(new FieldStep.Index(index));
+    public FieldPath Index(int index) => Append(new FieldStep.Index(index));
 
-    /// <summary>An entry of a map whose keys are free text.</summary>
-    public FieldPath Key(string key) => Then(new FieldStep.Key(key));
+    /// <summary>Returns the path of an entry in a map with arbitrary keys.</summary>
+    public FieldPath Key(string key) => Append(new FieldStep.Key(key));
 
-    /// <summary>True for the other field itself, and for all that is in it.</summary>
+    /// <summary>Returns whether this path is the other path or one of its descendants.</summary>
     public bool IsWithin(FieldPath other) => Equals(other) || _parent?.IsWithin(other) == true;
 
-    public bool Equals(FieldPath? other) => ReferenceEquals(this, other) || (other is not null && _last == other._last && Equals(_parent, other._parent));
+    public bool Equals(FieldPath? other) =>
+        ReferenceEquals(this, other) || (other is not null && _last == other._last && Equals(_parent, other._parent));
 
     public override bool Equals(object? obj) => Equals(obj as FieldPath);
 
     public override int GetHashCode() => HashCode.Combine(_parent, _last);
 
-    public override string ToString() => AppendTo(new StringBuilder()) is { Length: > 0 } text ? text.ToString() : "<root>";
+    public override string ToString() =>
+        AppendTo(new StringBuilder()) is { Length: > 0 } text ? text.ToString() : "<root>";
 
     private StringBuilder AppendTo(StringBuilder text)
     {
@@ -64,9 +66,7 @@ public sealed class FieldPath : IEquatable<FieldPath>
 /// <summary>One step of a <see cref="FieldPath"/>.</summary>
 public abstract record FieldStep
 {
-    private FieldStep()
-    {
-    }
+    private FieldStep() { }
 
     public sealed record Field(string Name) : FieldStep;
 

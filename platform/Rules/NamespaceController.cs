@@ -3,11 +3,16 @@ using System.Collections.Immutable;
 namespace GitOpsKafka.Platform.Rules;
 
 /// <summary>
-/// Who empties a namespace that is being deleted. Nothing that it deletes is refused: pods and volumes go at the same time, so there is nothing left to
-/// protect, and the namespace would stay for ever.
+/// The Kubernetes controller that empties a namespace that is being deleted. Its deletions are never denied: pods and
+/// volumes are deleted at the same time, so there is nothing left to protect, and a denial would keep the namespace
+/// forever.
 /// </summary>
 public static class NamespaceController
 {
-    /// <summary>The second is all controllers of Kubernetes, where they have no accounts of their own.</summary>
-    public static ImmutableArray<string> Users { get; } = ["system:serviceaccount:kube-system:namespace-controller", "system:kube-controller-manager"];
+    /// <summary>
+    /// The user names of the controller. All Kubernetes controllers share the second name if they do not have their own
+    /// service accounts.
+    /// </summary>
+    public static ImmutableArray<string> Users { get; } =
+    ["system:serviceaccount:kube-system:namespace-controller", "system:kube-controller-manager"];
 }

@@ -2,32 +2,52 @@ using System.Text.RegularExpressions;
 
 namespace GitOpsKafka.Platform.Rules;
 
-/// <summary>What an update is not refused for, because it was there before. Pure.</summary>
+/// <summary>Implements validation ratcheting: a violation that already existed does not deny an update. Pure.</summary>
 internal static partial class Ratchet
 {
-    /// <param name="found">Of the step, and of the object as it will be.</param>
-    /// <param name="before">Of the object as it was.</param>
-    public static IEnumerable<Violation> Soften(IReadOnlyCollection<Violation> found, IEnumerable<Violation> before)
+    /// <summary>Downgrades each denial that the old object also had to a warning.</summary>
+    /// <param name="violations">The violations of the transition and of the new object.</param>
+    /// <param name="oldViolations">The violations of the old object.</param>
+    public static IEnumerable<Violation> DowngradeExisting(
+        IReadOnlyCollection<Violation> violations,
+        IEnumerable<Violation> oldViolations
+    )
     {
-        var stood = before.Where(IsDenial).ToHashSet();
-        var moved = stood.Except(found).CountBy(Wording).ToDictionary();
-        return [.. found.Select(violation => IsDenial(violation) && (stood.Contains(violation) || Take(moved, Wording(violation))) ? violation with { Severity = Severity.Warn } : violation)];
+        var oldDenials = oldViolations.Where(IsDenial).ToHashSet();
+        var moved = oldDenials.Except(violations).CountBy(Fingerprint).ToDictionary();
+        return
+        [
+            .. violations.Select(violation =>
+                IsDenial(violation) && (oldDenials.Contains(violation) || TryConsume(moved, Fingerprint(violation)))
+                    ? violation with
+                    {
+                        Severity = Severity.Warn,
+                    }
+                    : violation
+            ),
+        ];
     }
 
     private static bool IsDenial(Violation violation) => violation.Severity == Severity.Deny;
 
-    /// <summary>Each violation of before excuses one: what is copied into a second item is new there.</summary>
-    private static bool Take(Dictionary<string, int> left, string wording)
+    /// <summary>
+    /// Each old violation excuses only one new violation, so an invalid value that is copied to a second list item is
+    /// denied.
+    /// </summary>
+    private static bool TryConsume(Dictionary<string, int> remaining, string fingerprint)
     {
-        if (left.GetValueOrDefault(wording) == 0)
+        if (remaining.GetValueOrDefault(fingerprint) == 0)
             return false;
-        left[wording]--;
+        remaining[fingerprint]--;
         return true;
     }
 
-    /// <summary>Without places in lists: they change for all items behind one that comes or goes.</summary>
-    private static string Wording(Violation violation) => $"{Place().Replace(violation.ToString(), "[]")} {violation.HiddenValueHash}";
+    /// <summary>
+    /// Identifies a violation without its list indexes, because they shift when an earlier item is added or removed.
+    /// </summary>
+    private static string Fingerprint(Violation violation) =>
+        $"{ListIndex().Replace(violation.ToString(), "[]")} {violation.HiddenValueHash}";
 
     [GeneratedRegex(@"\[[0-9]+\]")]
-    private static partial Regex Place();
+    private static partial Regex ListIndex();
 }

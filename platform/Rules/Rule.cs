@@ -3,7 +3,10 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules;
 
-/// <summary>One rule: what documentation says of it, and its check. Pure: equal input, equal findings. Immutable.</summary>
+/// <summary>
+/// One rule: its documentation and its check. The check is pure, so the same input produces the same findings.
+/// Immutable.
+/// </summary>
 internal sealed class Rule
 {
     private readonly Func<RuleInput, IEnumerable<Finding>> _check;
@@ -12,74 +15,141 @@ internal sealed class Rule
 
     public RuleInfo Info { get; }
 
-    /// <summary>What the schema of the kind says of it.</summary>
+    /// <summary>The CEL constraints that enforce the rule in the CRD schema.</summary>
     public ImmutableArray<CelConstraint> SchemaConstraints { get; private init; } = [];
 
-    /// <summary>What a policy says of it. <c>self</c> is always the whole object, on delete the one that goes.</summary>
+    /// <summary>
+    /// The CEL constraints that enforce the rule in an admission policy. <c>self</c> is always the whole object. On
+    /// delete, it is the object that is being deleted.
+    /// </summary>
     public ImmutableArray<CelConstraint> PolicyConstraints { get; private init; } = [];
 
-    /// <summary>A rule over the object as it will be. The check may look at the input's old object, which is the same where the old object itself is judged.</summary>
-    public static Rule State<T>(string id, Severity severity, string title, string why, Func<T, RuleInput, IEnumerable<Finding>> check)
+    /// <summary>
+    /// Creates a rule that validates the new object. The check may read the input's old object, which is the same as
+    /// the new object when the old object itself is validated.
+    /// </summary>
+    public static Rule State<T>(
+        string id,
+        Severity severity,
+        string title,
+        string why,
+        Func<T, RuleInput, IEnumerable<Finding>> check
+    )
         where T : Resource =>
-        new(Describe<T>(id, severity, RuleMoment.State, title, why), input => input.New is T subject ? check(subject, input) : []);
+        new(Describe<T>(id, severity, RuleMoment.State, title, why), input =>
+            input.New is T subject ? check(subject, input) : []
+        );
 
-    /// <summary>A rule over the step from old to new. Never softened by what already was.</summary>
-    public static Rule Transition<T>(string id, Severity severity, string title, string why, Func<T, T, RuleInput, IEnumerable<Finding>> check)
+    /// <summary>
+    /// Creates a rule that validates the change from the old to the new object. <see cref="Ratchet"/> never downgrades
+    /// its violations.
+    /// </summary>
+    public static Rule Transition<T>(
+        string id,
+        Severity severity,
+        string title,
+        string why,
+        Func<T, T, RuleInput, IEnumerable<Finding>> check
+    )
         where T : Resource =>
-        new(Describe<T>(id, severity, RuleMoment.Transition, title, why), input => input is { Old: T old, New: T subject } ? Step(check, old, subject, input) : []);
+        new(Describe<T>(id, severity, RuleMoment.Transition, title, why), input =>
+            input is { Old: T old, New: T subject } ? CheckTransition(check, old, subject, input) : []
+        );
 
-    public static Rule Delete<T>(string id, Severity severity, string title, string why, Func<T, RuleInput, IEnumerable<Finding>> check)
+    public static Rule Delete<T>(
+        string id,
+        Severity severity,
+        string title,
+        string why,
+        Func<T, RuleInput, IEnumerable<Finding>> check
+    )
         where T : Resource =>
-        new(Describe<T>(id, severity, RuleMoment.Delete, title, why), input => input is { Old: T subject, New: null } ? check(subject, input) : []);
+        new(Describe<T>(id, severity, RuleMoment.Delete, title, why), input =>
+            input is { Old: T subject, New: null } ? check(subject, input) : []
+        );
 
-    /// <summary>The same rule for these kinds alone, where its check takes any resource.</summary>
-    public Rule For(params ImmutableArray<string> kinds) => new(Info with { Kinds = kinds }, input => kinds.Contains(input.Subject.GetType().Name) ? _check(input) : []);
+    /// <summary>Returns a copy of a rule whose check accepts any resource, restricted to these kinds.</summary>
+    public Rule For(params ImmutableArray<string> kinds) =>
+        new(Info with { Kinds = kinds }, input => kinds.Contains(input.Subject.GetType().Name) ? _check(input) : []);
 
-    /// <summary>The same rule, also for the schema of the kind; without constraints where the type of the field says it.</summary>
-    public Rule InSchema(params ImmutableArray<CelConstraint> constraints) => new(Info with { Tier = RuleTier.Schema }, _check) { SchemaConstraints = constraints };
+    /// <summary>
+    /// Returns a copy of the rule that the CRD schema also enforces. No constraints are needed if the type of the field
+    /// already enforces it.
+    /// </summary>
+    public Rule InSchema(params ImmutableArray<CelConstraint> constraints) =>
+        new(Info with { Tier = RuleTier.Schema }, _check) { SchemaConstraints = constraints };
 
-    /// <summary>The same rule, also for a policy, which whoever runs the cluster may leave out or change.</summary>
-    public Rule InPolicy(params ImmutableArray<CelConstraint> constraints) => new(Info with { Tier = RuleTier.Policy }, _check) { PolicyConstraints = constraints };
+    /// <summary>
+    /// Returns a copy of the rule that an admission policy also enforces. The cluster administrator may omit or change
+    /// the policy.
+    /// </summary>
+    public Rule InPolicy(params ImmutableArray<CelConstraint> constraints) =>
+        new(Info with { Tier = RuleTier.Policy }, _check) { PolicyConstraints = constraints };
 
-    /// <summary>What the rules find, in their order. Nearly all of a hundred find nothing, and then nothing is made.</summary>
-    public static List<Violation> Judge(IEnumerable<Rule> rules, RuleInput input)
+    /// <summary>
+    /// Returns the violations of the rules, in rule order. Almost all of the hundred or so rules find nothing, and that
+    /// case does not allocate.
+    /// </summary>
+    public static List<Violation> Evaluate(IEnumerable<Rule> rules, RuleInput input)
     {
-        var found = new List<Violation>();
+        var violations = new List<Violation>();
         foreach (var rule in rules)
         {
             var findings = rule._check(input);
-            if (IsNone(findings))
+            if (IsKnownEmpty(findings))
                 continue;
             foreach (var finding in findings)
             {
-                found.Add(new Violation(rule.Info.Id, finding.Severity ?? rule.Info.Severity, finding.Path, finding.Type, finding.Found, finding.Detail)
-                {
-                    HiddenValueHash = finding.HiddenValueHash,
-                });
+                violations.Add(
+                    new Violation(
+                        rule.Info.Id,
+                        finding.Severity ?? rule.Info.Severity,
+                        finding.Path,
+                        finding.Type,
+                        finding.Found,
+                        finding.Detail
+                    )
+                    {
+                        HiddenValueHash = finding.HiddenValueHash,
+                    }
+                );
             }
         }
 
-        return found;
+        return violations;
     }
 
-    /// <summary>What stands against the step both from what is stored and from what was carried out last.</summary>
-    private static IEnumerable<Finding> Step<T>(Func<T, T, RuleInput, IEnumerable<Finding>> check, T old, T subject, RuleInput input)
+    /// <summary>
+    /// Returns the findings that apply to the change both from the live object and from the last applied spec.
+    /// </summary>
+    private static IEnumerable<Finding> CheckTransition<T>(
+        Func<T, T, RuleInput, IEnumerable<Finding>> check,
+        T old,
+        T subject,
+        RuleInput input
+    )
         where T : Resource
     {
         var findings = check(old, subject, input);
-        if (IsNone(findings) || !findings.Any())
+        if (IsKnownEmpty(findings) || !findings.Any())
             return [];
-        return TakenOn.Of(old) is T then ? AtPlacesOf(check(then, subject, input), findings) : findings;
+        return LastAppliedResource.Of(old) is T lastApplied
+            ? FilterToPathsOf(check(lastApplied, subject, input), findings)
+            : findings;
     }
 
-    private static IEnumerable<Finding> AtPlacesOf(IEnumerable<Finding> others, IEnumerable<Finding> findings)
+    private static IEnumerable<Finding> FilterToPathsOf(IEnumerable<Finding> others, IEnumerable<Finding> findings)
     {
-        var places = others.Select(finding => finding.Path).ToHashSet();
-        return findings.Where(finding => places.Contains(finding.Path));
+        var paths = others.Select(finding => finding.Path).ToHashSet();
+        return findings.Where(finding => paths.Contains(finding.Path));
     }
 
-    /// <summary>Whether it is plain without going through them: a query over an empty array is an empty array.</summary>
-    private static bool IsNone(IEnumerable<Finding> findings) => ReferenceEquals(findings, Array.Empty<Finding>());
+    /// <summary>
+    /// Detects an empty result without enumerating it. A LINQ query over an empty array returns the shared empty array.
+    /// </summary>
+    private static bool IsKnownEmpty(IEnumerable<Finding> findings) =>
+        ReferenceEquals(findings, Array.Empty<Finding>());
 
-    private static RuleInfo Describe<T>(string id, Severity severity, RuleMoment moment, string title, string why) => new(id, severity, [typeof(T).Name], moment, title, why);
+    private static RuleInfo Describe<T>(string id, Severity severity, RuleMoment moment, string title, string why) =>
+        new(id, severity, [typeof(T).Name], moment, title, why);
 }

@@ -2,39 +2,48 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Platform.Rules;
 
-/// <summary>A rule as documentation lists it. Immutable.</summary>
-/// <param name="Id">Stable id, such as <c>KT-08</c>; unique.</param>
-/// <param name="Severity">The severest that the rule finds; some findings of a denying rule only warn.</param>
-/// <param name="Kinds">The kinds that it judges.</param>
-/// <param name="Title">What must hold, in a few words.</param>
-/// <param name="Why">What goes wrong otherwise, in one line.</param>
-public sealed record RuleInfo(string Id, Severity Severity, ImmutableArray<string> Kinds, RuleMoment Moment, string Title, string Why)
+/// <summary>The description of a rule, as the documentation lists it. Immutable.</summary>
+/// <param name="Id">The stable, unique id, such as <c>KT-08</c>.</param>
+/// <param name="Severity">
+/// The highest severity that the rule reports. Some findings of a denying rule are only warnings.
+/// </param>
+/// <param name="Kinds">The kinds that the rule validates.</param>
+/// <param name="Title">The condition that must hold, in a few words.</param>
+/// <param name="Why">The consequence of a violation, on one line.</param>
+public sealed record RuleInfo(
+    string Id,
+    Severity Severity,
+    ImmutableArray<string> Kinds,
+    RuleMoment Moment,
+    string Title,
+    string Why
+)
 {
     public RuleTier Tier { get; init; }
 }
 
-/// <summary>Who refuses what breaks a rule while no webhook answers, as far as CEL can say it.</summary>
+/// <summary>What enforces a rule while the webhook is unavailable, to the extent that CEL can express it.</summary>
 public enum RuleTier
 {
-    /// <summary>Nobody.</summary>
+    /// <summary>Only the webhook enforces the rule.</summary>
     Webhook,
 
-    /// <summary>The API server, by the schema of the kind.</summary>
+    /// <summary>The API server also enforces the rule through the CRD schema.</summary>
     Schema,
 
-    /// <summary>The API server, by a policy.</summary>
+    /// <summary>The API server also enforces the rule through an admission policy.</summary>
     Policy,
 }
 
-/// <summary>Which writes a rule judges.</summary>
+/// <summary>The operations that a rule validates.</summary>
 public enum RuleMoment
 {
-    /// <summary>The object as it will be, on create and update.</summary>
+    /// <summary>The rule validates the new object, on create and update.</summary>
     State,
 
-    /// <summary>The step from old to new, on update.</summary>
+    /// <summary>The rule validates the change from the old to the new object, on update.</summary>
     Transition,
 
-    /// <summary>The object that goes, on delete.</summary>
+    /// <summary>The rule validates the object that is being deleted.</summary>
     Delete,
 }

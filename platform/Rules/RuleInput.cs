@@ -2,21 +2,24 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules;
 
-/// <summary>What rules judge: one write of one object. Immutable.</summary>
-/// <param name="Old">The object as it was; null on create.</param>
-/// <param name="New">The object as it will be; null on delete.</param>
-/// <param name="Neighbours">The other objects, as far as they are known.</param>
-public sealed record RuleInput(Resource? Old, Resource? New, INeighbours Neighbours)
+/// <summary>The input of the rules: one write of one object. Immutable.</summary>
+/// <param name="Old">The object before the write, or null on create.</param>
+/// <param name="New">The object after the write, or null on delete.</param>
+/// <param name="Related">The related resources that are known.</param>
+public sealed record RuleInput(Resource? Old, Resource? New, IRelatedResources Related)
 {
-    /// <summary>When it is written: exceptions from rules end. Null when that is not known.</summary>
+    /// <summary>
+    /// The time of the write, which determines whether a rule exception has expired. Null if it is unknown.
+    /// </summary>
     public DateTimeOffset? Time { get; init; }
 
     /// <summary>
-    /// Whether a repository holds it. A commit is judged whole, and again whenever a reconciler starts: it must not be refused one day for what was allowed the
-    /// day before.
+    /// Whether the object comes from a repository. A commit is validated as a whole, and again whenever a reconciler
+    /// starts, so a commit that was once accepted must not be rejected later.
     /// </summary>
     public bool IsFromGit { get; init; }
 
-    /// <summary>The object that is written, or on delete the one that goes.</summary>
-    public Resource Subject => New ?? Old ?? throw new InvalidOperationException("a write without an object");
+    /// <summary>The object that is being written or deleted.</summary>
+    public Resource Subject =>
+        New ?? Old ?? throw new InvalidOperationException("The rule input has neither an old nor a new object.");
 }

@@ -5,8 +5,9 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.Schemas;
 
 /// <summary>
-/// The schema of a kind with what CEL can say of the rules, <c>x-kubernetes-validations</c>, for Kubernetes 1.34 and later.
-/// Source: https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-rules.
+/// Generates the schema of a kind with the rules that CEL can express, as <c>x-kubernetes-validations</c>, for
+/// Kubernetes 1.34 and later. Source:
+/// https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-rules.
 /// </summary>
 internal static class CelSchema
 {
@@ -17,25 +18,36 @@ internal static class CelSchema
         var validations =
             from rule in RuleSet.Of(kind.Type.Kind)
             from constraint in rule.SchemaConstraints
-            group Validation(rule.Info.Id, constraint) by constraint.Place;
-        foreach (var place in validations)
-            Find(root, place.Key)["x-kubernetes-validations"] = new JsonArray([.. place]);
+            group Validation(rule.Info.Id, constraint) by constraint.Scope;
+        foreach (var scope in validations)
+            FindSchema(root, scope.Key)["x-kubernetes-validations"] = new JsonArray([.. scope]);
         return root;
     }
 
     private static JsonObject Validation(string ruleId, CelConstraint constraint)
     {
-        var (field, text) = constraint.Message(ruleId);
-        var json = new JsonObject { ["rule"] = constraint.Expression, [field] = text, ["reason"] = constraint.Type.Reason() };
-        if (constraint.Path != constraint.Place)
-            json["fieldPath"] = $".{constraint.Path[constraint.Place.Length..].TrimStart('.')}";
+        var (field, text) = constraint.FormatMessage(ruleId);
+        var json = new JsonObject
+        {
+            ["rule"] = constraint.Expression,
+            [field] = text,
+            ["reason"] = constraint.Type.Reason(),
+        };
+        if (constraint.Path != constraint.Scope)
+            json["fieldPath"] = $".{constraint.Path[constraint.Scope.Length..].TrimStart('.')}";
         return json;
     }
 
-    /// <param name="place"><c>spec.listeners[].name</c>; empty for the schema itself.</param>
-    private static JsonObject Find(JsonObject schema, string place) => place.Split('.', StringSplitOptions.RemoveEmptyEntries).Aggregate(schema, (parent, step) =>
-    {
-        var field = parent["properties"]?[step.TrimEnd('[', ']')] ?? throw new InvalidOperationException($"there is no {step} of {place}");
-        return (step.EndsWith(']') ? field["items"]! : field).AsObject();
-    });
+    /// <param name="scope">A path such as <c>spec.listeners[].name</c>. Empty for the root schema.</param>
+    private static JsonObject FindSchema(JsonObject schema, string scope) =>
+        scope
+            .Split('.', StringSplitOptions.RemoveEmptyEntries)
+            .Aggregate(schema, (parent, step) =>
+            {
+                var field = parent["properties"]?[step.TrimEnd('[', ']')]
+                    ?? throw new InvalidOperationException(
+                        $"The schema has no field {step}, which the constraint path {scope} names."
+                    );
+                return (step.EndsWith(']') ? field["items"]! : field).AsObject();
+            });
 }

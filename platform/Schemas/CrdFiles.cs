@@ -3,19 +3,22 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Schemas;
 
 /// <summary>
-/// The generated files: definitions for every Kubernetes under <c>manifests/crds</c>; the same with rules in CEL, and policies, under <c>manifests/cel</c>; and what people
-/// read of them under <c>docs/spec</c>.
+/// The generated files: the CRDs for all Kubernetes versions in <c>manifests/crds</c>, the CRDs with CEL rules and the
+/// admission policies in <c>manifests/cel</c>, and the API reference in <c>docs/spec</c>.
 /// </summary>
 public static class CrdFiles
 {
-    /// <summary>Path relative to the repository, with forward slashes, and content; in each folder one file per kind, in apply order, or the index first.</summary>
+    /// <summary>
+    /// Returns the content of each file and its path relative to the repository, with forward slashes. Each folder has
+    /// one file per kind, in apply order. The index of the reference precedes its pages.
+    /// </summary>
     public static IEnumerable<(string Path, string Text)> All() =>
-    [
-        .. ResourceKinds.All.Select(kind => ($"manifests/crds/{Name(kind)}", CrdWriter.Write(kind))),
-        .. ResourceKinds.All.Select(kind => ($"manifests/cel/{Name(kind)}", CrdWriter.WriteWithRules(kind))),
-        ("manifests/cel/policies.yaml", AdmissionPolicies.Write()),
-        .. KindPages.All(),
-    ];
+        [
+            .. ResourceKinds.All.Select(kind => ($"manifests/crds/{FileName(kind)}", CrdWriter.Write(kind))),
+            .. ResourceKinds.All.Select(kind => ($"manifests/cel/{FileName(kind)}", CrdWriter.WriteWithRules(kind))),
+            ("manifests/cel/policies.yaml", AdmissionPolicies.Write()),
+            .. KindPages.All(),
+        ];
 
-    private static string Name(ResourceKind kind) => $"{kind.Type.Group}_{kind.Type.Plural}.yaml";
+    private static string FileName(ResourceKind kind) => $"{kind.Type.Group}_{kind.Type.Plural}.yaml";
 }

@@ -3,96 +3,119 @@ using System.Text.Json;
 namespace GitOpsKafka.Platform.Schemas;
 
 /// <summary>
-/// The fields of an object as tables in Markdown. An object with many fields has a table of its own, and those that look alike share one. Lives for one page.
+/// Renders the fields of an object as Markdown tables. An object with many fields gets its own table, and objects with
+/// identical fields share one. Each instance renders one page.
 /// </summary>
 internal sealed class FieldTables
 {
-    /// <summary>An object with no more fields than this stands in the table around it.</summary>
-    private const int MostInside = 6;
+    /// <summary>An object with at most this many fields is inlined in the table of its parent.</summary>
+    private const int MaxInlineFields = 6;
 
     private readonly List<Table> _tables = [];
 
-    /// <param name="path">Of the object in a manifest: <c>spec</c>.</param>
-    public static string Of(string path, SchemaNode.Object fields)
+    /// <param name="path">The path of the object in a manifest, such as <c>spec</c>.</param>
+    public static string Render(string path, SchemaNode.Object fields)
     {
         var tables = new FieldTables();
-        tables.PlaceOf(path, fields);
+        tables.AddTable(path, fields);
         return string.Join('\n', tables._tables);
     }
 
-    /// <summary>Writes the table of these fields, unless there is one like it.</summary>
-    /// <returns>The heading that it stands under.</returns>
-    private string PlaceOf(string path, SchemaNode.Object fields)
+    /// <summary>Adds the table for these fields, unless an identical table exists.</summary>
+    /// <returns>The heading of the table.</returns>
+    private string AddTable(string path, SchemaNode.Object fields)
     {
         var position = _tables.Count;
         var rows = string.Concat(Rows(fields, path, ""));
-        if (_tables.Find(table => table.Rows == rows) is { } same)
+        if (_tables.Find(table => table.Rows == rows) is { } existing)
         {
-            same.Others.Add(path);
-            return same.Path;
+            existing.OtherPaths.Add(path);
+            return existing.Path;
         }
 
-        // Before the tables of what is in it.
+        // Insert the table before the tables of its nested objects.
         _tables.Insert(position, new Table(path, rows, []));
         return path;
     }
 
-    /// <param name="inside">The way from the path of the table to the fields: <c>volumes[].</c></param>
-    private IEnumerable<string> Rows(SchemaNode.Object fields, string path, string inside) => fields.Properties.SelectMany(field => Rows(field, path, inside + field.Name));
+    /// <param name="prefix">The path from the table's object to the fields, such as <c>volumes[].</c></param>
+    private IEnumerable<string> Rows(SchemaNode.Object fields, string path, string prefix) =>
+        fields.Properties.SelectMany(field => Rows(field, path, prefix + field.Name));
 
     private IEnumerable<string> Rows(SchemaProperty field, string path, string name)
     {
-        var (type, place) = (TypeOf(field.Node), field.Node is SchemaNode.List ? $"{name}[]" : name);
-        return Within(field.Node) switch
+        var (type, itemPath) = (DescribeType(field.Node), field.Node is SchemaNode.List ? $"{name}[]" : name);
+        return NestedObject(field.Node) switch
         {
             null => [Row(field, name, type)],
-            { } few when Count(few) <= MostInside => Rows(few, path, $"{place}.").Prepend(Row(field, name, type)),
-            { } many => [Row(field, name, $"[{type}](#{Anchor(PlaceOf($"{path}.{place}", many))})")],
+            { } small when CountRows(small) <= MaxInlineFields => Rows(small, path, $"{itemPath}.")
+                .Prepend(Row(field, name, type)),
+            { } large => [Row(field, name, $"[{type}](#{Anchor(AddTable($"{path}.{itemPath}", large))})")],
         };
     }
 
-    private static string Row(SchemaProperty field, string name, string type) => $"| `{name}` | {type} | {Default(field)} | {KindPages.Cell(field.Description)} |\n";
+    private static string Row(SchemaProperty field, string name, string type) =>
+        $"| `{name}` | {type} | {DescribeDefault(field)} | {KindPages.EscapeCell(field.Description)} |\n";
 
-    /// <summary>The object that a field is, or each entry of it; null where neither has fields.</summary>
-    private static SchemaNode.Object? Within(SchemaNode node) => node as SchemaNode.Object ?? (node as SchemaNode.List)?.Items as SchemaNode.Object;
+    /// <summary>Returns the object schema of a field or of its list items, or null if neither is an object.</summary>
+    private static SchemaNode.Object? NestedObject(SchemaNode node) =>
+        node as SchemaNode.Object ?? (node as SchemaNode.List)?.Items as SchemaNode.Object;
 
-    private static int Count(SchemaNode.Object fields) =>
-        fields.Properties.Sum(field => Within(field.Node) is { } within && Count(within) is <= MostInside and var inside ? 1 + inside : 1);
+    private static int CountRows(SchemaNode.Object fields) =>
+        fields.Properties.Sum(field =>
+            NestedObject(field.Node) is { } nested && CountRows(nested) is <= MaxInlineFields and var nestedRows
+                ? 1 + nestedRows
+                : 1
+        );
 
-    private static string TypeOf(SchemaNode node) => node switch
+    private static string DescribeType(SchemaNode node) =>
+        node switch
+        {
+            SchemaNode.Text { Allowed.IsEmpty: true } text => $"a string{DescribeBounds(text.Length, "characters")}",
+            SchemaNode.List list =>
+                $"a list{DescribeBounds(list.Count, "entries")}{DescribeItems("entry", list.Items)}",
+            SchemaNode.Map map => $"a map{DescribeBounds(map.Count, "entries")}{DescribeItems("value", map.Values)}",
+            _ => SchemaMessages.Expected(node),
+        };
+
+    private static string DescribeBounds(Bounds bounds, string noun) =>
+        bounds is { Min: { } min, Max: { } max } ? $" of {min} to {max} {noun}"
+        : bounds == Bounds.None ? ""
+        : $"{bounds} {noun}";
+
+    private static string DescribeItems(string noun, SchemaNode item) =>
+        item is SchemaNode.Object ? "" : $"; each {noun} is {SchemaMessages.Expected(item)}";
+
+    /// <summary>
+    /// An object default is not shown, because it only exists so that the defaults of its fields apply.
+    /// </summary>
+    private static string DescribeDefault(SchemaProperty field) =>
+        field switch
+        {
+            { IsRequired: true } => "**required**",
+            { Default: { ValueKind: not JsonValueKind.Object } value } =>
+                $"`{(value.ValueKind == JsonValueKind.String ? value.GetString() : value.GetRawText())}`",
+            _ => "",
+        };
+
+    /// <summary>Returns the anchor that GitHub and GitLab generate for a heading.</summary>
+    private static string Anchor(string path) =>
+        string.Concat(path.Where(char.IsAsciiLetterOrDigit)).ToLowerInvariant();
+
+    /// <param name="OtherPaths">The paths of other objects with the same fields.</param>
+    private sealed record Table(string Path, string Rows, List<string> OtherPaths)
     {
-        SchemaNode.Text { Allowed.IsEmpty: true } text => $"a string{Counted(text.Length, "characters")}",
-        SchemaNode.List list => $"a list{Counted(list.Count, "entries")}{Each("entry", list.Items)}",
-        SchemaNode.Map map => $"a map{Counted(map.Count, "entries")}{Each("value", map.Values)}",
-        _ => SchemaWords.Expected(node),
-    };
+        public override string ToString() =>
+            $"""
+                ### `{Path}`
 
-    private static string Counted(Bounds bounds, string noun) =>
-        bounds is { Min: { } min, Max: { } max } ? $" of {min} to {max} {noun}" : bounds == Bounds.None ? "" : $"{bounds} {noun}";
-
-    private static string Each(string noun, SchemaNode item) =>
-        item is SchemaNode.Object ? "" : $"; each {noun} is {SchemaWords.Expected(item)}";
-
-    /// <summary>An empty object is one for the sake of what is in it.</summary>
-    private static string Default(SchemaProperty field) => field switch
-    {
-        { IsRequired: true } => "**required**",
-        { Default: { ValueKind: not JsonValueKind.Object } value } => $"`{(value.ValueKind == JsonValueKind.String ? value.GetString() : value.GetRawText())}`",
-        _ => "",
-    };
-
-    /// <summary>As GitHub and GitLab make it from a heading.</summary>
-    private static string Anchor(string path) => string.Concat(path.Where(char.IsAsciiLetterOrDigit)).ToLowerInvariant();
-
-    /// <param name="Others">Paths of objects with the same fields.</param>
-    private sealed record Table(string Path, string Rows, List<string> Others)
-    {
-        public override string ToString() => $"""
-            ### `{Path}`
-
-            {(Others.Count == 0 ? "" : $"The same fields apply to {string.Join(", ", Others.Select(other => $"`{other}`"))}.\n\n")}| Field | Type | Default | Description |
-            |---|---|---|---|
-            {Rows}
-            """;
+                {(
+                    OtherPaths.Count == 0
+                        ? ""
+                        : $"The same fields apply to {string.Join(", ", OtherPaths.Select(other => $"`{other}`"))}.\n\n"
+                )}| Field | Type | Default | Description |
+                |---|---|---|---|
+                {Rows}
+                """;
     }
 }

@@ -2,10 +2,12 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Schemas;
 
-/// <summary>The manifests of <c>docs/examples</c>, one of each kind, which are one platform. Thread-safe.</summary>
+/// <summary>
+/// The manifests in <c>docs/examples</c>. There is one for each kind, and together they form one platform. Thread-safe.
+/// </summary>
 public static class KindExamples
 {
-    /// <returns>YAML.</returns>
+    /// <returns>The example as YAML.</returns>
     public static string Of(ResourceKind kind)
     {
         using var stream = typeof(KindExamples).Assembly.GetManifestResourceStream($"{kind.Type.Kind}.yaml")!;

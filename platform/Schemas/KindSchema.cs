@@ -6,7 +6,7 @@ namespace GitOpsKafka.Platform.Schemas;
 /// <summary>The schema of one kind. Built once per kind. Immutable and thread-safe.</summary>
 public sealed class KindSchema
 {
-    private static readonly ConcurrentDictionary<string, KindSchema> Known = new(StringComparer.Ordinal);
+    private static readonly ConcurrentDictionary<string, KindSchema> Cache = new(StringComparer.Ordinal);
 
     private readonly SchemaProperty _spec;
     private readonly SchemaProperty? _status;
@@ -19,11 +19,15 @@ public sealed class KindSchema
         _spec = fields.Single(field => field.Name == "spec");
         _status = fields.SingleOrDefault(field => field.Name == "status");
         Manifest = ManifestSchema.Manifest(ManifestSchema.OneOf([kind.Type.Kind]), _spec);
-        Stored = ManifestSchema.Stored(_spec);
+        Live = ManifestSchema.Live(_spec);
     }
 
-    /// <summary>A manifest whose kind is not known: everything but <c>spec</c> is checked.</summary>
-    public static SchemaNode UnknownKind { get; } = ManifestSchema.Manifest(ManifestSchema.OneOf([.. ResourceKinds.All.Select(kind => kind.Type.Kind)]), new SchemaProperty("spec", new SchemaNode.Any(), false, null, ""));
+    /// <summary>The schema of a manifest with an unknown kind. It checks everything except <c>spec</c>.</summary>
+    public static SchemaNode UnknownKind { get; } =
+        ManifestSchema.Manifest(
+            ManifestSchema.OneOf([.. ResourceKinds.All.Select(kind => kind.Type.Kind)]),
+            new SchemaProperty("spec", new SchemaNode.Any(), false, null, "")
+        );
 
     public ResourceKind Kind { get; }
 
@@ -31,16 +35,19 @@ public sealed class KindSchema
 
     public SchemaNode Spec => _spec.Node;
 
-    /// <summary>Null for a kind without status.</summary>
+    /// <summary>The schema of the status, or null for a kind without a status.</summary>
     public SchemaNode? Status => _status?.Node;
 
     public bool IsSpecRequired => _spec.IsRequired;
 
-    /// <summary>What an author may write: no <c>status</c>, and only the metadata that is an author's to give.</summary>
+    /// <summary>The schema of a manifest. It forbids <c>status</c> and the metadata that the API server sets.</summary>
     public SchemaNode Manifest { get; }
 
-    /// <summary>What the API server sends: its own metadata and <c>status</c> are not looked at.</summary>
-    public SchemaNode Stored { get; }
+    /// <summary>
+    /// The schema of an object that the API server sends. It does not check the metadata and <c>status</c>.
+    /// </summary>
+    public SchemaNode Live { get; }
 
-    public static KindSchema Of(ResourceKind kind) => Known.GetOrAdd(kind.Type.Kind, static (_, kind) => new KindSchema(kind), kind);
+    public static KindSchema Of(ResourceKind kind) =>
+        Cache.GetOrAdd(kind.Type.Kind, static (_, kind) => new KindSchema(kind), kind);
 }

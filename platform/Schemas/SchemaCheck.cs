@@ -4,15 +4,21 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Schemas;
 
-/// <summary>Compares a value with its schema and reports everything that does not fit. JSON without violations can be read as its C# type.</summary>
+/// <summary>
+/// Validates a value against its schema and reports all violations. JSON without violations can be deserialized to its
+/// C# type.
+/// </summary>
 public static class SchemaCheck
 {
-    /// <summary>All violations in document order, each with an id of <see cref="SchemaRules"/>; empty when the value fits.</summary>
-    /// <param name="json">Without duplicate properties.</param>
+    /// <summary>
+    /// Returns all violations in document order, each with an id from <see cref="SchemaRules"/>. Empty if the value is
+    /// valid.
+    /// </summary>
+    /// <param name="json">The value. It must not have duplicate properties.</param>
     public static ImmutableArray<Violation> Check(SchemaNode schema, JsonElement json)
     {
-        var walk = new SchemaWalk();
-        walk.Visit(schema, json);
-        return walk.ToViolations();
+        var walker = new SchemaWalker();
+        walker.Visit(schema, json);
+        return walker.ToViolations();
     }
 }

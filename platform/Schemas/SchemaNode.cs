@@ -3,23 +3,28 @@ using System.Text.Json;
 
 namespace GitOpsKafka.Platform.Schemas;
 
-/// <summary>What a value of a resource may look like. A closed hierarchy, built from the C# types by <see cref="SchemaReflection"/>. Immutable.</summary>
+/// <summary>
+/// The schema of one value in a resource. A closed hierarchy that <see cref="SchemaReflection"/> builds from the C#
+/// types. Immutable.
+/// </summary>
 public abstract class SchemaNode
 {
-    private SchemaNode()
-    {
-    }
+    private SchemaNode() { }
 
-    /// <summary>Named fields; no others are allowed.</summary>
-    /// <param name="properties">In the order in which they are declared.</param>
+    /// <summary>An object with named fields. Other fields are not allowed.</summary>
+    /// <param name="properties">The fields in declaration order.</param>
     public sealed class Object(ImmutableArray<SchemaProperty> properties) : SchemaNode
     {
-        private readonly Dictionary<string, SchemaProperty> _byName = properties.ToDictionary(property => property.Name, StringComparer.Ordinal);
+        private readonly Dictionary<string, SchemaProperty> _byName = properties.ToDictionary(
+            property => property.Name,
+            StringComparer.Ordinal
+        );
 
         public ImmutableArray<SchemaProperty> Properties { get; } = properties;
 
-        /// <summary>Names of those that must be given.</summary>
-        public ImmutableArray<string> Required { get; } = [.. properties.Where(property => property.IsRequired).Select(property => property.Name)];
+        /// <summary>The names of the required fields.</summary>
+        public ImmutableArray<string> Required { get; } =
+        [.. properties.Where(property => property.IsRequired).Select(property => property.Name)];
 
         public SchemaProperty? Find(string name) => _byName.GetValueOrDefault(name);
 
@@ -35,8 +40,10 @@ public abstract class SchemaNode
         }
     }
 
-    /// <summary>Free keys, values of one shape.</summary>
-    /// <param name="keys">What every key must match; null for any. No schema of a CRD can say it.</param>
+    /// <summary>A map with arbitrary keys, whose values share one schema.</summary>
+    /// <param name="keys">
+    /// The pattern that every key must match, or null for any key. A CRD schema cannot express this.
+    /// </param>
     public sealed class Map(SchemaNode values, Bounds count, TextPattern? keys = null) : SchemaNode
     {
         public SchemaNode Values { get; } = values;
@@ -46,8 +53,10 @@ public abstract class SchemaNode
         public Bounds Count { get; } = count;
     }
 
-    /// <summary>A list of items of one shape.</summary>
-    /// <param name="key">The field that names an item and is unique in the list; null where order is all there is.</param>
+    /// <summary>A list whose items share one schema.</summary>
+    /// <param name="key">
+    /// The field that uniquely identifies an item, or null if items are identified only by their position.
+    /// </param>
     public sealed class List(SchemaNode items, string? key, Bounds count) : SchemaNode
     {
         public SchemaNode Items { get; } = items;
@@ -58,19 +67,19 @@ public abstract class SchemaNode
     }
 
     /// <summary>A string.</summary>
-    /// <param name="allowed">The values that are allowed; empty for any.</param>
+    /// <param name="allowed">The allowed values. Empty if any value is allowed.</param>
     public sealed class Text(ImmutableArray<string> allowed, TextPattern? pattern, Bounds length) : SchemaNode
     {
         public ImmutableArray<string> Allowed { get; } = allowed;
 
         public TextPattern? Pattern { get; } = pattern;
 
-        /// <summary>In Unicode code points, as the API server counts.</summary>
+        /// <summary>The length limits in Unicode code points, which is how the API server counts.</summary>
         public Bounds Length { get; } = length;
     }
 
     /// <summary>An integer.</summary>
-    /// <param name="bits">32 or 64: what the type holds.</param>
+    /// <param name="bits">The size of the type: 32 or 64.</param>
     public sealed class Integer(int bits, Bounds range) : SchemaNode
     {
         public int Bits { get; } = bits;
@@ -84,30 +93,30 @@ public abstract class SchemaNode
         public Bounds Range { get; } = range;
     }
 
-    /// <summary>True or false.</summary>
-    public sealed class Flag : SchemaNode;
+    /// <summary>A boolean.</summary>
+    public sealed class Boolean : SchemaNode;
 
-    /// <summary>A Kubernetes quantity, written as string or integer.</summary>
-    public sealed class Amount(int maxLength) : SchemaNode
+    /// <summary>A Kubernetes quantity, written as a string or an integer.</summary>
+    public sealed class Quantity(int maxLength) : SchemaNode
     {
         public int MaxLength { get; } = maxLength;
     }
 
-    /// <summary>A Kafka setting: string, number or boolean.</summary>
+    /// <summary>The value of a Kafka setting: a string, number or boolean.</summary>
     public sealed class Setting : SchemaNode;
 
-    /// <summary>An object with any fields; Kubernetes judges them where it is used.</summary>
-    public sealed class Free : SchemaNode;
+    /// <summary>An object with arbitrary fields. Kubernetes validates them in the object that uses them.</summary>
+    public sealed class FreeForm : SchemaNode;
 
-    /// <summary>A point in time, RFC 3339.</summary>
+    /// <summary>A timestamp in RFC 3339 format.</summary>
     public sealed class Time : SchemaNode;
 
-    /// <summary>Anything; judged elsewhere.</summary>
+    /// <summary>Any value. It is validated elsewhere.</summary>
     public sealed class Any : SchemaNode;
 
-    /// <summary>Known but not for authors, such as <c>status</c>.</summary>
-    /// <param name="reason">Why, and what to do.</param>
-    public sealed class Refused(string reason) : SchemaNode
+    /// <summary>A known field that a manifest must not set, such as <c>status</c>.</summary>
+    /// <param name="reason">Why the field is forbidden, and what to do.</param>
+    public sealed class Forbidden(string reason) : SchemaNode
     {
         public string Reason { get; } = reason;
     }

@@ -1,6 +1,8 @@
 namespace GitOpsKafka.Platform.Schemas;
 
-/// <summary>Ids of structure errors. Stable: they stand in events and in answers of the webhook.</summary>
+/// <summary>
+/// The ids of schema violations. They are stable, because they appear in events and in webhook responses.
+/// </summary>
 public static class SchemaRules
 {
     public const string UnknownField = "SCHEMA-01";
@@ -21,9 +23,9 @@ public static class SchemaRules
 
     public const string DuplicateItem = "SCHEMA-09";
 
-    public const string NotForAuthors = "SCHEMA-10";
+    public const string ForbiddenField = "SCHEMA-10";
 
-    /// <summary>Two documents of a revision describe one resource.</summary>
+    /// <summary>Two documents of a revision define the same resource.</summary>
     public const string DuplicateResource = "SCHEMA-11";
 
     /// <summary>

@@ -1,23 +1,25 @@
 namespace GitOpsKafka.Platform.Status;
 
-/// <summary>How a resource is, in the terms of kstatus. A closed hierarchy. Immutable.</summary>
-/// <param name="Reason">One word in CamelCase.</param>
-/// <param name="Message">One sentence.</param>
+/// <summary>The health of a resource in kstatus terms. A closed hierarchy. Immutable.</summary>
+/// <param name="Reason">A CamelCase reason.</param>
+/// <param name="Message">One sentence for the condition.</param>
 public abstract record Health(string Reason, string Message)
 {
-    /// <summary>As desired and serving.</summary>
-    public sealed record Fine(string Reason, string Message) : Health(Reason, Message);
+    /// <summary>The resource is in the desired state and available.</summary>
+    public sealed record Ready(string Reason, string Message) : Health(Reason, Message);
 
-    /// <summary>On its way; nobody has to act.</summary>
-    public sealed record Working(string Reason, string Message) : Health(Reason, Message);
+    /// <summary>The resource is progressing toward the desired state and needs no user action.</summary>
+    public sealed record Progressing(string Reason, string Message) : Health(Reason, Message);
 
-    /// <summary>Not as desired, and it is tried again.</summary>
+    /// <summary>The resource is not in the desired state, and the change will be retried.</summary>
     public sealed record Retrying(string Reason, string Message) : Health(Reason, Message)
     {
-        /// <summary>The worker has stopped trying, and the reconciler must request the change again.</summary>
+        /// <summary>
+        /// Whether the worker has stopped trying, so that the reconciler must request the change again.
+        /// </summary>
         public bool IsRetryPending { get; init; }
     }
 
-    /// <summary>Cannot go on without a human or a new commit.</summary>
-    public sealed record Stuck(string Reason, string Message) : Health(Reason, Message);
+    /// <summary>The resource cannot progress without a user action or a new commit.</summary>
+    public sealed record Stalled(string Reason, string Message) : Health(Reason, Message);
 }

@@ -2,16 +2,20 @@ using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Platform.Status;
 
-/// <summary>What a worker is doing for a resource, or why it stopped. Immutable.</summary>
-/// <param name="Step">One line for people.</param>
-/// <param name="Failure">Set when the work ended without success and a human, or a new commit, must act.</param>
+/// <summary>Describes what a worker is doing for a resource, or why it stopped. Immutable.</summary>
+/// <param name="Step">A one-line, human-readable description of the current step.</param>
+/// <param name="Failure">The reason if the work failed and needs a user action or a new commit.</param>
 public sealed record Work(string Step, BlockReason? Failure = null)
 {
-    /// <summary>It ended without success, and the same is asked for again while anything is left to do.</summary>
+    /// <summary>
+    /// Whether the work failed and the reconciler will request it again as long as any of it remains.
+    /// </summary>
     public bool IsRetried { get; init; }
 
-    /// <summary>What it cannot go on without, in words that follow "waiting for"; null while it goes on.</summary>
-    public string? WaitsFor { get; init; }
+    /// <summary>
+    /// What the work is blocked on, as a phrase that follows "waiting for". Null while the work is progressing.
+    /// </summary>
+    public string? WaitingFor { get; init; }
 
-    public string Describe() => WaitsFor is null ? Step : $"{Step}; waiting for {WaitsFor}";
+    public string Describe() => WaitingFor is null ? Step : $"{Step}; waiting for {WaitingFor}";
 }

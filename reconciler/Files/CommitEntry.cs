@@ -32,15 +32,16 @@ internal sealed class CommitEntry : RepositoryEntry
     public static RepositoryEntry Folder(Repository repository, Commit commit, string path)
     {
         var parts = RepositoryPath.Split(path);
-        var clean = string.Join('/', parts);
+        var normalizedPath = string.Join('/', parts);
         RepositoryEntry? entry = new CommitEntry(repository, null, "", EntryKind.Folder, () => commit.Tree);
         foreach (var part in parts)
             entry = entry?.Child(part);
         if (entry is { Kind: EntryKind.Folder })
             return entry;
         var message = entry is null
-            ? $"commit {commit.Sha} has no folder \"{clean}\": add it, or set Path to one that exists"
-            : $"\"{clean}\" is not a folder in commit {commit.Sha}: set Path to the folder that holds the manifests";
+            ? $"commit {commit.Sha} has no folder \"{normalizedPath}\": add it, or set Path to one that exists"
+            : $"\"{normalizedPath}\" is not a folder in commit {commit.Sha}: "
+                + "set Path to the folder that holds the manifests";
         throw new DesiredSourceException(GitReason.PathNotFound, message);
     }
 

@@ -9,13 +9,13 @@ internal sealed class IgnorePattern
 
     private readonly string[] _segments;
     private readonly int _depth;
-    private readonly bool _isForFolders;
+    private readonly bool _matchesFoldersOnly;
 
-    private IgnorePattern(string[] segments, int depth, bool isForFolders, bool isNegated)
+    private IgnorePattern(string[] segments, int depth, bool matchesFoldersOnly, bool isNegated)
     {
         _segments = segments;
         _depth = depth;
-        _isForFolders = isForFolders;
+        _matchesFoldersOnly = matchesFoldersOnly;
         IsNegated = isNegated;
     }
 
@@ -50,14 +50,14 @@ internal sealed class IgnorePattern
     /// </param>
     public bool Matches(string[] path, bool isFolder)
     {
-        if (_isForFolders && !isFolder)
+        if (_matchesFoldersOnly && !isFolder)
             return false;
 
         // Only the most recent wildcard is retried, so the cost is at most quadratic for any pattern.
         var next = 0;
         var retryPattern = -1;
         var retryPath = 0;
-        for (var at = _depth; at < path.Length;)
+        for (var at = _depth; at < path.Length; )
         {
             if (next < _segments.Length && _segments[next] == AnyFolders)
             {
@@ -88,7 +88,7 @@ internal sealed class IgnorePattern
         var next = 0;
         var retryPattern = -1;
         var retryName = 0;
-        for (var at = 0; at < name.Length;)
+        for (var at = 0; at < name.Length; )
         {
             if (next < pattern.Length && pattern[next] == '*')
             {
@@ -120,14 +120,15 @@ internal sealed class IgnorePattern
     /// <summary>
     /// Returns the length of the pattern's first element if it matches the character, and otherwise 0.
     /// </summary>
-    private static int MatchCharacter(ReadOnlySpan<char> pattern, char character) => pattern switch
-    {
-        [] => 0,
-        ['?', ..] => 1,
-        ['\\', var escaped, ..] => escaped == character ? 2 : 0,
-        ['[', ..] => MatchRange(pattern, character),
-        [var literal, ..] => literal == character ? 1 : 0,
-    };
+    private static int MatchCharacter(ReadOnlySpan<char> pattern, char character) =>
+        pattern switch
+        {
+            [] => 0,
+            ['?', ..] => 1,
+            ['\\', var escaped, ..] => escaped == character ? 2 : 0,
+            ['[', ..] => MatchRange(pattern, character),
+            [var literal, ..] => literal == character ? 1 : 0,
+        };
 
     private static int MatchRange(ReadOnlySpan<char> pattern, char character)
     {

@@ -14,7 +14,9 @@ internal sealed class IgnoreRules
 
     private const int MaxBytes = 64 << 10;
 
-    /// <summary>Every entry is compared with every pattern above it.</summary>
+    /// <summary>
+    /// Limits the cost of matching, because every entry is compared with every pattern of its parent folders.
+    /// </summary>
     private const int MaxPatterns = 1_000;
 
     private readonly ImmutableArray<IgnorePattern> _patterns;
@@ -49,15 +51,17 @@ internal sealed class IgnoreRules
         if (folder.Child(FileName) is not { Kind: EntryKind.File or EntryKind.Link } entry)
             return this;
         if (PathLookup.Of(entry).Entry is not { Kind: EntryKind.File } file)
-            return Reject("is a symbolic link to no file of the repository: put the file itself here");
+            return Reject(
+                "is a symbolic link that does not resolve to a file in the repository: put the file itself here"
+            );
         if (file.Size > MaxBytes)
             return Reject($"is larger than {MaxBytes} bytes: use fewer patterns");
         if (TextFile.Decode(file.Read()) is not { } text)
             return Reject("is not valid UTF-8: save it as UTF-8");
 
         var depth = RepositoryPath.Split(folder.Path).Length;
-        var own = text.Split('\n').Select(line => IgnorePattern.Parse(line, depth)).OfType<IgnorePattern>();
-        var patterns = _patterns.AddRange(own);
+        var ownPatterns = text.Split('\n').Select(line => IgnorePattern.Parse(line, depth)).OfType<IgnorePattern>();
+        var patterns = _patterns.AddRange(ownPatterns);
         return patterns.Length > MaxPatterns
             ? Reject($"more than {MaxPatterns} patterns apply to this folder: use fewer patterns")
             : new IgnoreRules(patterns, _lastMatch);

@@ -10,7 +10,11 @@ namespace GitOpsKafka.Reconciler.Files;
 /// <param name="Manifests">Without file names, because the result is cached by content.</param>
 /// <param name="Renames">Whether the file is a kustomization with a name prefix or suffix.</param>
 internal sealed partial record IgnoredFile(
-    IReadOnlyList<IgnoredManifest> Manifests, bool Renames = false, long SearchedBytes = 0, long ParsedBytes = 0)
+    IReadOnlyList<IgnoredManifest> Manifests,
+    bool Renames = false,
+    long SearchedBytes = 0,
+    long ParsedBytes = 0
+)
 {
     private static readonly IgnoredManifest AnyResource = new("", null, null, null);
 
@@ -51,10 +55,13 @@ internal sealed partial record IgnoredFile(
             "",
             name.Groups["kind"].Value,
             name.Groups["namespace"].Length > 0 ? name.Groups["namespace"].Value : null,
-            name.Groups["name"].Value));
+            name.Groups["name"].Value
+        ));
     }
 
-    /// <summary>Returns a wildcard for each of our kinds that the text names, or for all if it names none.</summary>
+    /// <summary>
+    /// Returns a wildcard for each GitOpsKafka kind that the text names, or one for all kinds if it names none.
+    /// </summary>
     private static List<IgnoredManifest> KindsIn(string text)
     {
         var kinds = new SortedSet<string>(StringComparer.Ordinal);

@@ -7,8 +7,8 @@ namespace GitOpsKafka.Reconciler.Files;
 
 /// <summary>
 /// Lists the manifests that <c>.sourceignore</c> hides, so that their resources are not pruned. It reports no errors
-/// and runs no tool: whatever exceeds a limit may describe any resource. A file is parsed again only if its content
-/// changed. Not thread-safe.
+/// and runs no tool: a file or folder that exceeds a limit is assumed to describe any resource. A file is parsed again
+/// only if its content changed. Not thread-safe.
 /// </summary>
 internal sealed class IgnoredFiles(GitSourceOptions options)
 {
@@ -26,8 +26,11 @@ internal sealed class IgnoredFiles(GitSourceOptions options)
     private long _searchedBytes;
     private long _parsedBytes;
 
-    private bool IsWithinLimits => _entries <= MaxEntries && _kustomizations <= MaxKustomizations
-        && _searchedBytes <= MaxSearchedBytes && _parsedBytes <= options.MaxTotalBytes;
+    private bool IsWithinLimits =>
+        _entries <= MaxEntries
+        && _kustomizations <= MaxKustomizations
+        && _searchedBytes <= MaxSearchedBytes
+        && _parsedBytes <= options.MaxTotalBytes;
 
     /// <param name="ignored">The hidden files and folders of one revision.</param>
     public ImmutableArray<IgnoredManifest> Scan(IEnumerable<RepositoryEntry> ignored)
@@ -79,11 +82,20 @@ internal sealed class IgnoredFiles(GitSourceOptions options)
         _entries += inputs.Count;
         var files = inputs.Where(MayBeManifest).TakeWhile(_ => IsWithinLimits).Select(Read).ToList();
         var renames = files.Exists(file => file.Renames);
-        _found.AddRange(files.SelectMany(file => file.Manifests).Select(manifest =>
-            new IgnoredManifest(marker.DisplayPath, manifest.Kind, null, renames ? null : manifest.Name)));
+        _found.AddRange(
+            files
+                .SelectMany(file => file.Manifests)
+                .Select(manifest => new IgnoredManifest(
+                    marker.DisplayPath,
+                    manifest.Kind,
+                    null,
+                    renames ? null : manifest.Name
+                ))
+        );
     }
 
-    private bool MayBeManifest(RepositoryEntry entry) => entry.Kind == EntryKind.File
+    private bool MayBeManifest(RepositoryEntry entry) =>
+        entry.Kind == EntryKind.File
         && (ManifestTree.IsYaml(entry.Name) || (ManifestTree.IsJson(entry.Name) && entry.Size <= options.MaxFileBytes));
 
     private IgnoredFile Read(RepositoryEntry entry)

@@ -19,21 +19,23 @@ internal sealed partial class JsonFiles
 
     private const int MaxCached = 100_000;
 
-    private readonly Dictionary<string, bool> _known = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, bool> _cache = new(StringComparer.Ordinal);
 
-    [GeneratedRegex("""["']?(?:apiVersion["']?\s*:\s*["']?(?<group>[\w.-]*)|kind["']?\s*:\s*["']?(?<kind>\w+))""",
-        RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        """["']?(?:apiVersion["']?\s*:\s*["']?(?<group>[\w.-]*)|kind["']?\s*:\s*["']?(?<kind>\w+))""",
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex TypeField { get; }
 
     public bool IsManifest(RepositoryEntry file)
     {
         if (file.Id is not { } id)
             return IsManifest(file.Read());
-        if (_known.TryGetValue(id, out var isManifest))
+        if (_cache.TryGetValue(id, out var isManifest))
             return isManifest;
-        if (_known.Count >= MaxCached)
-            _known.Clear();
-        return _known[id] = IsManifest(file.Read());
+        if (_cache.Count >= MaxCached)
+            _cache.Clear();
+        return _cache[id] = IsManifest(file.Read());
     }
 
     private static bool IsManifest(byte[] content)

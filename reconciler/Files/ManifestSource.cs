@@ -13,16 +13,19 @@ internal sealed record ManifestSource(
     Func<long> Size,
     Func<byte[]> Read,
     Func<int, RepositoryEntry> FolderAt,
-    RenderJob? Render)
+    RenderJob? Render
+)
 {
     public static ManifestSource Of(RepositoryEntry file) =>
         new(file.DisplayPath, file.Id, () => file.Size, file.Read, _ => file.Parent!, null);
 
-    public static ManifestSource Of(RenderedFolder render) => new(
-        render.Name,
-        render.Result.Id,
-        () => render.Result.Output.Length,
-        () => render.Result.Output,
-        render.SchemaFolderAt,
-        render.Job);
+    public static ManifestSource Of(RenderedFolder render) =>
+        new(
+            render.Name,
+            render.Result.Id,
+            () => render.Result.Output.Length,
+            () => render.Result.Output,
+            render.SchemaFolderAt,
+            render.Job
+        );
 }

@@ -15,7 +15,7 @@ internal sealed class ManifestTree
     public const int MaxDepth = 64;
 
     /// <summary>The limit on folders and on files that are not manifests. The Linux kernel has 100,000.</summary>
-    private const int MaxOthers = 1_000_000;
+    private const int MaxOtherEntries = 1_000_000;
 
     /// <summary>The number of errors, and of warnings, that are kept.</summary>
     private const int MaxProblems = 1_000;
@@ -31,11 +31,11 @@ internal sealed class ManifestTree
     private readonly List<ManifestError> _warnings = [];
     private long _entries;
 
-    private ManifestTree(JsonFiles json, int maxFiles, int maxOthers)
+    private ManifestTree(JsonFiles json, int maxFiles, int maxOtherEntries)
     {
         _json = json;
         _maxFiles = maxFiles;
-        _maxEntries = (long)maxFiles + maxOthers;
+        _maxEntries = (long)maxFiles + maxOtherEntries;
     }
 
     /// <summary>The plain manifest files.</summary>
@@ -59,9 +59,14 @@ internal sealed class ManifestTree
     /// <summary>A walk that ends early always reports an error, so that nothing unread is treated as deleted.</summary>
     private bool IsWithinLimits => Count <= _maxFiles && _entries <= _maxEntries && _errors.Count < MaxProblems;
 
-    public static ManifestTree Walk(RepositoryEntry folder, JsonFiles json, int maxFiles, int maxOthers = MaxOthers)
+    public static ManifestTree Walk(
+        RepositoryEntry folder,
+        JsonFiles json,
+        int maxFiles,
+        int maxOtherEntries = MaxOtherEntries
+    )
     {
-        var tree = new ManifestTree(json, maxFiles, maxOthers);
+        var tree = new ManifestTree(json, maxFiles, maxOtherEntries);
         tree.Walk(folder, IgnoreRules.Inherited(folder, tree._errors), 0);
         tree.Finish(folder);
         return tree;
@@ -119,8 +124,11 @@ internal sealed class ManifestTree
         }
         else if (entry.Kind == EntryKind.Submodule)
         {
-            Warn(entry, GitRule.Submodule,
-                "is a submodule and was ignored: follow its repository with a source of its own");
+            Warn(
+                entry,
+                GitRule.Submodule,
+                "is a submodule and was ignored: track its repository with a separate source"
+            );
         }
         else if (entry.Kind == EntryKind.Link)
         {
@@ -154,8 +162,11 @@ internal sealed class ManifestTree
             return false;
         if (file.Size <= JsonFiles.MaxBytes)
             return _json.IsManifest(file);
-        Warn(file, GitRule.FileTooLarge,
-            $"is larger than {JsonFiles.MaxBytes} bytes and was not read: add it to {IgnoreRules.FileName}");
+        Warn(
+            file,
+            GitRule.FileTooLarge,
+            $"is larger than {JsonFiles.MaxBytes} bytes and was not read: add it to {IgnoreRules.FileName}"
+        );
         return false;
     }
 
@@ -163,14 +174,18 @@ internal sealed class ManifestTree
     {
         if (Count > _maxFiles)
         {
-            Reject(GitRule.TooManyFiles,
+            Reject(
+                GitRule.TooManyFiles,
                 $"more than {_maxFiles} manifest files: "
-                + "split the repository, set Path to a part of it, or raise MaxFiles");
+                    + "split the repository, set Path to a part of it, or raise MaxFiles"
+            );
         }
         else if (_entries > _maxEntries)
         {
-            Reject(GitRule.TooManyFiles,
-                $"more than {_maxEntries} files and folders: set Path to the folder that holds the manifests");
+            Reject(
+                GitRule.TooManyFiles,
+                $"more than {_maxEntries} files and folders: set Path to the folder that holds the manifests"
+            );
         }
         else if (Count == 0 && _unrendered.Find(file => file.Parent == folder) is { } marker)
         {
@@ -180,9 +195,11 @@ internal sealed class ManifestTree
         }
         else if (Count == 0 && _ignored.Count > 0)
         {
-            Reject(GitRule.Ignore,
+            Reject(
+                GitRule.Ignore,
                 $"{IgnoreRules.FileName} excludes every manifest in this folder: "
-                + "narrow the pattern, or add a negated pattern such as !*.yaml");
+                    + "narrow the pattern, or add a negated pattern such as !*.yaml"
+            );
         }
 
         void Reject(string rule, string message) => _errors.Add(GitRule.At(folder.DisplayPath, rule, message));

@@ -10,7 +10,7 @@ namespace GitOpsKafka.Reconciler.Files;
 /// </summary>
 internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSourceOptions options)
 {
-    private Dictionary<string, Entry> _known = new(StringComparer.Ordinal);
+    private Dictionary<string, Entry> _cache = new(StringComparer.Ordinal);
 
     /// <param name="errors">Receives the files that are too large.</param>
     public ParsedCommit<TFile> Read(IReadOnlyList<ManifestSource> sources, List<ManifestError> errors)
@@ -18,14 +18,15 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
         var next = new Dictionary<string, Entry>(sources.Count, StringComparer.Ordinal);
         var files = new List<TFile>(sources.Count);
         var schemas = new SchemaFileLoader(options.MaxTotalBytes);
-        var parsed = 0;
-        var total = 0L;
+        var parsedCount = 0;
+        var totalBytes = 0L;
         var aliasNodes = 0L;
         foreach (var source in sources)
         {
-            var entry = _known.GetValueOrDefault(source.Name) is { Id: not null } known && known.Id == source.Id
-                ? known
-                : null;
+            var entry =
+                _cache.GetValueOrDefault(source.Name) is { Id: not null } cached && cached.Id == source.Id
+                    ? cached
+                    : null;
             var size = entry?.Size ?? source.Size();
             if (size > options.MaxFileBytes)
             {
@@ -33,19 +34,24 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
                 continue;
             }
 
-            total += size;
-            if (total > options.MaxTotalBytes)
+            totalBytes += size;
+            if (totalBytes > options.MaxTotalBytes)
             {
-                errors.Add(GitRule.At(source.Name, GitRule.TotalTooLarge,
-                    $"the manifest files up to here are more than {options.MaxTotalBytes} bytes together: "
-                    + "split the repository, set Path to a part of it, or raise MaxTotalBytes"));
+                errors.Add(
+                    GitRule.At(
+                        source.Name,
+                        GitRule.TotalTooLarge,
+                        $"the manifest files exceed the total limit of {options.MaxTotalBytes} bytes at this "
+                            + "file: split the repository, set Path to a part of it, or raise MaxTotalBytes"
+                    )
+                );
                 break;
             }
 
             if (entry is null || !HasSameSchemas(entry, source, schemas))
             {
                 entry = Parse(source, size, schemas);
-                parsed++;
+                parsedCount++;
             }
 
             next[source.Name] = entry;
@@ -61,8 +67,8 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
             files.Add(entry.File);
         }
 
-        _known = next;
-        return new ParsedCommit<TFile>(files, parsed);
+        _cache = next;
+        return new ParsedCommit<TFile>(files, parsedCount);
     }
 
     private void RejectTooLarge(ManifestSource source, long size, List<TFile> files, List<ManifestError> errors)
@@ -73,8 +79,13 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
             return;
         }
 
-        errors.Add(GitRule.At(source.Name, GitRule.FileTooLarge,
-            $"is {size} bytes, at most {options.MaxFileBytes} are read: split it, or raise MaxFileBytes"));
+        errors.Add(
+            GitRule.At(
+                source.Name,
+                GitRule.FileTooLarge,
+                $"is {size} bytes, which exceeds the limit of {options.MaxFileBytes}: split it, or raise MaxFileBytes"
+            )
+        );
     }
 
     private void RejectAliases(ManifestSource source, TFile file, List<TFile> files, List<ManifestError> errors)
@@ -83,7 +94,7 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
         if (reading.AliasNodes(file) > ManifestLimits.Default.MaxAliasNodes)
             files.Add(file);
         else
-            errors.Add(RevisionReader.ExcessAliasesAt(source.Name));
+            errors.Add(RevisionReader.AliasLimitError(source.Name));
     }
 
     private Entry Parse(ManifestSource source, long size, SchemaFileLoader schemas)

@@ -3,15 +3,13 @@ namespace GitOpsKafka.Reconciler.Files;
 /// <summary>The result of following a path through symbolic links without leaving the repository.</summary>
 internal sealed class PathLookup
 {
-    /// <summary>The same limit as in Linux. It ends loops of links.</summary>
+    /// <summary>The maximum number of links on one path, as in Linux. The limit also detects loops of links.</summary>
     private const int MaxLinks = 40;
 
     private readonly Dictionary<string, string> _links = new(StringComparer.Ordinal);
     private int _linkCount;
 
-    private PathLookup()
-    {
-    }
+    private PathLookup() { }
 
     /// <summary>The file or folder at the end of the path; null if there is none in the repository.</summary>
     public RepositoryEntry? Entry { get; private set; }
@@ -31,7 +29,7 @@ internal sealed class PathLookup
         var lookup = new PathLookup();
         lookup.Entry = RepositoryPath.Combine(folder.Path, reference) is { } path
             ? lookup.Follow(folder.Root, path)
-            : lookup.Outside();
+            : lookup.MarkOutside();
         return lookup;
     }
 
@@ -39,7 +37,7 @@ internal sealed class PathLookup
     public static PathLookup Of(RepositoryEntry entry)
     {
         var lookup = new PathLookup();
-        lookup.Entry = lookup.Target(entry);
+        lookup.Entry = lookup.ResolveTarget(entry);
         return lookup;
     }
 
@@ -54,8 +52,8 @@ internal sealed class PathLookup
         var current = start;
         foreach (var part in RepositoryPath.Split(path))
         {
-            var next = part == ".." ? current.Parent ?? Outside() : current.Child(part);
-            if (next is null || Target(next) is not { } target)
+            var next = part == ".." ? current.Parent ?? MarkOutside() : current.Child(part);
+            if (next is null || ResolveTarget(next) is not { } target)
                 return null;
             current = target;
         }
@@ -63,7 +61,7 @@ internal sealed class PathLookup
         return current;
     }
 
-    private RepositoryEntry? Target(RepositoryEntry entry)
+    private RepositoryEntry? ResolveTarget(RepositoryEntry entry)
     {
         if (entry.Kind == EntryKind.Submodule)
         {
@@ -80,13 +78,13 @@ internal sealed class PathLookup
         }
 
         var text = entry.LinkTarget;
-        var target = Path.IsPathRooted(text) ? Outside() : Follow(entry.Parent!, text);
+        var target = Path.IsPathRooted(text) ? MarkOutside() : Follow(entry.Parent!, text);
         if (target is not null)
             _links[entry.Path] = target.Path;
         return target;
     }
 
-    private RepositoryEntry? Outside()
+    private RepositoryEntry? MarkOutside()
     {
         IsOutside = true;
         Problem = _linkCount > 0 ? "leads out of the repository through a symbolic link" : "is outside the repository";

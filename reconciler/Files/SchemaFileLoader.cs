@@ -26,7 +26,8 @@ internal sealed class SchemaFileLoader(long maxTotalBytes)
         {
             return SchemaFileContent.Failed(
                 $"{lookup.Problem}; the path is relative to {folder.DisplayPath}, "
-                + "or to the repository root if it starts with /");
+                    + "or to the repository root if it starts with /"
+            );
         }
 
         if (file.Kind != EntryKind.File)

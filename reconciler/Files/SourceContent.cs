@@ -13,11 +13,14 @@ internal sealed record SourceContent<TFile>(
     int Parsed,
     IReadOnlyList<ManifestError> Errors,
     IReadOnlyList<ManifestError> Warnings,
-    IReadOnlyList<RenderedFolder> Renders)
+    IReadOnlyList<RenderedFolder> Renders
+)
 {
     /// <summary>The files and folders that <c>.sourceignore</c> hides. See <see cref="IgnoredFiles"/>.</summary>
     public IReadOnlyList<RepositoryEntry> Ignored { get; init; } = [];
 
-    /// <summary>Whether a render failed for a reason that can pass without a new commit.</summary>
+    /// <summary>
+    /// Whether a render failed for a temporary reason, so that a retry can succeed without a new commit.
+    /// </summary>
     public bool IsRetryable => Renders.Any(render => render.Result.IsRetryable);
 }

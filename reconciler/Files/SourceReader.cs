@@ -17,7 +17,10 @@ internal sealed class SourceReader<TFile>(GitSourceOptions options, ManifestRead
     /// <param name="folders">Folders of one repository. They may overlap.</param>
     /// <param name="isTrusted">False for a commit without an accepted signature, on which no tool runs.</param>
     public SourceContent<TFile> Read(
-        IEnumerable<RepositoryEntry> folders, bool isTrusted, CancellationToken cancellationToken)
+        IEnumerable<RepositoryEntry> folders,
+        bool isTrusted,
+        CancellationToken cancellationToken
+    )
     {
         var trees = folders.Select(folder => ManifestTree.Walk(folder, _json, options.MaxFiles)).ToList();
         List<ManifestError> errors = [.. trees.SelectMany(tree => tree.Errors)];
@@ -25,7 +28,8 @@ internal sealed class SourceReader<TFile>(GitSourceOptions options, ManifestRead
         var renders = isTrusted ? _renderer.Render(selection.Jobs, cancellationToken) : [];
         errors.AddRange(renders.SelectMany(render => render.Result.Errors));
 
-        var sources = selection.PlainFiles.Select(ManifestSource.Of)
+        var sources = selection
+            .PlainFiles.Select(ManifestSource.Of)
             .Concat(renders.Where(render => render.Result.Errors.Count == 0).Select(ManifestSource.Of))
             .OrderBy(source => source.Name, StringComparer.Ordinal)
             .ToList();

@@ -29,8 +29,11 @@ internal sealed class BranchFetch(GitUrl url, UploadPackClient? server, Cancella
         if (server is null)
         {
             CopyLocal(repository, $"+refs/heads/{tip.Branch}:{reference}", maxBytes);
-            return repository.Refs[reference]?.TargetIdentifier ?? throw new DesiredSourceException(
-                GitReason.BranchNotFound, $"{url.Text}: branch \"{tip.Branch}\" was deleted: push it, or set Branch");
+            return repository.Refs[reference]?.TargetIdentifier
+                ?? throw new DesiredSourceException(
+                    GitReason.BranchNotFound,
+                    $"{url.Text}: branch \"{tip.Branch}\" was deleted: push it, or set Branch"
+                );
         }
 
         // The pack is indexed after the download: SSH has no flow control, and a slow indexer would look like a stall.
@@ -45,7 +48,9 @@ internal sealed class BranchFetch(GitUrl url, UploadPackClient? server, Cancella
 
     private static FetchRequest NewRequest(Repository copy, RefAdvertisement advertisement, string want, int depth)
     {
-        var haves = copy.Refs.FromGlob($"refs/remotes/{Origin}/*").ToList()
+        var haves = copy
+            .Refs.FromGlob($"refs/remotes/{Origin}/*")
+            .ToList()
             .SelectMany(reference => FirstParents(copy, reference.TargetIdentifier))
             .ToList();
         var shallow = ShallowFile.Read(copy.Info.Path);

@@ -27,7 +27,8 @@ internal sealed class DaemonRemote(GitUrl url) : IGitRemote
             throw new DesiredSourceException(
                 GitReason.Unreachable,
                 $"{url.Text}: the server cannot be reached: {failure.Message}: check host, port and network policy",
-                failure);
+                failure
+            );
         }
 
         var host = server.Port is { } port ? $"{server.Host}:{port}" : server.Host;
@@ -46,7 +47,7 @@ internal sealed class DaemonRemote(GitUrl url) : IGitRemote
 
     public void Dispose()
     {
-        // Without this packet the server logs an error for every poll. The result does not matter any more.
+        // Without this packet, the server logs an error for every poll. A failure to send it is harmless.
         if (_client.Connected && !_hasFetched)
             _ = _client.Client.Send(PacketLine.Flush, SocketFlags.None, out _);
         _client.Dispose();

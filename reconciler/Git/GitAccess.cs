@@ -4,22 +4,24 @@ using GitOpsKafka.Reconciler.Git.Ssh;
 
 namespace GitOpsKafka.Reconciler.Git;
 
-/// <summary>What one look at a repository needs: where it is, who asks and whom to trust. Read anew for each look. Immutable.</summary>
-/// <param name="Trust">Null trusts what the system trusts.</param>
+/// <summary>
+/// The URL, credentials and trusted keys for one poll of a repository. They are read again for each poll. Immutable.
+/// </summary>
+/// <param name="Trust">The trusted CAs; null for the system's trust store.</param>
 internal sealed record GitAccess(GitUrl Url, GitCredentials? Credentials, ServerTrust? Trust)
 {
-    /// <summary>For SSH, where nobody gets in without; null elsewhere.</summary>
+    /// <summary>The SSH login, which every SSH connection requires; null for other transports.</summary>
     public SshLogin? Ssh { get; init; }
 
-    /// <summary>Who must have signed a commit; null for anybody.</summary>
+    /// <summary>The keys that may sign commits; null if signatures are not verified.</summary>
     public CommitSigners? Signers { get; init; }
 
     /// <exception cref="DesiredSourceException">A file that the options name cannot be used.</exception>
     public static GitAccess Read(GitUrl url, GitSourceOptions options) =>
-        new(url, GitCredentials.Read(options), options.CaFile is { } file ? ServerTrust.Read(file) : null)
+        new(url, GitCredentials.Read(options), options.CaFile is { } caFile ? ServerTrust.Read(caFile) : null)
         {
             Ssh = SshLogin.Read(options),
-            Signers = options.SignersFile is { } signers ? ReadSigners(signers) : null,
+            Signers = options.SignersFile is { } signersFile ? ReadSigners(signersFile) : null,
         };
 
     private static CommitSigners ReadSigners(string path)
@@ -30,7 +32,11 @@ internal sealed record GitAccess(GitUrl Url, GitCredentials? Credentials, Server
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            throw new DesiredSourceException(GitReason.SignersUnusable, $"the signers in \"{path}\" cannot be read: {failure.Message}", failure);
+            throw new DesiredSourceException(
+                GitReason.SignersUnusable,
+                $"the allowed signers in \"{path}\" cannot be read: {failure.Message}",
+                failure
+            );
         }
     }
 }

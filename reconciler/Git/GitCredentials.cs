@@ -4,7 +4,10 @@ using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Reconciler.Git;
 
-/// <summary>User and password or token for HTTPS. Read anew for every look, so a rotated secret is used at once. Immutable.</summary>
+/// <summary>
+/// The user name and the password or token for HTTPS. They are read again for every poll, so a rotated secret takes
+/// effect immediately. Immutable.
+/// </summary>
 internal sealed class GitCredentials
 {
     private const int MaxFileBytes = 64 << 10;
@@ -27,8 +30,11 @@ internal sealed class GitCredentials
     /// <returns>Null when the options name no credentials.</returns>
     /// <exception cref="DesiredSourceException">A file cannot be read or is empty.</exception>
     public static GitCredentials? Read(GitSourceOptions options) =>
-        (options.TokenFile ?? options.PasswordFile) is { } secret
-            ? new GitCredentials(options.UsernameFile is { } file ? ReadFile(file) : options.Username, ReadFile(secret))
+        (options.TokenFile ?? options.PasswordFile) is { } secretFile
+            ? new GitCredentials(
+                options.UsernameFile is { } file ? ReadFile(file) : options.Username,
+                ReadFile(secretFile)
+            )
             : null;
 
     /// <exception cref="DesiredSourceException">The file cannot be read or is empty.</exception>
@@ -37,17 +43,23 @@ internal sealed class GitCredentials
         try
         {
             var text = new FileInfo(path).Length <= MaxFileBytes ? File.ReadAllText(path).Trim() : "";
-            return text.Length > 0 ? text : throw Unusable(path, $"it is empty or larger than {MaxFileBytes} bytes", null);
+            return text.Length > 0
+                ? text
+                : throw InvalidCredentials(path, $"it is empty or larger than {MaxFileBytes} bytes", null);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            throw Unusable(path, failure.Message, failure);
+            throw InvalidCredentials(path, failure.Message, failure);
         }
     }
 
-    /// <summary>Says nothing of what it holds.</summary>
+    /// <summary>Returns only the type name, so that credentials never appear in a log.</summary>
     public override string ToString() => nameof(GitCredentials);
 
-    private static DesiredSourceException Unusable(string path, string problem, Exception? inner) =>
-        new(GitReason.AuthenticationFailed, $"the credentials in \"{path}\" cannot be used: {problem}: check the file and the Secret behind it", inner);
+    private static DesiredSourceException InvalidCredentials(string path, string problem, Exception? inner) =>
+        new(
+            GitReason.AuthenticationFailed,
+            $"the credentials in \"{path}\" cannot be used: {problem}: check the file and the Secret that provides it",
+            inner
+        );
 }

@@ -1,6 +1,9 @@
 namespace GitOpsKafka.Reconciler.Git;
 
-/// <summary>The reasons of <see cref="Platform.Ports.DesiredSourceException"/> that this source gives; shown in conditions.</summary>
+/// <summary>
+/// The reasons that a Git source sets in a <see cref="Platform.Ports.DesiredSourceException"/>. They appear in status
+/// conditions.
+/// </summary>
 internal static class GitReason
 {
     public const string Unreachable = nameof(Unreachable);

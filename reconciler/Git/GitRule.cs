@@ -2,7 +2,9 @@ using GitOpsKafka.Platform.Manifests;
 
 namespace GitOpsKafka.Reconciler.Git;
 
-/// <summary>Ids of what can be wrong with a repository before any YAML is read.</summary>
+/// <summary>
+/// The rule ids for problems with a repository, its files and its renders, as opposed to problems in the YAML.
+/// </summary>
 internal static class GitRule
 {
     public const string SymbolicLink = "GIT-01";
@@ -11,7 +13,7 @@ internal static class GitRule
     public const string TotalTooLarge = "GIT-04";
     public const string Submodule = "GIT-05";
     public const string TooDeep = "GIT-06";
-    public const string OutOfReach = "GIT-07";
+    public const string ForbiddenNamespace = "GIT-07";
     public const string Unsigned = "GIT-08";
     public const string RenderFailed = "GIT-20";
     public const string ToolMissing = "GIT-21";

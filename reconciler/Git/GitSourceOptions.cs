@@ -3,18 +3,26 @@ using GitOpsKafka.Reconciler.Rendering;
 
 namespace GitOpsKafka.Reconciler.Git;
 
-/// <summary>Which repository is followed, and how. Checked at start by <see cref="GitSourceOptionsCheck"/> too.</summary>
+/// <summary>
+/// Configures which repository is tracked, and how. <see cref="GitSourceConsistencyValidator"/> validates combinations
+/// of options at startup.
+/// </summary>
 public sealed class GitSourceOptions
 {
     public const string Section = "Git";
 
-    /// <summary>Where the repository is.</summary>
-    /// <value><c>https://</c>, <c>ssh://user@host/path</c>, <c>user@host:path</c>, <c>http://</c> and <c>git://</c> (both without credentials), <c>file://</c>, or a local path. Never holds credentials.</value>
+    /// <summary>The URL of the repository.</summary>
+    /// <value>
+    /// <c>https://</c>, <c>ssh://user@host/path</c>, <c>user@host:path</c>, <c>http://</c> and <c>git://</c> (both
+    /// unauthenticated), <c>file://</c>, or a local path. It must not contain credentials.
+    /// </value>
     [Required]
     public string Url { get; set; } = "";
 
-    /// <summary>The branch that is followed.</summary>
-    /// <value>Short name, such as <c>main</c>. The default is the branch that HEAD of the repository names.</value>
+    /// <summary>The branch to track.</summary>
+    /// <value>
+    /// A short name, such as <c>main</c>. The default is the branch that the repository's HEAD points to.
+    /// </value>
     [MaxLength(250)]
     public string? Branch { get; set; }
 
@@ -23,8 +31,8 @@ public sealed class GitSourceOptions
     [MaxLength(1024)]
     public string Path { get; set; } = "";
 
-    /// <summary>The namespace of resources that name none.</summary>
-    /// <value>By default, every resource must name its namespace.</value>
+    /// <summary>The namespace of resources that do not set one.</summary>
+    /// <value>By default, every resource must set its namespace.</value>
     public string? DefaultNamespace { get; set; }
 
     /// <summary>Configures the charts under <see cref="Path"/>.</summary>
@@ -44,18 +52,24 @@ public sealed class GitSourceOptions
     [Range(32L << 20, 64L << 30)]
     public long MaxRenderMemoryBytes { get; set; } = 256L << 20;
 
-    /// <summary>Name of the source, as in <c>GitSource/gitopskafka/platform</c>.</summary>
-    /// <value>The default is the last part of the URL.</value>
-    [RegularExpression("^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$", ErrorMessage = "Name must be lower case letters, digits, '-' and '.', at most 63")]
+    /// <summary>The name of the source, as in <c>GitSource/gitopskafka/platform</c>.</summary>
+    /// <value>The default is the last segment of the URL.</value>
+    [RegularExpression(
+        "^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$",
+        ErrorMessage = "Name must consist of at most 63 lowercase letters, digits, '-' and '.'"
+    )]
     public string? Name { get; set; }
 
-    /// <summary>Namespace of the source.</summary>
+    /// <summary>The namespace of the source.</summary>
     /// <value>The default is <c>gitopskafka</c>.</value>
     [Required]
-    [RegularExpression("^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$", ErrorMessage = "Namespace must be lower case letters, digits and '-', at most 63")]
+    [RegularExpression(
+        "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$",
+        ErrorMessage = "Namespace must consist of at most 63 lowercase letters, digits and '-'"
+    )]
     public string Namespace { get; set; } = "gitopskafka";
 
-    /// <summary>How often the branch is looked at when no hook wakes the loop.</summary>
+    /// <summary>The time between two polls of the branch, unless a Git webhook triggers one earlier.</summary>
     /// <value>The default is 60 seconds; 1 second to 1 day.</value>
     [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
     public TimeSpan PollInterval { get; set; } = TimeSpan.FromSeconds(60);
@@ -70,55 +84,68 @@ public sealed class GitSourceOptions
     [Range(0, 1_000_000)]
     public int FetchDepth { get; set; } = 100;
 
-    /// <summary>Where the local copy is kept. It can be deleted at any time and is made anew.</summary>
-    /// <value>The default is <c>gitopskafka/git</c> in the folder for temporary files.</value>
+    /// <summary>
+    /// The folder for the local copy. It is safe to delete at any time, because the copy is recreated.
+    /// </summary>
+    /// <value>The default is <c>gitopskafka/git</c> in the temporary folder.</value>
     [Required]
-    public string CacheDirectory { get; set; } = System.IO.Path.Combine(System.IO.Path.GetTempPath(), "gitopskafka", "git");
+    public string CacheDirectory { get; set; } =
+        System.IO.Path.Combine(System.IO.Path.GetTempPath(), "gitopskafka", "git");
 
-    /// <summary>Certificates of authorities that are trusted for this source instead of the system's.</summary>
-    /// <value>A PEM file, read again at every look; the default is to trust what the system trusts.</value>
+    /// <summary>
+    /// The file with the CA certificates that this source trusts instead of the system's trust store.
+    /// </summary>
+    /// <value>A PEM file, read again for every poll. The default is the system's trust store.</value>
     public string? CaFile { get; set; }
 
-    /// <summary>User for HTTPS.</summary>
-    /// <value>With a token the default is <c>git</c>, which GitHub, GitLab and Gitea accept.</value>
+    /// <summary>The user name for HTTPS.</summary>
+    /// <value>With a token, the default is <c>git</c>, which GitHub, GitLab and Gitea accept.</value>
     public string? Username { get; set; }
 
-    /// <summary>File that holds the user for HTTPS.</summary>
+    /// <summary>The file with the user name for HTTPS.</summary>
     public string? UsernameFile { get; set; }
 
-    /// <summary>File that holds the password for HTTPS, read again at every look.</summary>
+    /// <summary>The file with the password for HTTPS. It is read again for every poll.</summary>
     public string? PasswordFile { get; set; }
 
-    /// <summary>File that holds a token for HTTPS, read again at every look.</summary>
+    /// <summary>The file with the token for HTTPS. It is read again for every poll.</summary>
     public string? TokenFile { get; set; }
 
-    /// <summary>File that holds the private key for SSH, without passphrase, read again at every look.</summary>
+    /// <summary>
+    /// The file with the SSH private key, which must not have a passphrase. It is read again for every poll.
+    /// </summary>
     public string? SshKeyFile { get; set; }
 
-    /// <summary>File with the keys of servers for SSH, read again at every look.</summary>
-    /// <value>Lines as ssh-keyscan prints them.</value>
+    /// <summary>The file with the SSH host keys. It is read again for every poll.</summary>
+    /// <value>Lines in the output format of ssh-keyscan.</value>
     public string? KnownHostsFile { get; set; }
 
-    /// <summary>File with the keys whose signatures are accepted; a commit that none of them signed is not used.</summary>
-    /// <value>As for ssh-keygen's allowed signers, and OpenPGP keys with armour, read again at every look; by default signatures are not looked at.</value>
+    /// <summary>The file with the keys that may sign commits. A commit that none of them signed is rejected.</summary>
+    /// <value>
+    /// Lines in the allowed signers format of ssh-keygen, and ASCII-armored OpenPGP keys. The file is read again for
+    /// every poll. By default, signatures are not verified.
+    /// </value>
     public string? SignersFile { get; set; }
 
-    /// <summary>Most manifest files under the path.</summary>
+    /// <summary>The maximum number of manifest files under the path.</summary>
     /// <value>The default is 20,000.</value>
     [Range(1, 1_000_000)]
     public int MaxFiles { get; set; } = 20_000;
 
-    /// <summary>Largest manifest file, in bytes.</summary>
+    /// <summary>The maximum size of one manifest file, in bytes.</summary>
     /// <value>The default is 32 MiB.</value>
     [Range(1, 256L << 20)]
     public long MaxFileBytes { get; set; } = 32L << 20;
 
-    /// <summary>All manifest files together, in bytes. What is read of them takes several times as much memory, and all sources share it.</summary>
-    /// <value>The default is 32 MiB, of some 100,000 topics.</value>
+    /// <summary>
+    /// The maximum total size of the manifest files, in bytes. Parsed manifests need several times as much memory,
+    /// which all sources share.
+    /// </summary>
+    /// <value>The default is 32 MiB, which is about 100,000 topics.</value>
     [Range(1, 4L << 30)]
     public long MaxTotalBytes { get; set; } = 32L << 20;
 
-    /// <summary>The most that one fetch may transfer, in bytes.</summary>
+    /// <summary>The maximum size of one fetch, in bytes.</summary>
     /// <value>The default is 1 GiB.</value>
     [Range(1, 64L << 30)]
     public long MaxFetchBytes { get; set; } = 1L << 30;

@@ -7,13 +7,16 @@ namespace GitOpsKafka.Reconciler.Git;
 /// <summary>Registers the Git source.</summary>
 public static class GitSourceServices
 {
-    /// <summary>Makes <see cref="IDesiredSource"/> follow the repository that the options name.</summary>
-    /// <param name="options">The section <see cref="GitSourceOptions.Section"/>.</param>
+    /// <summary>Registers an <see cref="IDesiredSource"/> that tracks the configured repository.</summary>
+    /// <param name="configuration">The configuration section <see cref="GitSourceOptions.Section"/>.</param>
     public static IServiceCollection AddGitSource<TFile>(
-        this IServiceCollection services, IConfiguration options, Func<IServiceProvider, ManifestReading<TFile>> reading)
+        this IServiceCollection services,
+        IConfiguration configuration,
+        Func<IServiceProvider, ManifestReading<TFile>> reading
+    )
     {
-        services.AddOptionsWithValidateOnStart<GitSourceOptions, GitSourceOptionsValidator>().Bind(options);
-        services.AddSingleton<IValidateOptions<GitSourceOptions>, GitSourceOptionsCheck>();
+        services.AddOptionsWithValidateOnStart<GitSourceOptions, GitSourceOptionsValidator>().Bind(configuration);
+        services.AddSingleton<IValidateOptions<GitSourceOptions>, GitSourceConsistencyValidator>();
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<RevisionSequence>();
         services.AddSingleton(reading);

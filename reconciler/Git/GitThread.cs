@@ -3,39 +3,40 @@ using System.Collections.Concurrent;
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>
-/// One named thread that runs blocking work of libgit2, in order, so that a slow server holds no thread of the pool.
-/// A background thread: it never keeps the process alive.
+/// A named thread that runs blocking libgit2 work in order, so that a slow server does not occupy a thread pool thread.
+/// It is a background thread, so it never keeps the process alive.
 /// </summary>
 internal sealed class GitThread : IDisposable
 {
     private readonly BlockingCollection<Action> _work = [];
 
-    private readonly Action _atEnd;
+    private readonly Action _onExit;
     private bool _isDisposed;
     private readonly Thread _thread;
 
-    /// <param name="atEnd">Runs on the thread after all work.</param>
-    public GitThread(string name, Action atEnd)
+    /// <param name="onExit">Runs on the thread after the last work item.</param>
+    public GitThread(string name, Action onExit)
     {
-        _atEnd = atEnd;
+        _onExit = onExit;
         _thread = new Thread(Run) { Name = name, IsBackground = true };
         _thread.Start();
     }
 
     /// <summary>
-    /// Runs the work after all that was given before. When the token is cancelled the caller goes on at once;
-    /// the work itself ends when it looks at its token, or at the network timeout.
+    /// Queues the work behind all earlier work. When the token is canceled, the returned task is canceled immediately.
+    /// The work itself stops when it next checks its token, or at the network timeout.
     /// </summary>
     public Task<T> RunAsync<T>(Func<T> work, CancellationToken cancellationToken)
     {
-        var done = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        _work.Add(() => Complete(done, work, cancellationToken), cancellationToken);
-        return done.Task.WaitAsync(cancellationToken);
+        var completion = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
+        _work.Add(() => Complete(completion, work, cancellationToken), cancellationToken);
+        return completion.Task.WaitAsync(cancellationToken);
     }
 
     /// <summary>
-    /// Takes no more work and waits a second for what is running; after that it ends by itself. Again does nothing: a container
-    /// disposes a service once for each type that it is registered as.
+    /// Stops accepting work and waits up to one second for the running work; after that, the thread exits on its own.
+    /// Further calls do nothing, because the service container disposes a service once for each type that it is
+    /// registered as.
     /// </summary>
     public void Dispose()
     {
@@ -45,20 +46,24 @@ internal sealed class GitThread : IDisposable
         _thread.Join(TimeSpan.FromSeconds(1));
     }
 
-    private static void Complete<T>(TaskCompletionSource<T> done, Func<T> work, CancellationToken cancellationToken)
+    private static void Complete<T>(
+        TaskCompletionSource<T> completion,
+        Func<T> work,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
             cancellationToken.ThrowIfCancellationRequested();
-            done.TrySetResult(work());
+            completion.TrySetResult(work());
         }
-        catch (OperationCanceledException cancelled)
+        catch (OperationCanceledException canceled)
         {
-            done.TrySetCanceled(cancelled.CancellationToken);
+            completion.TrySetCanceled(canceled.CancellationToken);
         }
         catch (Exception failure)
         {
-            done.TrySetException(failure);
+            completion.TrySetException(failure);
         }
     }
 
@@ -66,7 +71,7 @@ internal sealed class GitThread : IDisposable
     {
         foreach (var action in _work.GetConsumingEnumerable())
             action();
-        _atEnd();
+        _onExit();
         _work.Dispose();
     }
 }

@@ -1,19 +1,19 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Kinds.Sources;
 
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>The URL of a repository and its transport. Immutable.</summary>
 /// <param name="Text">
 /// The URL for requests, logs and events. The user name of an HTTPS URL is removed. A URL with any other
-/// credentials fails validation, see <see cref="HoldsSecrets"/>.
+/// credentials fails validation, see <see cref="ContainsSecrets"/>.
 /// </param>
 internal sealed partial record GitUrl(string Text, GitTransport Transport)
 {
     /// <summary>The user name of an HTTPS URL such as <c>https://org@dev.azure.com/…</c>; otherwise null.</summary>
     public string? HttpsUser { get; private init; }
 
-    /// <summary>The URL is reached over HTTP, with or without TLS.</summary>
+    /// <summary>Whether the URL uses HTTP, with or without TLS.</summary>
     public bool IsHttp => Transport is GitTransport.Http or GitTransport.Https;
 
     public bool IsSsh => Transport is GitTransport.Ssh;
@@ -22,7 +22,7 @@ internal sealed partial record GitUrl(string Text, GitTransport Transport)
     public bool IsScp => IsSsh && !Text.Contains("://", StringComparison.Ordinal);
 
     /// <summary>Whether the URL has a password, a query, a fragment, or a user name that may be a token.</summary>
-    public bool HoldsSecrets =>
+    public bool ContainsSecrets =>
         Transport is not GitTransport.Local && Strip(Text) != Text && !(IsSsh && SshWithUser().IsMatch(Text));
 
     /// <summary>
@@ -34,8 +34,10 @@ internal sealed partial record GitUrl(string Text, GitTransport Transport)
         {
             var path = IsScp ? Scp().Match(Text).Groups["path"].Value : Text;
             var last = path.TrimEnd('/').Split('/', '\\')[^1];
-            var bare = last.EndsWith(".git", StringComparison.OrdinalIgnoreCase) ? last[..^4] : last;
-            var characters = bare.ToLowerInvariant().Select(c => char.IsAsciiLetterOrDigit(c) || c == '.' ? c : '-');
+            var withoutSuffix = last.EndsWith(".git", StringComparison.OrdinalIgnoreCase) ? last[..^4] : last;
+            var characters = withoutSuffix
+                .ToLowerInvariant()
+                .Select(c => char.IsAsciiLetterOrDigit(c) || c == '.' ? c : '-');
             var safe = new string([.. characters.Take(63)]).Trim('-', '.');
             return safe.Length > 0 ? safe : "repository";
         }
@@ -65,12 +67,12 @@ internal sealed partial record GitUrl(string Text, GitTransport Transport)
             return TransportOf(text) is GitTransport.Unsupported ? text[(text.LastIndexOf('@') + 1)..] : text;
         var start = scheme + 3;
         var query = text.IndexOfAny(['?', '#'], start);
-        var cut = query >= 0 ? text[..query] : text;
+        var withoutQuery = query >= 0 ? text[..query] : text;
         // If the '?' or '#' may be inside a password, no part of the URL is safe to show.
-        if (query >= 0 && text.AsSpan(query).Contains('@') && cut.AsSpan(start).Contains(':'))
+        if (query >= 0 && text.AsSpan(query).Contains('@') && withoutQuery.AsSpan(start).Contains(':'))
             return text[..start] + "...";
-        var at = cut.LastIndexOf('@');
-        return at >= start ? string.Concat(cut.AsSpan(0, start), cut.AsSpan(at + 1)) : cut;
+        var at = withoutQuery.LastIndexOf('@');
+        return at >= start ? string.Concat(withoutQuery.AsSpan(0, start), withoutQuery.AsSpan(at + 1)) : withoutQuery;
     }
 
     /// <summary>Returns the server and path of an <c>ssh://</c>, scp-like or <c>git://</c> URL.</summary>
@@ -90,7 +92,8 @@ internal sealed partial record GitUrl(string Text, GitTransport Transport)
             uri.UserInfo.Length > 0 ? uri.UserInfo : null,
             uri.DnsSafeHost,
             uri.Port > 0 ? uri.Port : null,
-            path.StartsWith("/~", StringComparison.Ordinal) ? path[1..] : path);
+            path.StartsWith("/~", StringComparison.Ordinal) ? path[1..] : path
+        );
     }
 
     private static GitTransport TransportOf(string text)
@@ -126,9 +129,10 @@ internal sealed partial record GitUrl(string Text, GitTransport Transport)
     // A path that starts with '-' would be an option of git-upload-pack.
     [GeneratedRegex(
         $@"^((?<user>{RepositoryUrls.SshUser})@(?<host>[A-Za-z0-9._-]+)"
-        + $@"|\[(?<user>{RepositoryUrls.SshUser})@(?<host>[A-Za-z0-9._-]+):(?<port>[0-9]{{1,5}})\])"
-        + @":(?<path>[^-@?#\n][^@?#\n]*)\z",
-        RegexOptions.ExplicitCapture)]
+            + $@"|\[(?<user>{RepositoryUrls.SshUser})@(?<host>[A-Za-z0-9._-]+):(?<port>[0-9]{{1,5}})\])"
+            + @":(?<path>[^-@?#\n][^@?#\n]*)\z",
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Scp();
 }
 

@@ -3,7 +3,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Security;
 using System.Security.Authentication;
-using GitOpsKafka.Cluster.Http;
+using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Reconciler.Git;
@@ -23,15 +23,15 @@ internal sealed class HttpRemote : IGitRemote
     public HttpRemote(GitAccess access)
     {
         _access = access;
-        _client = new HttpClient(Handler(access)) { Timeout = Timeout.InfiniteTimeSpan };
+        _client = new HttpClient(CreateHandler(access)) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
     public Stream Open(CancellationToken cancellationToken) =>
-        Exchange(Request(HttpMethod.Get, $"info/refs?service={Service}"), "advertisement", cancellationToken);
+        Exchange(CreateRequest(HttpMethod.Get, $"info/refs?service={Service}"), "advertisement", cancellationToken);
 
     public Stream Send(byte[] request, CancellationToken cancellationToken)
     {
-        var message = Request(HttpMethod.Post, Service);
+        var message = CreateRequest(HttpMethod.Post, Service);
         message.Content = new ByteArrayContent(request);
         message.Content.Headers.ContentType = new MediaTypeHeaderValue($"application/x-{Service}-request");
         return Exchange(message, "result", cancellationToken);
@@ -49,12 +49,15 @@ internal sealed class HttpRemote : IGitRemote
         try
         {
             // A response that is read to its end frees the connection for the next request.
-            _response?.Content.ReadAsStream(cancellationToken)
+            _response
+                ?.Content.ReadAsStream(cancellationToken)
                 .ReadAtLeastAsync(new byte[1], 1, throwOnEndOfStream: false, cancellationToken)
-                .AsTask().GetAwaiter().GetResult();
+                .AsTask()
+                .GetAwaiter()
+                .GetResult();
             _response?.Dispose();
             _response = _client.Send(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
-            RefuseUnless($"application/x-{Service}-{expected}", _response);
+            EnsureGitResponse($"application/x-{Service}-{expected}", _response);
             return _response.Content.ReadAsStream(cancellationToken);
         }
         catch (HttpRequestException failure)
@@ -63,10 +66,15 @@ internal sealed class HttpRemote : IGitRemote
         }
     }
 
-    private static SocketsHttpHandler Handler(GitAccess access)
+    private static SocketsHttpHandler CreateHandler(GitAccess access)
     {
-        // A redirect is told, not followed: credentials must not reach another place than the one that was named.
-        var handler = new SocketsHttpHandler { AllowAutoRedirect = false, AutomaticDecompression = DecompressionMethods.GZip, UseCookies = false };
+        // Redirects are reported and not followed, because credentials must go only to the configured URL.
+        var handler = new SocketsHttpHandler
+        {
+            AllowAutoRedirect = false,
+            AutomaticDecompression = DecompressionMethods.GZip,
+            UseCookies = false,
+        };
         handler.Proxy = ProxyEnvironment.ForGit(new Uri(access.Url.Text), Environment.GetEnvironmentVariable);
         handler.UseProxy = handler.Proxy is not null;
         if (access.Trust is { } trust)
@@ -74,7 +82,7 @@ internal sealed class HttpRemote : IGitRemote
         return handler;
     }
 
-    private HttpRequestMessage Request(HttpMethod method, string path)
+    private HttpRequestMessage CreateRequest(HttpMethod method, string path)
     {
         var request = new HttpRequestMessage(method, $"{_access.Url.Text.TrimEnd('/')}/{path}");
         request.Headers.TryAddWithoutValidation("User-Agent", "git/2.0 (gitopskafka)");
@@ -83,30 +91,61 @@ internal sealed class HttpRemote : IGitRemote
         return request;
     }
 
-    private void RefuseUnless(string mediaType, HttpResponseMessage response)
+    private void EnsureGitResponse(string mediaType, HttpResponseMessage response)
     {
         var url = _access.Url.Text;
         var status = (int)response.StatusCode;
         if (status is 401 or 403)
-            throw new DesiredSourceException(GitReason.AuthenticationFailed, $"{url}: the server refused the login (HTTP {status}): {(_access.Credentials is null ? "name a TokenFile, or Username and PasswordFile, or spec.credentials of the GitSource" : "check that the credentials are valid and may read the repository")}");
+            throw new DesiredSourceException(
+                GitReason.AuthenticationFailed,
+                $"{url}: authentication failed (HTTP {status}): "
+                    + $"{(_access.Credentials is null ? "set TokenFile, or Username and PasswordFile, or spec.credentials of the GitSource" : "check that the credentials are valid and have read access to the repository")}"
+            );
         if (status is 404 or 410)
-            throw new DesiredSourceException(GitReason.RepositoryNotFound, $"{url}: there is no such repository (HTTP {status}): check Url{(_access.Credentials is null ? ", and credentials if it is private" : " and the rights of the credentials")}");
+            throw new DesiredSourceException(
+                GitReason.RepositoryNotFound,
+                $"{url}: the repository was not found (HTTP {status}): "
+                    + "check "
+                    + $"Url{(_access.Credentials is null ? ", and set credentials if the repository is private" : " and the permissions of the credentials")}"
+            );
         if (status is >= 300 and < 400)
-            throw new DesiredSourceException(GitReason.RepositoryMoved, $"{url}: the repository has moved to {NewUrl(response)}: set Url to it");
+            throw new DesiredSourceException(
+                GitReason.RepositoryMoved,
+                $"{url}: the repository has moved to {RedirectTarget(response)}: set Url to the new location"
+            );
         if (status != 200)
-            throw new DesiredSourceException(GitReason.Unreachable, $"{url}: the server answered HTTP {status}: it is tried again; look at the server if it lasts");
+            throw new DesiredSourceException(
+                GitReason.Unreachable,
+                $"{url}: the server returned HTTP {status}: the request will be retried; "
+                    + "check the server if this persists"
+            );
         if (response.Content.Headers.ContentType?.MediaType != mediaType)
-            throw new DesiredSourceException(GitReason.RepositoryNotFound, $"{url}: the answer does not come from a Git server: check Url");
+            throw new DesiredSourceException(
+                GitReason.RepositoryNotFound,
+                $"{url}: the response is not from a Git server: check Url"
+            );
     }
 
-    private static string NewUrl(HttpResponseMessage response)
+    private static string RedirectTarget(HttpResponseMessage response)
     {
-        var target = GitUrl.Strip(response.Headers.Location?.ToString() ?? "an unnamed place");
+        var target = GitUrl.Strip(response.Headers.Location?.ToString() ?? "an unspecified location");
         return target.EndsWith("/info/refs", StringComparison.Ordinal) ? target[..^"/info/refs".Length] : target;
     }
 
     private DesiredSourceException Translate(HttpRequestException failure) =>
-        failure.HttpRequestError is HttpRequestError.SecureConnectionError || failure.InnerException is AuthenticationException
-            ? new(GitReason.CertificateInvalid, $"{_access.Url.Text}: the server's certificate is not trusted: {failure.InnerException?.Message ?? failure.Message}: give the authority in CaFile, or spec.trustedCertificates of the GitSource, or mend the certificate", failure)
-            : new(GitReason.Unreachable, $"{_access.Url.Text}: the server cannot be reached: {failure.Message}: check host, port, network policy and proxy", failure);
+        failure.HttpRequestError is HttpRequestError.SecureConnectionError
+        || failure.InnerException is AuthenticationException
+            ? new(
+                GitReason.CertificateInvalid,
+                $"{_access.Url.Text}: the server's certificate is not trusted: "
+                    + $"{failure.InnerException?.Message ?? failure.Message}: "
+                    + "add its CA to CaFile or to spec.trustedCertificates of the GitSource, or fix the certificate",
+                failure
+            )
+            : new(
+                GitReason.Unreachable,
+                $"{_access.Url.Text}: the server cannot be reached: {failure.Message}: "
+                    + "check host, port, network policy and proxy",
+                failure
+            );
 }

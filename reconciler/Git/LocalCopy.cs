@@ -5,8 +5,9 @@ using LibGit2Sharp;
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>
-/// A bare repository on the local disk that holds what was fetched. Locked for this source: another process, or another source of the
-/// same repository, takes a copy of its own. Losing it costs one fetch. Not thread-safe.
+/// A bare repository on the local disk that stores the fetched commits. It is locked for one source, so another process
+/// or another source of the same repository uses a separate copy. If the copy is lost, one fetch restores it. Not
+/// thread-safe.
 /// </summary>
 internal sealed class LocalCopy : IDisposable
 {
@@ -21,31 +22,36 @@ internal sealed class LocalCopy : IDisposable
 
     public string Directory { get; }
 
-    /// <summary>So many fetches have left their packs that a new copy is quicker to read.</summary>
-    public bool IsWorn => Packs().Skip(MaxPacks).Any();
+    /// <summary>Whether fetches have left so many packs that a new copy would be faster to read.</summary>
+    public bool HasTooManyPacks => Packs().Skip(MaxPacks).Any();
 
     public bool HasPacks => Packs().Any();
 
-    /// <summary>The most that one fetch may take, a quarter of what is free: others fetch at the same time, and the spool of events may be on the same disk.</summary>
-    /// <exception cref="IOException">The disk does not tell.</exception>
-    public long MostBytes => new DriveInfo(_lock.Name).AvailableFreeSpace / 4;
+    /// <summary>
+    /// The maximum size of one fetch, which is a quarter of the free disk space. Other sources fetch concurrently, and
+    /// the event spool may be on the same disk.
+    /// </summary>
+    /// <exception cref="IOException">The free space cannot be determined.</exception>
+    public long MaxFetchBytes => new DriveInfo(_lock.Name).AvailableFreeSpace / 4;
 
-    /// <exception cref="IOException">The folder cannot be written, or all copies are taken.</exception>
-    public static LocalCopy Claim(string root, GitUrl url)
+    /// <summary>Locks the first copy of the repository that is not in use.</summary>
+    /// <exception cref="IOException">The folder is not writable, or all copies are in use.</exception>
+    public static LocalCopy Acquire(string root, GitUrl url)
     {
-        CreatePrivate(root);
+        CreatePrivateDirectory(root);
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(url.Text)))[..16];
         for (var number = 1; number <= MaxCopies; number++)
         {
             var name = Path.Combine(root, $"{hash}-{number}");
-            if (TryLock(name + ".lock") is { } taken)
-                return new LocalCopy(name + ".git", taken);
+            if (TryLock(name + ".lock") is { } lockFile)
+                return new LocalCopy(name + ".git", lockFile);
         }
 
         throw new IOException($"all {MaxCopies} copies in \"{root}\" are in use");
     }
 
-    /// <exception cref="LibGit2SharpException">The copy is not sound.</exception>
+    /// <summary>Opens the copy, and creates it first if necessary.</summary>
+    /// <exception cref="LibGit2SharpException">The copy is corrupt.</exception>
     public Repository Open()
     {
         if (!System.IO.Directory.Exists(Directory))
@@ -54,15 +60,21 @@ internal sealed class LocalCopy : IDisposable
     }
 
     /// <summary>Creates the file that receives a pack. It is deleted when it is closed.</summary>
-    public FileStream CreateDownloadFile() => new(
-        Path.Combine(Directory, "download"), FileMode.Create, FileAccess.ReadWrite, FileShare.None, bufferSize: 0,
-        FileOptions.DeleteOnClose);
+    public FileStream CreateDownloadFile() =>
+        new(
+            Path.Combine(Directory, "download"),
+            FileMode.Create,
+            FileAccess.ReadWrite,
+            FileShare.None,
+            bufferSize: 0,
+            FileOptions.DeleteOnClose
+        );
 
     public void Discard()
     {
         if (!System.IO.Directory.Exists(Directory))
             return;
-        // libgit2 makes object files read-only, which on Windows forbids deleting them.
+        // libgit2 creates read-only object files, which Windows does not allow to be deleted.
         if (OperatingSystem.IsWindows())
             foreach (var file in System.IO.Directory.EnumerateFiles(Directory, "*", SearchOption.AllDirectories))
                 File.SetAttributes(file, FileAttributes.Normal);
@@ -77,12 +89,15 @@ internal sealed class LocalCopy : IDisposable
         return System.IO.Directory.Exists(packs) ? System.IO.Directory.EnumerateFiles(packs, "*.pack") : [];
     }
 
-    private static void CreatePrivate(string root)
+    private static void CreatePrivateDirectory(string root)
     {
         if (OperatingSystem.IsWindows())
             System.IO.Directory.CreateDirectory(root);
         else
-            System.IO.Directory.CreateDirectory(root, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+            System.IO.Directory.CreateDirectory(
+                root,
+                UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
+            );
     }
 
     private static FileStream? TryLock(string path)
@@ -93,7 +108,7 @@ internal sealed class LocalCopy : IDisposable
         }
         catch (IOException) when (File.Exists(path))
         {
-            return null; // In use: the caller takes the next.
+            return null; // The copy is in use, so the caller tries the next one.
         }
     }
 }

@@ -1,27 +1,61 @@
 namespace GitOpsKafka.Reconciler.Git;
 
-/// <summary>Log lines of the Git source: 1000 to 1099.</summary>
+/// <summary>The log messages of the Git source, with event ids 1000 to 1099.</summary>
 internal static partial class Log
 {
-    [LoggerMessage(1000, LogLevel.Information, "{Repository}: read commit {Commit} of {Branch}, sequence {Sequence}: {FileCount} manifest files, {ParsedCount} parsed anew, in {ElapsedMs} ms")]
-    public static partial void CommitRead(this ILogger logger, string repository, string commit, string branch, long sequence, int fileCount, int parsedCount, double elapsedMs);
+    [LoggerMessage(
+        1000,
+        LogLevel.Information,
+        "{Repository}: read commit {Commit} of {Branch}, sequence {Sequence}: "
+            + "{FileCount} manifest files, {ParsedCount} not cached, in {ElapsedMs} ms"
+    )]
+    public static partial void CommitRead(
+        this ILogger logger,
+        string repository,
+        string commit,
+        string branch,
+        long sequence,
+        int fileCount,
+        int parsedCount,
+        double elapsedMs
+    );
 
-    [LoggerMessage(1001, LogLevel.Warning, "{Repository}: the local copy in {Directory} was unusable ({Problem}) and was made anew")]
+    [LoggerMessage(
+        1001,
+        LogLevel.Warning,
+        "{Repository}: the local copy in {Directory} was unusable ({Problem}) and was recreated"
+    )]
     public static partial void CopyDiscarded(this ILogger logger, string repository, string directory, string problem);
 
     [LoggerMessage(1003, LogLevel.Debug, "{Repository}: {Branch} is still at {Commit}")]
     public static partial void CommitUnchanged(this ILogger logger, string repository, string branch, string commit);
 
-    [LoggerMessage(1004, LogLevel.Warning, "{Repository}: nobody follows it any more, and the local copy in {Directory} could not be removed: {Problem}")]
+    [LoggerMessage(
+        1004,
+        LogLevel.Warning,
+        "{Repository}: failed to remove the local copy in {Directory}, which is no longer used: {Problem}"
+    )]
     public static partial void CopyNotRemoved(this ILogger logger, string repository, string directory, string problem);
 
-    [LoggerMessage(1020, LogLevel.Warning, "{Repository}: the history exceeded the fetch limit; fetching only the newest commit from now on")]
+    [LoggerMessage(
+        1020,
+        LogLevel.Warning,
+        "{Repository}: the history exceeded the fetch limit; fetching only the newest commit from now on"
+    )]
     public static partial void HistoryTooLarge(this ILogger logger, string repository);
 
     [LoggerMessage(1021, LogLevel.Warning, "{Repository}: ignored an entry of the allowed signers: {Problem}")]
     public static partial void SignerIgnored(this ILogger logger, string repository, string problem);
 
-    [LoggerMessage(1030, LogLevel.Information,
-        "{Repository}: skipped {SkippedCount} documents of other tools in commit {Commit}")]
-    public static partial void DocumentsSkipped(this ILogger logger, string repository, int skippedCount, string commit);
+    [LoggerMessage(
+        1030,
+        LogLevel.Information,
+        "{Repository}: skipped {SkippedCount} documents of other tools in commit {Commit}"
+    )]
+    public static partial void DocumentsSkipped(
+        this ILogger logger,
+        string repository,
+        int skippedCount,
+        string commit
+    );
 }

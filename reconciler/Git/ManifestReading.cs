@@ -3,11 +3,17 @@ using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Reconciler.Git;
 
-/// <summary>How files become a revision; the source itself knows Git and no YAML. Both functions are pure.</summary>
-/// <typeparam name="TFile">What one file says, kept as long as the file stays the same.</typeparam>
-/// <param name="Parse">Reads one file: its path from the root of the repository, and its bytes.</param>
-/// <param name="Assemble">Puts together all files of a commit, in the order of their paths.</param>
-public sealed record ManifestReading<TFile>(Func<string, ReadOnlyMemory<byte>, TFile> Parse, Func<Commit, IReadOnlyList<TFile>, Revision> Assemble)
+/// <summary>
+/// The functions that turn files into a revision, so that the Git source does not depend on YAML. Both functions are
+/// pure.
+/// </summary>
+/// <typeparam name="TFile">The parsed form of one file, which is cached until the file changes.</typeparam>
+/// <param name="Parse">Parses one file, given its path from the repository root and its content.</param>
+/// <param name="Assemble">Combines all files of a commit, ordered by path, into a revision.</param>
+public sealed record ManifestReading<TFile>(
+    Func<string, ReadOnlyMemory<byte>, TFile> Parse,
+    Func<Commit, IReadOnlyList<TFile>, Revision> Assemble
+)
 {
     /// <summary>Replaces <see cref="Parse"/> for a parser that uses the default namespace and schema files.</summary>
     public Func<string, ReadOnlyMemory<byte>, ManifestContext, TFile>? ParseInContext { get; init; }
@@ -15,12 +21,12 @@ public sealed record ManifestReading<TFile>(Func<string, ReadOnlyMemory<byte>, T
     /// <summary>Describes a file that exceeds the size limit, from its path and size. Null reports GIT-02.</summary>
     public Func<string, long, TFile>? TooLarge { get; init; }
 
-    /// <summary>Returns how many values the aliases of a file add. By default none.</summary>
+    /// <summary>Returns how many values the YAML aliases of a file add. The default is 0.</summary>
     public Func<TFile, long> AliasNodes { get; init; } = _ => 0;
 }
 
-/// <summary>What parsing a file needs besides its content.</summary>
-/// <param name="DefaultNamespace">The namespace of resources without one; null if each must name one.</param>
+/// <summary>The inputs that the parser needs besides the content of a file.</summary>
+/// <param name="DefaultNamespace">The namespace of resources without one; null if each resource must set one.</param>
 public sealed record ManifestContext(string? DefaultNamespace, SchemaFileResolver SchemaFiles)
 {
     /// <summary>Parses a file with the default limits. The reconciler and the CLI both use this.</summary>

@@ -12,7 +12,11 @@ internal static class NativeRefs
         try
         {
             Reference[] refs = [.. Repository.ListRemoteReferences(url.Text)];
-            return RemoteRefs.From(refs.OfType<DirectReference>().Select(reference => KeyValuePair.Create(reference.CanonicalName, reference.TargetIdentifier)), HeadOf(refs));
+            return RemoteRefs.From(
+                refs.OfType<DirectReference>()
+                    .Select(reference => KeyValuePair.Create(reference.CanonicalName, reference.TargetIdentifier)),
+                HeadOf(refs)
+            );
         }
         catch (LibGit2SharpException failure)
         {
@@ -20,11 +24,18 @@ internal static class NativeRefs
         }
         catch (InvalidOperationException failure)
         {
-            // LibGit2Sharp 0.32 gives up on the whole list when a symbolic reference leads nowhere.
-            throw new DesiredSourceException(GitReason.BranchNotFound, $"{url.Text}: HEAD or another symbolic reference names a branch that does not exist: mend it with git symbolic-ref", failure);
+            // LibGit2Sharp 0.32 fails to list any references if a symbolic reference has no target.
+            throw new DesiredSourceException(
+                GitReason.BranchNotFound,
+                $"{url.Text}: HEAD or another symbolic reference points to a branch that does not exist: "
+                    + "fix it with git symbolic-ref",
+                failure
+            );
         }
     }
 
     private static string? HeadOf(Reference[] refs) =>
-        refs.OfType<SymbolicReference>().FirstOrDefault(reference => reference.CanonicalName == "HEAD")?.TargetIdentifier;
+        refs.OfType<SymbolicReference>()
+            .FirstOrDefault(reference => reference.CanonicalName == "HEAD")
+            ?.TargetIdentifier;
 }

@@ -21,7 +21,12 @@ internal static class PackIndexer
 
     [UnmanagedFunctionPointer(CallingConvention.Cdecl)]
     private delegate int NewIndexer(
-        out nint indexer, [MarshalAs(UnmanagedType.LPUTF8Str)] string path, uint mode, nint database, nint options);
+        out nint indexer,
+        [MarshalAs(UnmanagedType.LPUTF8Str)] string path,
+        uint mode,
+        nint database,
+        nint options
+    );
 
     [UnmanagedFunctionPointer(CallingConvention.Cdecl)]
     private delegate int Append(nint indexer, byte[] data, nuint size, nint progress);
@@ -79,17 +84,19 @@ internal static class PackIndexer
         throw new LibGit2SharpException(message ?? $"libgit2 returned error {result} for the pack");
     }
 
-    private static T Function<T>(string name) where T : Delegate =>
-        Marshal.GetDelegateForFunctionPointer<T>(NativeLibrary.GetExport(Library, name));
+    private static T Function<T>(string name)
+        where T : Delegate => Marshal.GetDelegateForFunctionPointer<T>(NativeLibrary.GetExport(Library, name));
 
     // The file name contains the commit hash of libgit2, which only LibGit2Sharp knows.
     private static nint LoadLibrary()
     {
         _ = GlobalSettings.Version; // Initializes libgit2.
         var assembly = typeof(Repository).Assembly;
-        var name = assembly.GetType("LibGit2Sharp.Core.NativeDllName")
-            ?.GetField("Name", BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static)
-            ?.GetValue(null) as string
+        var name =
+            assembly
+                .GetType("LibGit2Sharp.Core.NativeDllName")
+                ?.GetField("Name", BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static)
+                ?.GetValue(null) as string
             ?? throw new InvalidOperationException("LibGit2Sharp does not report the name of its native library");
         return NativeLibrary.Load(name, assembly, null);
     }

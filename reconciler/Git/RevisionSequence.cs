@@ -1,20 +1,21 @@
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>
-/// Numbers the revisions of one branch so that a later one is never smaller: the count of commits along the first parents,
-/// or one more than the last number when the branch was rewritten to something shorter. Thread-safe.
+/// Assigns sequence numbers to the revisions of one branch, so that a later revision never has a lower number. The
+/// number is the count of commits along the first parents, or the last number plus one if a force push shortened the
+/// branch. Thread-safe.
 /// </summary>
 public sealed class RevisionSequence
 {
     private readonly Lock _gate = new();
     private long _floor;
     private string? _floorSha;
-    private string? _sha;
-    private long _last;
+    private string? _lastSha;
+    private long _lastNumber;
     private long _minimum;
 
-    /// <summary>The commit that was used last before this process began; null when it is not known.</summary>
-    public string? LastUsed
+    /// <summary>The last commit that was used before this process started; null if unknown.</summary>
+    public string? LastUsedSha
     {
         get
         {
@@ -24,10 +25,13 @@ public sealed class RevisionSequence
     }
 
     /// <summary>
-    /// Keeps the numbers at or above what was used before this process began, read from the annotations of the cluster
-    /// (<see cref="GitOpsKafka.Platform.Resources.Marks.Sequence"/>). A lower floor than before changes nothing.
+    /// Keeps the numbers at or above the last number that was used before this process started, which the live
+    /// resources record in an annotation (<see cref="GitOpsKafka.Platform.Resources.MetadataKeys.Sequence"/>). A floor
+    /// below the current one is ignored.
     /// </summary>
-    /// <param name="sha">The commit that used the number: any other gets a higher one. Null when it is not known.</param>
+    /// <param name="sha">
+    /// The commit that used the number; any other commit gets a higher number. Null if unknown.
+    /// </param>
     public void RaiseTo(long floor, string? sha = null)
     {
         lock (_gate)
@@ -48,20 +52,22 @@ public sealed class RevisionSequence
             _minimum = Math.Max(_minimum, now.ToUnixTimeMilliseconds());
     }
 
-    /// <summary>The number of the commit; the same again while the commit stays the same.</summary>
-    /// <param name="commitCount">Commits along the first parents, this one included.</param>
+    /// <summary>
+    /// Returns the sequence number of a commit. Consecutive calls for the same commit return the same number.
+    /// </summary>
+    /// <param name="commitCount">The number of commits along the first parents, including this one.</param>
     public long Next(string sha, long commitCount)
     {
         lock (_gate)
         {
-            if (sha != _sha)
-                _last = Math.Max(Math.Max(commitCount, Least(sha)), _last + 1);
-            _sha = sha;
-            return _last;
+            if (sha != _lastSha)
+                _lastNumber = Math.Max(Math.Max(commitCount, MinimumFor(sha)), _lastNumber + 1);
+            _lastSha = sha;
+            return _lastNumber;
         }
     }
 
-    private long Least(string sha)
+    private long MinimumFor(string sha)
     {
         if (sha == _floorSha)
             return _floor;

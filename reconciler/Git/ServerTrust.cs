@@ -5,48 +5,62 @@ using GitOpsKafka.Platform.Ports;
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>
-/// The authorities that are trusted for a Git server instead of the system's: the chain of its certificate must end at one of them. Revocation is not looked up:
-/// private authorities seldom publish it. Thread-safe.
+/// The CAs that are trusted for a Git server instead of the system's trust store. The server's certificate chain must
+/// end at one of them. Revocation is not checked, because private CAs rarely publish it. Thread-safe.
 /// </summary>
 internal sealed class ServerTrust
 {
-    private readonly X509Certificate2Collection _authorities;
+    private readonly X509Certificate2Collection _caCertificates;
 
-    private ServerTrust(X509Certificate2Collection authorities) => _authorities = authorities;
+    private ServerTrust(X509Certificate2Collection caCertificates) => _caCertificates = caCertificates;
 
-    /// <summary>Reads the authorities from a PEM file.</summary>
-    /// <exception cref="DesiredSourceException">The file cannot be read or holds no certificate.</exception>
-    public static ServerTrust Read(string caFile) => Of(caFile, authorities => authorities.ImportFromPemFile(caFile));
+    /// <summary>Reads the CA certificates from a PEM file.</summary>
+    /// <exception cref="DesiredSourceException">The file cannot be read or contains no certificate.</exception>
+    public static ServerTrust Read(string caFile) =>
+        Load(caFile, caCertificates => caCertificates.ImportFromPemFile(caFile));
 
-    /// <param name="place">Where the text comes from, for messages.</param>
-    /// <exception cref="DesiredSourceException">The text holds no certificate.</exception>
-    public static ServerTrust Parse(string pem, string place) => Of(place, authorities => authorities.ImportFromPem(pem));
+    /// <summary>Parses CA certificates in PEM format.</summary>
+    /// <param name="location">The origin of the text, for messages.</param>
+    /// <exception cref="DesiredSourceException">The text contains no certificate.</exception>
+    public static ServerTrust Parse(string pem, string location) =>
+        Load(location, caCertificates => caCertificates.ImportFromPem(pem));
 
     /// <summary>
-    /// For TLS, which looks at dates, name and purpose by itself. A callback would be asked only after it had judged by the authorities of the system, and had looked on the
-    /// network for one that it does not know.
+    /// Returns the chain policy for TLS, which checks the validity period, host name and key usage itself. A validation
+    /// callback is not used: it would run only after .NET had validated against the system's CAs and had searched the
+    /// network for an unknown issuer.
     /// </summary>
     public X509ChainPolicy ToPolicy()
     {
-        var policy = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
-        policy.CustomTrustStore.AddRange(_authorities);
+        var policy = new X509ChainPolicy
+        {
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+            RevocationMode = X509RevocationMode.NoCheck,
+        };
+        policy.CustomTrustStore.AddRange(_caCertificates);
         return policy;
     }
 
-    private static ServerTrust Of(string place, Action<X509Certificate2Collection> import)
+    private static ServerTrust Load(string location, Action<X509Certificate2Collection> import)
     {
         try
         {
-            var authorities = new X509Certificate2Collection();
-            import(authorities);
-            return authorities.Count > 0 ? new ServerTrust(authorities) : throw Unusable(place, "it holds no certificate", null);
+            var caCertificates = new X509Certificate2Collection();
+            import(caCertificates);
+            return caCertificates.Count > 0
+                ? new ServerTrust(caCertificates)
+                : throw InvalidCertificates(location, "no certificate was found", null);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or CryptographicException)
         {
-            throw Unusable(place, failure.Message, failure);
+            throw InvalidCertificates(location, failure.Message, failure);
         }
     }
 
-    private static DesiredSourceException Unusable(string path, string problem, Exception? inner) =>
-        new(GitReason.CertificateInvalid, $"the authorities in \"{path}\" cannot be used: {problem}: give certificates as PEM", inner);
+    private static DesiredSourceException InvalidCertificates(string location, string problem, Exception? inner) =>
+        new(
+            GitReason.CertificateInvalid,
+            $"the CA certificates in \"{location}\" cannot be used: {problem}: provide certificates in PEM format",
+            inner
+        );
 }

@@ -25,7 +25,9 @@ internal static class ShallowFile
         }
 
         File.WriteAllText(
-            path + ".new", string.Concat(commits.Order(StringComparer.Ordinal).Select(sha => sha + "\n")));
+            path + ".new",
+            string.Concat(commits.Order(StringComparer.Ordinal).Select(sha => sha + "\n"))
+        );
         File.Move(path + ".new", path, overwrite: true);
     }
 

@@ -12,8 +12,13 @@ internal sealed record Delivery(string Id, string Key)
     // GitLab sends webhook-id and Idempotency-Key. Bitbucket Cloud sends X-Request-UUID; its X-Hook-UUID never changes.
     private static readonly string[] UniqueHeaders =
     [
-        "X-Delivery-Id", "X-GitHub-Delivery", "X-Gitea-Delivery", "X-Forgejo-Delivery",
-        "webhook-id", "Idempotency-Key", "X-Request-UUID",
+        "X-Delivery-Id",
+        "X-GitHub-Delivery",
+        "X-Gitea-Delivery",
+        "X-Forgejo-Delivery",
+        "webhook-id",
+        "Idempotency-Key",
+        "X-Request-UUID",
     ];
 
     // Different pushes can share these ids: GitLab reuses the event UUID for recursive webhooks, and a proxy can

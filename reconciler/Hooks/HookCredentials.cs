@@ -19,8 +19,11 @@ internal sealed class HookCredentials
     // GitHub and Gitea also send X-Hub-Signature, but with SHA-1, which is not accepted. Bitbucket puts SHA-256 there.
     private static readonly (string Header, string Prefix)[] HmacHeaders =
     [
-        ("X-Signature", "sha256="), ("X-Hub-Signature-256", "sha256="), ("X-Hub-Signature", "sha256="),
-        ("X-Forgejo-Signature", ""), ("X-Gitea-Signature", ""),
+        ("X-Signature", "sha256="),
+        ("X-Hub-Signature-256", "sha256="),
+        ("X-Hub-Signature", "sha256="),
+        ("X-Forgejo-Signature", ""),
+        ("X-Gitea-Signature", ""),
     ];
 
     private readonly byte[]? _hmac;
@@ -48,8 +51,10 @@ internal sealed class HookCredentials
     }
 
     /// <summary>Whether the request contains the secret itself. Hashes are compared to hide its length.</summary>
-    public bool TokenMatches(byte[] secret) => _tokens.Exists(token =>
-        CryptographicOperations.FixedTimeEquals(SHA256.HashData(token), SHA256.HashData(secret)));
+    public bool TokenMatches(byte[] secret) =>
+        _tokens.Exists(token =>
+            CryptographicOperations.FixedTimeEquals(SHA256.HashData(token), SHA256.HashData(secret))
+        );
 
     public bool SignatureMatches(ReadOnlySpan<byte> body, byte[] secret, DateTimeOffset now) =>
         (_hmac is not null && CryptographicOperations.FixedTimeEquals(HMACSHA256.HashData(secret, body), _hmac))
@@ -59,9 +64,11 @@ internal sealed class HookCredentials
     private static byte[]? ReadHmac(IHeaderDictionary headers)
     {
         var values = HmacHeaders
-            .SelectMany(known => headers[known.Header]
-                .Where(value => value?.StartsWith(known.Prefix, StringComparison.OrdinalIgnoreCase) == true)
-                .Select(value => value![known.Prefix.Length..]))
+            .SelectMany(known =>
+                headers[known.Header]
+                    .Where(value => value?.StartsWith(known.Prefix, StringComparison.OrdinalIgnoreCase) == true)
+                    .Select(value => value![known.Prefix.Length..])
+            )
             .Distinct(StringComparer.OrdinalIgnoreCase)
             .ToList();
         var hmac = new byte[HMACSHA256.HashSizeInBytes];

@@ -2,6 +2,6 @@ using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Reconciler.Hooks;
 
-/// <summary>Checks each option by its annotations; generated.</summary>
+/// <summary>Validates each option against its data annotations. The implementation is source-generated.</summary>
 [OptionsValidator]
 internal sealed partial class HookOptionsValidator : IValidateOptions<HookOptions>;

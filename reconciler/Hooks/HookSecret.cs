@@ -1,15 +1,15 @@
 namespace GitOpsKafka.Reconciler.Hooks;
 
-/// <summary>Reads the secret of the hooks from its file.</summary>
+/// <summary>Reads the Git webhook secret from its file.</summary>
 internal static class HookSecret
 {
     private const int MaxBytes = 4096;
 
     /// <summary>
-    /// The secret without white space around it. Read each time rather than when the file's time changes: a mounted Secret is
-    /// swapped behind a symbolic link whose own time stays.
+    /// Returns the secret without surrounding white space. The file is read on every call instead of when its timestamp
+    /// changes, because Kubernetes swaps a mounted Secret behind a symbolic link whose own timestamp stays the same.
     /// </summary>
-    /// <exception cref="IOException">The file cannot be read, is empty or too large.</exception>
+    /// <exception cref="IOException">The file cannot be read, is empty or is too large.</exception>
     public static byte[] Read(string file)
     {
         using var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
@@ -18,6 +18,6 @@ internal static class HookSecret
         var secret = buffer.AsSpan(0, length).Trim(" \t\r\n"u8);
         return length <= MaxBytes && secret.Length > 0
             ? secret.ToArray()
-            : throw new IOException($"it must hold 1 to {MaxBytes} bytes");
+            : throw new IOException($"the file must contain 1 to {MaxBytes} bytes");
     }
 }

@@ -4,16 +4,16 @@ using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Reconciler.Hooks;
 
-/// <summary>Registers what the hooks need.</summary>
+/// <summary>Registers the services of the Git webhook.</summary>
 public static class HookServices
 {
-    /// <param name="options">The section <see cref="HookOptions.Section"/>.</param>
-    public static IServiceCollection AddHooks(this IServiceCollection services, IConfiguration options)
+    /// <param name="configuration">The configuration section <see cref="HookOptions.Section"/>.</param>
+    public static IServiceCollection AddHooks(this IServiceCollection services, IConfiguration configuration)
     {
-        services.AddOptionsWithValidateOnStart<HookOptions, HookOptionsValidator>().Bind(options);
+        services.AddOptionsWithValidateOnStart<HookOptions, HookOptionsValidator>().Bind(configuration);
         services.TryAddSingleton(TimeProvider.System);
-        services.TryAddSingleton<WakeUp>();
-        services.TryAddSingleton<FollowedSources>();
+        services.TryAddSingleton<WakeUpSignal>();
+        services.TryAddSingleton<TrackedSources>();
         services.TryAddSingleton<HookReceiver>();
         return services;
     }

@@ -3,13 +3,13 @@ using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Reconciler.Hooks;
 
-/// <summary>What the body of a webhook says about a push. Immutable.</summary>
+/// <summary>The details of a push, as read from the body of a webhook. Immutable.</summary>
 /// <param name="Refs">Short names of the pushed branches and full names of other references; empty if unknown.</param>
-/// <param name="Repositories">The names of the repository as <see cref="GitUrl.Name"/> writes them.</param>
+/// <param name="Repositories">The names of the repository in the format of <see cref="GitUrl.Name"/>.</param>
 /// <param name="Id">The event id of Azure DevOps, which has no header for it; otherwise null.</param>
 internal sealed record PushEvent(IReadOnlyList<string> Refs, IReadOnlyList<string> Repositories, string? Id)
 {
-    private const string Heads = "refs/heads/";
+    private const string BranchPrefix = "refs/heads/";
 
     private static readonly PushEvent Unknown = new([], [], null);
 
@@ -17,7 +17,8 @@ internal sealed record PushEvent(IReadOnlyList<string> Refs, IReadOnlyList<strin
     [
         "ref", // GitHub, GitLab, Gitea, Forgejo
         "branch", // Scripts
-        "changes.refId", "changes.ref.id", // Bitbucket Data Center
+        "changes.refId",
+        "changes.ref.id", // Bitbucket Data Center
         "changes.ref", // GitLab system hooks
         "resource.refUpdates.name", // Azure DevOps
     ];
@@ -25,8 +26,15 @@ internal sealed record PushEvent(IReadOnlyList<string> Refs, IReadOnlyList<strin
     // A display name can differ from the last part of the URL, so all of them count.
     private static readonly string[] RepositoryPaths =
     [
-        "repository", "repository.name", "repository.slug", "repository.full_name", "repository.clone_url",
-        "repository.url", "project.path_with_namespace", "resource.repository.name", "resource.repository.remoteUrl",
+        "repository",
+        "repository.name",
+        "repository.slug",
+        "repository.full_name",
+        "repository.clone_url",
+        "repository.url",
+        "project.path_with_namespace",
+        "resource.repository.name",
+        "resource.repository.remoteUrl",
     ];
 
     /// <summary>Reads the payload of any supported Git host. Any other body yields an event without details.</summary>
@@ -41,7 +49,8 @@ internal sealed record PushEvent(IReadOnlyList<string> Refs, IReadOnlyList<strin
             return new PushEvent(
                 [.. refs.Select(ShortName).Distinct(StringComparer.Ordinal)],
                 [.. repositories.Select(name => GitUrl.Parse(name).Name).Distinct(StringComparer.Ordinal)],
-                Texts(root, "publisherId").Any() ? Texts(root, "id").FirstOrDefault() : null);
+                Texts(root, "publisherId").Any() ? Texts(root, "id").FirstOrDefault() : null
+            );
         }
         catch (Exception failure) when (failure is JsonException or InvalidOperationException)
         {
@@ -52,19 +61,21 @@ internal sealed record PushEvent(IReadOnlyList<string> Refs, IReadOnlyList<strin
 
     // A created branch has no old state, and a deleted branch has no new state.
     private static IEnumerable<string> BitbucketCloudRefs(JsonElement root) =>
-        Find(root, "push.changes.new").Concat(Find(root, "push.changes.old")).SelectMany(state =>
-        {
-            var isTag = Texts(state, "type").Any(type => type is "tag" or "annotated_tag");
-            return Texts(state, "name").Select(name => isTag ? "refs/tags/" + name : Heads + name);
-        });
+        Find(root, "push.changes.new")
+            .Concat(Find(root, "push.changes.old"))
+            .SelectMany(state =>
+            {
+                var isTag = Texts(state, "type").Any(type => type is "tag" or "annotated_tag");
+                return Texts(state, "name").Select(name => isTag ? "refs/tags/" + name : BranchPrefix + name);
+            });
 
     private static string ShortName(string name) =>
-        name.StartsWith(Heads, StringComparison.Ordinal) ? name[Heads.Length..] : name;
+        name.StartsWith(BranchPrefix, StringComparison.Ordinal) ? name[BranchPrefix.Length..] : name;
 
     private static IEnumerable<string> Texts(JsonElement owner, string path) =>
         Find(owner, path).Where(value => value.ValueKind == JsonValueKind.String).Select(value => value.GetString()!);
 
-    /// <summary>Follows a dotted path, and continues in every item of an array on the way.</summary>
+    /// <summary>Follows a dotted path. At an array, it continues in every item.</summary>
     private static IEnumerable<JsonElement> Find(JsonElement owner, string path)
     {
         IEnumerable<JsonElement> found = [owner];

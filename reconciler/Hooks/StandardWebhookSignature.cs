@@ -34,8 +34,9 @@ internal sealed class StandardWebhookSignature(string id, long timestamp, string
         hmac.AppendData(Encoding.UTF8.GetBytes($"{id}.{timestamp}."));
         hmac.AppendData(body);
         var expected = Encoding.ASCII.GetBytes("v1," + Convert.ToBase64String(hmac.GetHashAndReset()));
-        return Array.Exists(
-            signatures, given => CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(given), expected));
+        return Array.Exists(signatures, signature =>
+            CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(signature), expected)
+        );
     }
 
     /// <summary>A signing token is <c>whsec_</c> and the key in base64. Any other secret is the key itself.</summary>
@@ -43,9 +44,11 @@ internal sealed class StandardWebhookSignature(string id, long timestamp, string
     {
         var text = Encoding.UTF8.GetString(secret);
         var key = new byte[secret.Length];
-        if (text.StartsWith(KeyPrefix, StringComparison.Ordinal)
+        if (
+            text.StartsWith(KeyPrefix, StringComparison.Ordinal)
             && Convert.TryFromBase64String(text[KeyPrefix.Length..], key, out var length)
-            && length > 0)
+            && length > 0
+        )
         {
             return key[..length];
         }

@@ -1,4 +1,6 @@
-using GitOpsKafka.Cluster.Kubernetes;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -10,7 +12,12 @@ namespace GitOpsKafka.Reconciler.Loop;
 /// within seconds. Probes run independently: a server that does not respond delays no other. Not thread-safe.
 /// </summary>
 internal sealed class DependencyMonitor(
-    WatchCaches caches, IKafkaAdmins kafka, IConnectApis connects, DependencyStates states, TimeProvider time)
+    WatchCaches caches,
+    IKafkaAdminProvider kafka,
+    IConnectApiProvider connects,
+    DependencyStates states,
+    TimeProvider time
+)
 {
     /// <summary>
     /// The time between two probes of a dependency that is down, and between two checks for due retries.
@@ -21,8 +28,8 @@ internal sealed class DependencyMonitor(
     private static readonly TimeSpan IntervalWhileUp = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// After a return, the views are refreshed immediately and twice more, after this many intervals each. Retries and
-    /// health checks write statuses at that time, and a status write invalidates a view.
+    /// After a dependency recovers, the views are refreshed immediately and twice more, after this many intervals each.
+    /// Retries and health checks write statuses at that time, and a status write invalidates a view.
     /// </summary>
     private const int IntervalsPerRefresh = 2;
 
@@ -30,30 +37,31 @@ internal sealed class DependencyMonitor(
     private int _refreshIntervalsLeft;
 
     /// <summary>Signaled when the cached views should be refreshed before the next tick.</summary>
-    public WakeUp RefreshViews { get; } = new(time);
+    public WakeUpSignal RefreshViews { get; } = new(time);
 
-    /// <summary>Runs until cancelled.</summary>
+    /// <summary>Runs until canceled.</summary>
     /// <param name="passes">
-    /// Raised at every interval and after a return, so that passes request the due retries.
+    /// Raised at every interval and after a dependency recovers, so that passes request the due retries.
     /// </param>
-    public async Task RunAsync(ChangeSignal passes, CancellationToken stop)
+    public async Task RunAsync(ChangeSignal passes, CancellationToken cancellationToken)
     {
-        await caches.WaitForSyncAsync(stop);
-        while (!stop.IsCancellationRequested)
+        await caches.WaitForSyncAsync(cancellationToken);
+        while (!cancellationToken.IsCancellationRequested)
         {
             ResourceType[] types = [ResourceKinds.Clusters, ResourceKinds.Registries, ResourceKinds.Connects];
-            var live = types.SelectMany(type => caches.Of(type).Snapshot.Values)
+            var live = types
+                .SelectMany(type => caches.Of(type).Snapshot.Values)
                 .Where(resource => !resource.IsTerminating)
                 .ToDictionary(resource => ResourceKinds.ResourceOf(resource.Key));
             await CollectProbesAsync(live);
             foreach (var (key, resource) in live.OrderBy(entry => entry.Key))
-                Check(key, resource, passes, stop);
+                Check(key, resource, passes, cancellationToken);
 
-            await Task.Delay(Interval, time, stop);
-            var left = Interlocked.Decrement(ref _refreshIntervalsLeft);
-            if (left < 0)
-                Interlocked.CompareExchange(ref _refreshIntervalsLeft, 0, left);
-            else if (left % IntervalsPerRefresh == 0)
+            await Task.Delay(Interval, time, cancellationToken);
+            var intervalsLeft = Interlocked.Decrement(ref _refreshIntervalsLeft);
+            if (intervalsLeft < 0)
+                Interlocked.CompareExchange(ref _refreshIntervalsLeft, 0, intervalsLeft);
+            else if (intervalsLeft % IntervalsPerRefresh == 0)
                 RefreshViews.Signal();
             passes.Raise();
         }
@@ -74,13 +82,13 @@ internal sealed class DependencyMonitor(
                 states.Remove(key);
             }
 
-            // A probe is cancelled only when an earlier run of this loop stops.
+            // A probe is canceled only when an earlier run of this loop stops.
             if (!finished.IsCanceled)
                 await finished;
         }
     }
 
-    private void Check(ResourceKey key, KubeObject resource, ChangeSignal passes, CancellationToken stop)
+    private void Check(ResourceKey key, KubeObject resource, ChangeSignal passes, CancellationToken cancellationToken)
     {
         if (!_targets.TryGetValue(key, out var target))
             _targets[key] = target = new Target { ReadyGeneration = ReadyGenerationOf(resource) };
@@ -98,16 +106,16 @@ internal sealed class DependencyMonitor(
         if (states[key].UpSince is null || time.GetElapsedTime(target.ProbedAt) >= IntervalWhileUp)
         {
             target.ProbedAt = time.GetTimestamp();
-            target.Probe = ProbeAsync(key, passes, stop);
+            target.Probe = ProbeAsync(key, passes, cancellationToken);
         }
     }
 
-    private async Task ProbeAsync(ResourceKey key, ChangeSignal passes, CancellationToken stop)
+    private async Task ProbeAsync(ResourceKey key, ChangeSignal passes, CancellationToken cancellationToken)
     {
         var before = states[key];
         try
         {
-            await CallAsync(key, stop);
+            await CallAsync(key, cancellationToken);
         }
         catch (KafkaAdminException)
         {
@@ -119,17 +127,18 @@ internal sealed class DependencyMonitor(
         if (before.UpSince is not null)
             return;
         var now = time.GetTimestamp();
-        states[key] = before with { IsDown = false, UpSince = now, ReturnedAt = before.IsDown ? now : null };
+        states[key] = before with { IsDown = false, UpSince = now, RecoveredAt = before.IsDown ? now : null };
         RequestRefreshes();
         passes.Raise();
     }
 
-    private Task CallAsync(ResourceKey key, CancellationToken stop) => key.Kind switch
-    {
-        SchemaRegistry.KindName => kafka.Registry(key).DescribeAsync([], stop),
-        KafkaConnect.KindName => connects.For(key).DescribeConnectorsAsync(stop),
-        _ => kafka.For(key).DescribeClusterAsync(stop),
-    };
+    private Task CallAsync(ResourceKey key, CancellationToken cancellationToken) =>
+        key.Kind switch
+        {
+            SchemaRegistry.KindName => kafka.ForRegistry(key).DescribeAsync([], cancellationToken),
+            KafkaConnect.KindName => connects.For(key).DescribeConnectorsAsync(cancellationToken),
+            _ => kafka.For(key).DescribeClusterAsync(cancellationToken),
+        };
 
     private void RequestRefreshes()
     {

@@ -33,7 +33,7 @@ internal sealed record DependencyState
     public long? UpSince { get; init; }
 
     /// <summary>When a probe last succeeded after a failed one; null if that has not happened.</summary>
-    public long? ReturnedAt { get; init; }
+    public long? RecoveredAt { get; init; }
 
     /// <summary>When a new generation of the resource last became Ready; null if that has not been observed.</summary>
     public long? RolledOutAt { get; init; }

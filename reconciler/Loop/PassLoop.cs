@@ -1,46 +1,54 @@
-using GitOpsKafka.Cluster.Hosting;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Reconciler.Loop;
 
-/// <summary>Runs a pass for one source whenever something may have changed. It does not matter what it was: every pass looks at everything, in memory.</summary>
-internal sealed class PassLoop(RevisionFollower follower, CachedObserver observer, Reconciler reconciler, LoopKeeper keeper)
+/// <summary>
+/// Runs a reconciliation pass for one source whenever something may have changed. The trigger is irrelevant, because
+/// every pass compares everything in memory.
+/// </summary>
+internal sealed class PassLoop(
+    RevisionTracker tracker,
+    CachedObserver observer,
+    Reconciler reconciler,
+    LoopSupervisor supervisor
+)
 {
-    private volatile PlannedRevision? _last;
+    private volatile PlannedRevision? _lastPlanned;
 
-    /// <summary>What was planned last; null before a revision that can be used was planned.</summary>
-    public PlannedRevision? Last => _last;
+    /// <summary>The most recently planned revision; null until a valid revision has been planned.</summary>
+    public PlannedRevision? LastPlanned => _lastPlanned;
 
-    public async Task RunAsync(CancellationToken stop)
+    public async Task RunAsync(CancellationToken cancellationToken)
     {
-        var seen = 0L;
-        while (!stop.IsCancellationRequested)
+        var seenVersion = 0L;
+        while (!cancellationToken.IsCancellationRequested)
         {
-            seen = await follower.News.WaitAsync(seen, stop);
-            if (follower.Current is { IsUsable: false } rejected)
-                await PassAsync(rejected, stop);
-            if (follower.InForce is { } revision)
-                await PassAsync(revision, stop);
-            follower.Activity.Raise();
+            seenVersion = await tracker.Changed.WaitAsync(seenVersion, cancellationToken);
+            if (tracker.Current is { IsValid: false } rejected)
+                await PassAsync(rejected, cancellationToken);
+            if (tracker.Active is { } revision)
+                await PassAsync(revision, cancellationToken);
+            tracker.Activity.Raise();
         }
     }
 
-    private async Task PassAsync(Revision revision, CancellationToken stop)
+    private async Task PassAsync(Revision revision, CancellationToken cancellationToken)
     {
         try
         {
-            if (await reconciler.PassAsync(revision, observer.Observe(), stop) is not { } plan)
+            if (await reconciler.PassAsync(revision, observer.Observe(), cancellationToken) is not { } plan)
                 return;
-            _last = new PlannedRevision(revision, plan);
-            observer.Forget(reconciler.RequestedInKafka);
+            _lastPlanned = new PlannedRevision(revision, plan);
+            observer.Invalidate(reconciler.ChangedDependencies);
         }
         catch (Exception exception) when (exception is not OperationCanceledException)
         {
-            // The next one starts anew.
-            keeper.Tell(nameof(PassLoop), exception);
+            // The next pass starts from scratch, so the loop can continue.
+            supervisor.ReportFailure(nameof(PassLoop), exception);
         }
     }
 }
 
-/// <summary>A revision and what must change for it. Immutable.</summary>
+/// <summary>A revision and its plan. Immutable.</summary>
 internal sealed record PlannedRevision(Revision Revision, Plan Plan);

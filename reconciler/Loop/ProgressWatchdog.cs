@@ -1,10 +1,11 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Reconciler.Loop;
 
 /// <summary>
-/// Finds changes that are reported as in progress and do not move, because their request may be lost. The timeout
+/// Finds changes that are reported as in progress but make no progress, because their request may be lost. The timeout
 /// doubles with each repeated request, so that a paused rolling restart is requested rarely. Not thread-safe.
 /// </summary>
 internal sealed class ProgressWatchdog(TimeProvider time, TimeSpan firstTimeout)
@@ -14,36 +15,36 @@ internal sealed class ProgressWatchdog(TimeProvider time, TimeSpan firstTimeout)
     private readonly Dictionary<ResourceKey, (string Fingerprint, long Since, int Repeats)> _inProgress = [];
 
     /// <summary>Updates the timers from the plan of a pass.</summary>
-    public void Follow(Plan plan)
+    public void Update(Plan plan)
     {
-        var current = plan.Changes.Where(change => change.IsUnderWay).ToDictionary(change => change.Key, Fingerprint);
+        var current = plan.Changes.Where(change => change.IsInProgress).ToDictionary(change => change.Key, Fingerprint);
         foreach (var key in _inProgress.Keys.Where(key => !current.ContainsKey(key)).ToList())
             _inProgress.Remove(key);
         foreach (var (key, fingerprint) in current)
         {
-            if (!_inProgress.TryGetValue(key, out var known) || known.Fingerprint != fingerprint)
+            if (!_inProgress.TryGetValue(key, out var entry) || entry.Fingerprint != fingerprint)
                 _inProgress[key] = (fingerprint, time.GetTimestamp(), 0);
         }
     }
 
     public bool HasTimedOut(ResourceKey key) =>
-        _inProgress.TryGetValue(key, out var known)
-        && time.GetElapsedTime(known.Since) >= firstTimeout * (1 << known.Repeats);
+        _inProgress.TryGetValue(key, out var entry)
+        && time.GetElapsedTime(entry.Since) >= firstTimeout * (1 << entry.Repeats);
 
     /// <summary>Records a published request.</summary>
-    public void Remember(ResourceKey key)
+    public void RecordRequest(ResourceKey key)
     {
-        if (_inProgress.TryGetValue(key, out var known))
-            _inProgress[key] = (known.Fingerprint, time.GetTimestamp(), Math.Min(known.Repeats + 1, MaxDoublings));
+        if (_inProgress.TryGetValue(key, out var entry))
+            _inProgress[key] = (entry.Fingerprint, time.GetTimestamp(), Math.Min(entry.Repeats + 1, MaxDoublings));
     }
 
     /// <summary>
-    /// Returns a text that changes when the work moves. It leaves out the change ID, which differs with each commit,
-    /// and the effects in Kafka, which are missing from the plan whenever the cached view has expired.
+    /// Returns a text that changes when the change makes progress. It leaves out the change ID, which differs with each
+    /// commit, and the effects in Kafka, which are missing from the plan whenever the cached view has expired.
     /// </summary>
     private static string Fingerprint(Change change)
     {
-        var effects = change.Effects.Where(effect => effect is Effect.RestartNodes or Effect.ApplyObject);
+        var effects = change.Effects.Where(effect => effect is ClusterEffect.RestartNodes or Effect.ApplyObject);
         return $"{change.Desired?.Hash} {change.Step} {string.Join("; ", effects.Select(effect => effect.Describe()))}";
     }
 }

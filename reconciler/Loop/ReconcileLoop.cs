@@ -1,57 +1,88 @@
-using GitOpsKafka.Cluster.Hosting;
-using GitOpsKafka.Cluster.Kubernetes;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Reconciler.Loop;
 
-/// <summary>Follows the repository of the options, and tells the passes of all sources when something may have changed: a new revision, the cluster, or time.</summary>
+/// <summary>
+/// Tracks the repository in the reconciler's options, and triggers the passes of all sources after a new revision, a
+/// change in Kubernetes or a timer tick.
+/// </summary>
 internal sealed class ReconcileLoop(
-    RevisionFollower follower,
+    RevisionTracker tracker,
     PassLoop passes,
     WatchCaches caches,
-    KafkaViews kafka,
-    ConnectViews connects,
+    KafkaViewCache kafka,
+    ConnectViewCache connects,
     DependencyMonitor dependencies,
-    LoopTimes times,
-    TimeProvider time)
+    LoopIntervals intervals,
+    TimeProvider time
+)
 {
-    /// <summary>What is missing before the loop does its work; null when nothing is.</summary>
+    /// <summary>Returns the reason why the loop is not ready, or null if it is ready.</summary>
     public string? WhyNotReady() =>
-        caches.WhyNotReady() ?? (follower.Current is null ? "the repository was not read yet" : passes.Last is null ? "no usable revision was planned yet" : null);
+        caches.WhyNotReady()
+        ?? (
+            tracker.Current is null ? "the repository has not been read yet"
+            : passes.LastPlanned is null ? "no valid revision has been planned yet"
+            : null
+        );
 
-    public Task RunAsync(CancellationToken stop) =>
-        Loops.RunAsync(stop, follower.RunAsync, PassAsync, FollowClusterAsync, TickAsync, MonitorAsync);
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        Loops.RunAsync(
+            cancellationToken,
+            tracker.RunAsync,
+            RunPassesAsync,
+            WatchKubernetesAsync,
+            TickAsync,
+            MonitorAsync
+        );
 
-    private Task MonitorAsync(CancellationToken stop) => dependencies.RunAsync(follower.News, stop);
+    private Task MonitorAsync(CancellationToken cancellationToken) =>
+        dependencies.RunAsync(tracker.Changed, cancellationToken);
 
-    private async Task PassAsync(CancellationToken stop)
+    private async Task RunPassesAsync(CancellationToken cancellationToken)
     {
-        await caches.WaitForSyncAsync(stop);
-        await passes.RunAsync(stop);
+        await caches.WaitForSyncAsync(cancellationToken);
+        await passes.RunAsync(cancellationToken);
     }
 
-    private async Task FollowClusterAsync(CancellationToken stop)
+    private async Task WatchKubernetesAsync(CancellationToken cancellationToken)
     {
-        var seen = caches.Version;
-        while (!stop.IsCancellationRequested)
+        var seenVersion = caches.Version;
+        while (!cancellationToken.IsCancellationRequested)
         {
-            seen = await caches.WaitForChangeAsync(seen, stop);
-            await Task.Delay(times.Settle, time, stop);
-            follower.News.Raise();
+            seenVersion = await caches.WaitForChangeAsync(seenVersion, cancellationToken);
+            await Task.Delay(intervals.Debounce, time, cancellationToken);
+            tracker.Changed.Raise();
         }
     }
 
-    private async Task TickAsync(CancellationToken stop)
+    private async Task TickAsync(CancellationToken cancellationToken)
     {
-        await caches.WaitForSyncAsync(stop);
-        while (!stop.IsCancellationRequested)
+        await caches.WaitForSyncAsync(cancellationToken);
+        while (!cancellationToken.IsCancellationRequested)
         {
-            await dependencies.RefreshViews.WaitAsync(times.Tick, stop);
+            await dependencies.RefreshViews.WaitAsync(intervals.Tick, cancellationToken);
             await Task.WhenAll(
-                kafka.RefreshAsync(caches.Of(ResourceKinds.Clusters).Snapshot, caches.Of(ResourceKinds.Topics).Snapshot, caches.Of(ResourceKinds.Users).Snapshot, stop),
-                kafka.Registries.RefreshAsync(caches.Of(ResourceKinds.Registries).Snapshot, caches.Of(ResourceKinds.Schemas).Snapshot, stop),
-                connects.RefreshAsync(caches.Of(ResourceKinds.Connects).Snapshot, caches.Of(ResourceKinds.Connectors).Snapshot, stop));
-            follower.News.Raise();
+                kafka.RefreshAsync(
+                    caches.Of(ResourceKinds.Clusters).Snapshot,
+                    caches.Of(ResourceKinds.Topics).Snapshot,
+                    caches.Of(ResourceKinds.Users).Snapshot,
+                    cancellationToken
+                ),
+                kafka.Registries.RefreshAsync(
+                    caches.Of(ResourceKinds.Registries).Snapshot,
+                    caches.Of(ResourceKinds.Schemas).Snapshot,
+                    cancellationToken
+                ),
+                connects.RefreshAsync(
+                    caches.Of(ResourceKinds.Connects).Snapshot,
+                    caches.Of(ResourceKinds.Connectors).Snapshot,
+                    cancellationToken
+                )
+            );
+            tracker.Changed.Raise();
         }
     }
 }

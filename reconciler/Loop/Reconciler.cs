@@ -1,6 +1,11 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Cluster.Bus;
+using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -9,82 +14,130 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Reconciler.Loop;
 
 /// <summary>
-/// One pass: compares a revision with what is observed and publishes what must change. Level-triggered: what is published is a
-/// request, and whatever still differs later is requested again. Not thread-safe; passes follow one another.
+/// Runs reconciliation passes. A pass compares a revision with the observed state and publishes the required changes.
+/// It is level-triggered: each event is only a request, and anything that still differs later is requested again. Not
+/// thread-safe; passes run one at a time.
 /// </summary>
-internal sealed class Reconciler(IEventPublisher publisher, PlanPolicy policy, TimeProvider time, RequestLog requests, ILogger<Reconciler> logger)
+internal sealed class Reconciler(
+    IEventPublisher publisher,
+    PlanPolicy policy,
+    TimeProvider time,
+    RequestLog requests,
+    ILogger<Reconciler> logger
+)
 {
-    private readonly LastPlan _plans = new(policy);
-    private (long Sequence, bool IsUsable) _announced;
+    private readonly PlanCache _plans = new(policy);
+    private (long Sequence, bool IsUsable) _lastPublished;
 
-    /// <summary>Where the last pass requested a change that Kubernetes does not show: clusters with topics, users or settings, registries with subjects, and each KafkaConnect with connectors.</summary>
-    public ImmutableArray<ResourceKey> RequestedInKafka { get; private set; } = [];
+    /// <summary>
+    /// The dependencies in which the last pass requested a change that Kubernetes does not show: Kafka clusters for
+    /// topics, users and configuration, registries for subjects, and KafkaConnects for connectors.
+    /// </summary>
+    public ImmutableArray<ResourceKey> ChangedDependencies { get; private set; } = [];
 
-    /// <returns>The plan; null when the revision cannot be used.</returns>
+    /// <returns>The plan; null if the revision is rejected.</returns>
     public async Task<Plan?> PassAsync(Revision revision, ObservedState observed, CancellationToken cancellationToken)
     {
-        if (!revision.IsUsable)
+        if (!revision.IsValid)
         {
             await PublishAsync(revision, [], cancellationToken);
             return null;
         }
 
         var started = time.GetTimestamp();
-        var plan = _plans.For(revision, observed);
-        requests.Follow(plan);
+        var plan = _plans.GetPlan(revision, observed);
+        requests.Update(plan);
         var due = plan.Changes.Where(requests.IsDue).ToList();
-        var ended = plan.EndedBlocks.Where(requests.IsDue).ToList();
-        await PublishAsync(revision, ended.Select(Announcement.Of).Concat(due.SelectMany(change => Announcement.Of(change, plan))), cancellationToken);
-        requests.Remember(plan, due, ended);
-        _plans.Note(due);
-        RequestedInKafka = [.. due.Where(change => change.Blocked is null).Select(KafkaOf).OfType<ResourceKey>().Distinct()];
-        foreach (var block in ended)
+        var endedBlocks = plan.ResolvedBlocks.Where(requests.IsDue).ToList();
+        await PublishAsync(
+            revision,
+            endedBlocks.Select(ReconcilerEvents.Of).Concat(due.SelectMany(change => ReconcilerEvents.Of(change, plan))),
+            cancellationToken
+        );
+        requests.RecordPublished(plan, due, endedBlocks);
+        _plans.RecordRequested(due);
+        ChangedDependencies =
+        [
+            .. due.Where(change => change.Blocked is null).Select(DependencyOf).OfType<ResourceKey>().Distinct(),
+        ];
+        foreach (var block in endedBlocks)
             logger.ChangeUnblocked(block.Key, block.Reason.Code);
         foreach (var change in due)
-            logger.ChangeRequested(change.Operation, change.Key, CauseData.Of(change).Origin, change.Blocked?.Code ?? "requested");
+            logger.ChangeRequested(
+                change.Operation,
+                change.Key,
+                CauseData.Of(change).Origin,
+                change.Blocked?.Code ?? "requested"
+            );
         logger.PassEnded(plan.Changes.Length, due.Count, time.GetElapsedTime(started).TotalMilliseconds);
         return plan;
     }
 
-    /// <summary>The cluster, the registry or the workers that the change is made in; null when Kubernetes alone is changed.</summary>
-    private static ResourceKey? KafkaOf(Change change) => change.Key.Kind switch
-    {
-        KafkaTopic.KindName => ResourceJson.Read<KafkaTopic>(change.Manifest).ClusterKey,
-        KafkaUser.KindName => ResourceJson.Read<KafkaUser>(change.Manifest).ClusterKey,
-        Schema.KindName => ResourceJson.Read<Schema>(change.Manifest).RegistryKey,
-        KafkaConnector.KindName => ResourceJson.Read<KafkaConnector>(change.Manifest).ConnectKey,
-        _ => change.Effects.Any(effect => effect is Effect.Reconfigure or Effect.SetCompatibility) ? change.Key : null,
-    };
+    /// <summary>
+    /// Returns the Kafka cluster, registry or KafkaConnect that a change modifies; null if it modifies only Kubernetes.
+    /// </summary>
+    private static ResourceKey? DependencyOf(Change change) =>
+        change.Key.Kind switch
+        {
+            KafkaTopic.KindName => ResourceJson.Read<KafkaTopic>(change.Manifest).ClusterKey,
+            KafkaUser.KindName => ResourceJson.Read<KafkaUser>(change.Manifest).ClusterKey,
+            Schema.KindName => ResourceJson.Read<Schema>(change.Manifest).RegistryKey,
+            KafkaConnector.KindName => ResourceJson.Read<KafkaConnector>(change.Manifest).ConnectKey,
+            _ => change.Effects.Any(effect => effect is ClusterEffect.Reconfigure or SchemaEffect.SetCompatibility)
+                ? change.Key
+                : null,
+        };
 
-    /// <summary>A revision is announced once, before its changes but with them: each batch waits for the disk.</summary>
-    private async Task PublishAsync(Revision revision, IEnumerable<PlatformEvent> events, CancellationToken cancellationToken)
+    /// <summary>
+    /// Publishes the events of a pass. A new revision is reported once, before its changes but in the same batch,
+    /// because each batch waits for a disk write.
+    /// </summary>
+    private async Task PublishAsync(
+        Revision revision,
+        IEnumerable<PlatformEvent> events,
+        CancellationToken cancellationToken
+    )
     {
-        // A revision that is back in force because the one after it cannot be used was told of before. One commit may be judged anew, when other keys may sign.
-        var isNew = revision.Commit.Sequence > _announced.Sequence || (revision.Commit.Sequence == _announced.Sequence && revision.IsUsable != _announced.IsUsable);
-        PlatformEvent[] batch = [.. isNew ? [Announcement.Of(revision)] : Array.Empty<PlatformEvent>(), .. events];
+        // A revision that is active again because its successor was rejected has already been reported. The same commit
+        // can get a different result when the allowed signers change.
+        var isNew =
+            revision.Commit.Sequence > _lastPublished.Sequence
+            || (revision.Commit.Sequence == _lastPublished.Sequence && revision.IsValid != _lastPublished.IsUsable);
+        PlatformEvent[] batch = [.. isNew ? [ReconcilerEvents.Of(revision)] : Array.Empty<PlatformEvent>(), .. events];
         if (batch.Length > 0)
             await PublishAsync(batch, cancellationToken);
         if (!isNew)
             return;
-        _announced = (revision.Commit.Sequence, revision.IsUsable);
-        if (revision.IsUsable)
+        _lastPublished = (revision.Commit.Sequence, revision.IsValid);
+        if (revision.IsValid)
             logger.RevisionObserved(revision.Commit.ShortSha, revision.Commit.Branch, revision.Resources.Count);
         else
-            logger.RevisionRejected(revision.Commit.ShortSha, revision.Commit.Branch, revision.Errors.Length, revision.Errors[0].ToString());
+            logger.RevisionRejected(
+                revision.Commit.ShortSha,
+                revision.Commit.Branch,
+                revision.Errors.Length,
+                revision.Errors[0].ToString()
+            );
     }
 
-    /// <summary>A change tells of much that somebody else writes: one that is too large for it must not hold up those of all others.</summary>
+    /// <summary>
+    /// Publishes a batch without the events that are too large. An event contains user-controlled content, and one
+    /// oversized event must not block all other changes.
+    /// </summary>
     private async Task PublishAsync(PlatformEvent[] batch, CancellationToken cancellationToken)
     {
         try
         {
             await publisher.PublishAsync(batch, cancellationToken);
         }
-        catch (EventTooLargeException refused)
+        catch (EventTooLargeException tooLarge)
         {
-            foreach (var told in refused.Events)
-                logger.EventLeftOut(told.EventType, told.About);
-            await publisher.PublishAsync([.. batch.Except<PlatformEvent>(refused.Events, ReferenceEqualityComparer.Instance)], cancellationToken);
+            foreach (var dropped in tooLarge.Events)
+                logger.EventDropped(dropped.EventType, dropped.About);
+            await publisher.PublishAsync(
+                [.. batch.Except<PlatformEvent>(tooLarge.Events, ReferenceEqualityComparer.Instance)],
+                cancellationToken
+            );
         }
     }
 }

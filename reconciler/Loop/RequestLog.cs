@@ -1,5 +1,6 @@
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Reconciler.Loop;
 
@@ -17,7 +18,7 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
     /// <summary>The default time that a worker waits for a dependency.</summary>
     private static readonly TimeSpan WorkerTimeout = TimeSpan.FromMinutes(2);
 
-    /// <summary>The time that a waiting worker gets to finish a change after its dependency has returned.</summary>
+    /// <summary>The time that a waiting worker gets to finish a change after its dependency has recovered.</summary>
     private static readonly TimeSpan WorkerGrace = TimeSpan.FromSeconds(5);
 
     private readonly Dictionary<string, (long At, string? Blocked)> _requested = new(StringComparer.Ordinal);
@@ -25,10 +26,10 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
     private readonly RetrySchedule _retries = new(time, repeatAfter, dependencies ?? new DependencyStates());
 
     /// <summary>Updates the timers from the plan of a pass. Call it before <see cref="IsDue(Change)"/>.</summary>
-    public void Follow(Plan plan)
+    public void Update(Plan plan)
     {
-        _watchdog.Follow(plan);
-        _retries.Follow(plan);
+        _watchdog.Update(plan);
+        _retries.Update(plan);
     }
 
     /// <summary>Returns whether the change is to be published in this pass.</summary>
@@ -38,7 +39,7 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
             return true;
         if (_retries.IsAlreadyRequested(change))
             return false;
-        if (change.IsUnderWay)
+        if (change.IsInProgress)
         {
             var isScheduled = change is { Failure.IsRetryPending: true, Blocked: null };
             if (isScheduled || !_watchdog.HasTimedOut(change.Key))
@@ -51,10 +52,14 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
     /// <summary>
     /// The end of a block is published once, and again if the status still reports the block much later.
     /// </summary>
-    public bool IsDue(ToldBlock ended) =>
+    public bool IsDue(ReportedBlock ended) =>
         !_requested.TryGetValue(IdOf(ended), out var last) || time.GetElapsedTime(last.At) >= repeatAfter;
 
-    public void Remember(Plan plan, IReadOnlyCollection<Change> published, IReadOnlyCollection<ToldBlock> ended)
+    public void RecordPublished(
+        Plan plan,
+        IReadOnlyCollection<Change> published,
+        IReadOnlyCollection<ReportedBlock> ended
+    )
     {
         var now = time.GetTimestamp();
         foreach (var block in ended)
@@ -62,8 +67,8 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
         foreach (var change in published)
         {
             _requested[change.Id] = (now, change.Blocked?.Code);
-            _watchdog.Remember(change.Key);
-            _retries.Remember(change);
+            _watchdog.RecordRequest(change.Key);
+            _retries.RecordRequest(change);
         }
 
         if (_requested.Count <= plan.Changes.Length)
@@ -85,7 +90,7 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
         if (blockedBy is not null && blockedBy != change.Blocked?.Code)
             return true;
         if (change.Blocked is not null)
-            return change.IsUntold && time.GetElapsedTime(requestedAt) >= repeatAfter;
+            return change.IsBlockUnreported && time.GetElapsedTime(requestedAt) >= repeatAfter;
         return time.GetElapsedTime(requestedAt) >= repeatAfter || MayNowSucceed(change, requestedAt);
     }
 
@@ -102,7 +107,7 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
             return !isInParent && change.Cause is Cause.FromCommit && hasWorkerStopped;
 
         // A registry whose pods run is Ready even if its compatibility level could not be set.
-        if (!isInParent && change.Effects is [Effect.SetCompatibility] && hasWorkerStopped)
+        if (!isInParent && change.Effects is [SchemaEffect.SetCompatibility] && hasWorkerStopped)
             return true;
 
         var state = dependencies?[change.Dependency ?? change.Key] ?? DependencyState.Unknown;
@@ -116,9 +121,10 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
             return true;
 
         // A cluster whose nodes run is Ready even if Kafka was unreachable for a configuration change.
-        return state.ReturnedAt is { } returnedAt && returnedAt > requestedAt
-            && time.GetElapsedTime(returnedAt) >= WorkerGrace;
+        return state.RecoveredAt is { } recoveredAt
+            && recoveredAt > requestedAt
+            && time.GetElapsedTime(recoveredAt) >= WorkerGrace;
     }
 
-    private static string IdOf(ToldBlock ended) => $"{ended.Key} {ended.Since:O}";
+    private static string IdOf(ReportedBlock ended) => $"{ended.Key} {ended.Since:O}";
 }

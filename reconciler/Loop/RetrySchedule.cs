@@ -32,7 +32,7 @@ internal sealed class RetrySchedule(TimeProvider time, TimeSpan repeatAfter, Dep
     private readonly HashSet<ResourceKey> _due = [];
 
     /// <summary>Updates the schedule from the plan of a pass.</summary>
-    public void Follow(Plan plan)
+    public void Update(Plan plan)
     {
         var changes = plan.Changes.Where(change => change.Blocked is null).ToList();
         DropFinished(changes);
@@ -59,10 +59,12 @@ internal sealed class RetrySchedule(TimeProvider time, TimeSpan repeatAfter, Dep
     /// </summary>
     public bool IsAlreadyRequested(Change change)
     {
-        if (change.Blocked is not null || change.IsUnderWay || change.Operation == ChangeOperation.Restore)
+        if (change.Blocked is not null || change.IsInProgress || change.Operation == ChangeOperation.Restore)
             return false;
-        if (_entries.GetValueOrDefault(change.Key) is not { IsDelayed: true, RequestedAt: { } requestedAt } entry
-            || entry.RequestedHash != change.Desired?.Hash)
+        if (
+            _entries.GetValueOrDefault(change.Key) is not { IsDelayed: true, RequestedAt: { } requestedAt } entry
+            || entry.RequestedHash != change.Desired?.Hash
+        )
         {
             return false;
         }
@@ -72,7 +74,7 @@ internal sealed class RetrySchedule(TimeProvider time, TimeSpan repeatAfter, Dep
     }
 
     /// <summary>Records a published request.</summary>
-    public void Remember(Change change)
+    public void RecordRequest(Change change)
     {
         if (change.Blocked is not null || !_entries.TryGetValue(change.Key, out var entry))
             return;
@@ -129,14 +131,18 @@ internal sealed class RetrySchedule(TimeProvider time, TimeSpan repeatAfter, Dep
     /// </summary>
     private List<Entry> SelectCanaries(List<Entry> waiting, List<Entry> running, bool isDown)
     {
-        var candidates = waiting.Where(entry => !IsPaused(entry))
-            .OrderBy(entry => entry.RequestedAt).ThenBy(entry => entry.Key).ToList();
+        var candidates = waiting
+            .Where(entry => !IsPaused(entry))
+            .OrderBy(entry => entry.RequestedAt)
+            .ThenBy(entry => entry.Key)
+            .ToList();
         if (isDown)
             return [.. candidates.Take(1 - running.Count)];
 
         var runningReasons = running.Select(entry => entry.FailureAtRequest!.Reason);
-        var canaries =
-            candidates.ExceptBy(runningReasons, entry => entry.Failure!.Reason, StringComparer.Ordinal).ToList();
+        var canaries = candidates
+            .ExceptBy(runningReasons, entry => entry.Failure!.Reason, StringComparer.Ordinal)
+            .ToList();
         return [.. canaries, .. candidates.Except(canaries).Take(MaxCanaries - running.Count - canaries.Count)];
     }
 

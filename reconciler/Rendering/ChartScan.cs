@@ -86,8 +86,11 @@ internal static class ChartScan
         job.Count(0);
         if (depth > ManifestTree.MaxDepth)
         {
-            job.Reject(folder, GitRule.TooDeep,
-                $"folders are nested deeper than {ManifestTree.MaxDepth}: remove any loop of links or dependencies");
+            job.Reject(
+                folder,
+                GitRule.TooDeep,
+                $"folders are nested deeper than {ManifestTree.MaxDepth}: remove any loop of links or dependencies"
+            );
             return;
         }
 
@@ -114,8 +117,11 @@ internal static class ChartScan
         }
 
         var problem = lookup.Entry is null ? lookup.Problem : "is a folder";
-        job.Reject(job.Marker, lookup.IsOutside ? GitRule.RenderForbidden : GitRule.RenderFailed,
-            $"the values file {GitRule.Quote(path)} {problem}: name a file by its path from the repository root");
+        job.Reject(
+            job.Marker,
+            lookup.IsOutside ? GitRule.RenderForbidden : GitRule.RenderFailed,
+            $"the values file {GitRule.Quote(path)} {problem}: name a file by its path from the repository root"
+        );
     }
 
     /// <summary>Converts the name of a chart to a valid release name, which has at most 53 characters.</summary>

@@ -30,8 +30,10 @@ internal static partial class KustomizeCharts
         var field = ArgumentFields.FirstOrDefault(name => chart.Text(name) is { } text && !PlainWord.IsMatch(text));
         if (field is null)
             return true;
-        file.Forbid($"{field} must start with a letter or digit and contain only letters, digits and . _ + -",
-            chart.Field(field)!);
+        file.Forbid(
+            $"{field} must start with a letter or digit and contain only letters, digits and . _ + -",
+            chart.Field(field)!
+        );
         return false;
     }
 
@@ -43,8 +45,11 @@ internal static partial class KustomizeCharts
         var lookup = PathLookup.Of(file.Folder, path);
         if (lookup.Entry?.Child(RenderMarker.Chart) is null)
         {
-            file.Forbid($"there is no chart at {path} in the repository, and rendering has no network access: "
-                + "commit the chart there, or set helmGlobals.chartHome", chart);
+            file.Forbid(
+                $"there is no chart at {path} in the repository, and rendering has no network access: "
+                    + "commit the chart there, or set helmGlobals.chartHome",
+                chart
+            );
             return;
         }
 

@@ -16,8 +16,10 @@ internal sealed partial record KustomizeFile(RenderJob Job, RepositoryEntry File
     /// <summary>
     /// Everything that Kustomize downloads or clones: URLs, SCP-style addresses and GitHub shorthands.
     /// </summary>
-    [GeneratedRegex(@"://|^(https?:|git::|github\.com[/:]|[a-z][a-z0-9-]*@.*[/:])",
-        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"://|^(https?:|git::|github\.com[/:]|[a-z][a-z0-9-]*@.*[/:])",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Remote { get; }
 
     /// <summary>Resolves a path to a file or folder of the repository. Returns null after reporting an error.</summary>
@@ -28,8 +30,11 @@ internal sealed partial record KustomizeFile(RenderJob Job, RepositoryEntry File
         if (Remote.IsMatch(reference))
         {
             // The address is not repeated, because it may contain a token.
-            Forbid("remote references are not allowed, because rendering has no network access: "
-                + "copy the files into the repository, for example with kustomize localize", at);
+            Forbid(
+                "remote references are not allowed, because rendering has no network access: "
+                    + "copy the files into the repository, for example with kustomize localize",
+                at
+            );
             return null;
         }
 
@@ -72,7 +77,10 @@ internal sealed partial record KustomizeFile(RenderJob Job, RepositoryEntry File
     /// <summary>Returns whether an object has only supported fields, and reports an error if it does not.</summary>
     /// <param name="known">Null to allow any unambiguous name.</param>
     public bool CheckFields(
-        ManifestNode? node, IReadOnlySet<string>? known = null, string remedy = "correct or remove it")
+        ManifestNode? node,
+        IReadOnlySet<string>? known = null,
+        string remedy = "correct or remove it"
+    )
     {
         if (KustomizeFields.FirstUnsupported(node, known) is not { } field)
             return true;

@@ -15,7 +15,8 @@ internal sealed class KustomizeOrigins
 
     public KustomizeOrigins(RenderJob job)
     {
-        var documents = job.Manifests.DistinctBy(file => file.Path)
+        var documents = job
+            .Manifests.DistinctBy(file => file.Path)
             .SelectMany(file => RenderMarker.Parse(file).Documents.Select(root => Document.Of(file, root)))
             .ToList();
         _byKind = documents.ToLookup(document => document.Root.Text("kind"));
@@ -47,16 +48,18 @@ internal sealed class KustomizeOrigins
         var longest = matches.Select(document => document.Name.Length).DefaultIfEmpty().Max();
         matches.RemoveAll(document => document.Name.Length < longest);
         var inNamespace = matches.FindAll(document =>
-            document.Namespace is null || document.Namespace == metadata.Text("namespace"));
+            document.Namespace is null || document.Namespace == metadata.Text("namespace")
+        );
         return inNamespace.Count > 0 ? inNamespace : matches;
     }
 
-    private static bool IsSame(ManifestNode? written, ManifestNode rendered) => written switch
-    {
-        null => false,
-        ManifestNode.Scalar scalar => scalar.Text == (rendered as ManifestNode.Scalar)?.Text,
-        _ => true,
-    };
+    private static bool IsSame(ManifestNode? written, ManifestNode rendered) =>
+        written switch
+        {
+            null => false,
+            ManifestNode.Scalar scalar => scalar.Text == (rendered as ManifestNode.Scalar)?.Text,
+            _ => true,
+        };
 
     private sealed record Document(RepositoryEntry File, ManifestNode Root, string Name, string? Namespace)
     {

@@ -37,9 +37,12 @@ internal sealed class KustomizeScan
     {
         if (_inProgress.Contains(folder.Path) || _inProgress.Count > ManifestTree.MaxDepth)
         {
-            _job.Reject(folder, GitRule.RenderFailed,
+            _job.Reject(
+                folder,
+                GitRule.RenderFailed,
                 $"the kustomization includes itself, or has more than {ManifestTree.MaxDepth} levels of bases: "
-                + "remove the reference");
+                    + "remove the reference"
+            );
             return;
         }
 
@@ -49,9 +52,12 @@ internal sealed class KustomizeScan
         var names = RenderMarker.Kustomizations.Where(name => folder.Child(name) is not null).ToList();
         if (names.Count != 1)
         {
-            _job.Reject(folder, GitRule.RenderFailed,
+            _job.Reject(
+                folder,
+                GitRule.RenderFailed,
                 $"the folder is used as a kustomization and has {names.Count} kustomization files: "
-                + "keep exactly one kustomization.yaml, or list the folder's files instead");
+                    + "keep exactly one kustomization.yaml, or list the folder's files instead"
+            );
             return;
         }
 
@@ -74,7 +80,10 @@ internal sealed class KustomizeScan
         if (documents is not [ManifestNode.Map root, ..])
         {
             _job.Reject(
-                marker, GitRule.RenderFailed, "is empty or not a YAML object: list the manifests under resources");
+                marker,
+                GitRule.RenderFailed,
+                "is empty or not a YAML object: list the manifests under resources"
+            );
             return;
         }
 
@@ -174,8 +183,11 @@ internal sealed class KustomizeScan
             var isBuiltIn = node.Text("apiVersion") == "builtin" && KustomizeFields.Plugins.Contains(kind);
             if (node is not ManifestNode.Map plugin || !isBuiltIn || plugin.Field("items") is not null)
             {
-                file.Forbid("plugins are not allowed: use a built-in generator or transformer (apiVersion: builtin), "
-                    + "or helmCharts for a chart", node);
+                file.Forbid(
+                    "plugins are not allowed: use a built-in generator or transformer (apiVersion: builtin), "
+                        + "or helmCharts for a chart",
+                    node
+                );
                 continue;
             }
 
@@ -197,7 +209,10 @@ internal sealed class KustomizeScan
     /// a brace and ends with a line break, so it is never a URL or the name of an existing file.
     /// </summary>
     private ManifestNode.Scalar RewriteInline(
-        KustomizeFile file, ManifestNode.Scalar inline, Func<IReadOnlyList<ManifestNode>, string> rewrite)
+        KustomizeFile file,
+        ManifestNode.Scalar inline,
+        Func<IReadOnlyList<ManifestNode>, string> rewrite
+    )
     {
         // The leading line breaks make the positions in the inline text approximate those in the file.
         var padded = new string('\n', inline.Position.Line) + inline.Text;
@@ -231,15 +246,20 @@ internal sealed class KustomizeScan
 
     /// <summary>Replaces the non-empty strings in a list field.</summary>
     private static ManifestNode.Map Rewrite(
-        ManifestNode.Map node, string field, Func<ManifestNode.Scalar, ManifestNode> rewrite)
+        ManifestNode.Map node,
+        string field,
+        Func<ManifestNode.Scalar, ManifestNode> rewrite
+    )
     {
         if (node.Field(field) is not ManifestNode.Sequence list)
             return node;
         var items = list.Items.Select(item =>
-            item is ManifestNode.Scalar { Kind: not ScalarKind.Null, Text.Length: > 0 } text ? rewrite(text) : item);
+            item is ManifestNode.Scalar { Kind: not ScalarKind.Null, Text.Length: > 0 } text ? rewrite(text) : item
+        );
         var rewritten = new ManifestNode.Sequence(list.Position, [.. items]);
         var entries = node.Entries.Select(entry =>
-            entry.Key.Equals(field, StringComparison.OrdinalIgnoreCase) ? entry with { Value = rewritten } : entry);
+            entry.Key.Equals(field, StringComparison.OrdinalIgnoreCase) ? entry with { Value = rewritten } : entry
+        );
         return new ManifestNode.Map(node.Position, [.. entries]);
     }
 }

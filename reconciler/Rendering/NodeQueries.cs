@@ -11,27 +11,32 @@ namespace GitOpsKafka.Reconciler.Rendering;
 /// <summary>Reads and writes the YAML trees of kustomizations, charts and rendered resources. Pure.</summary>
 internal static partial class NodeQueries
 {
-    private static readonly JsonWriterOptions Unescaped =
-        new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonWriterOptions Unescaped = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     [GeneratedRegex(@"\\u(?<high>D[89AB]..)\\u(?<low>D[C-F]..)|\\.", RegexOptions.ExplicitCapture)]
     private static partial Regex Escape { get; }
 
     /// <summary>Returns the value of a field. Case is ignored, because Go's JSON decoder ignores it.</summary>
-    public static ManifestNode? Field(this ManifestNode? node, string name) => (node as ManifestNode.Map)?.Entries
-        .FirstOrDefault(entry => entry.Key.Equals(name, StringComparison.OrdinalIgnoreCase))?.Value;
+    public static ManifestNode? Field(this ManifestNode? node, string name) =>
+        (node as ManifestNode.Map)
+            ?.Entries.FirstOrDefault(entry => entry.Key.Equals(name, StringComparison.OrdinalIgnoreCase))
+            ?.Value;
 
     /// <summary>Returns the text of a scalar field; null if the field is missing, null or empty.</summary>
     public static string? Text(this ManifestNode? node, string name) =>
         node.Field(name).Scalars().FirstOrDefault()?.Text;
 
     /// <summary>Returns the items of a list, or the node itself if it is not a list.</summary>
-    public static IEnumerable<ManifestNode> Items(this ManifestNode? node) => node switch
-    {
-        null or ManifestNode.Scalar { Kind: ScalarKind.Null } => [],
-        ManifestNode.Sequence list => list.Items,
-        _ => [node],
-    };
+    public static IEnumerable<ManifestNode> Items(this ManifestNode? node) =>
+        node switch
+        {
+            null or ManifestNode.Scalar { Kind: ScalarKind.Null } => [],
+            ManifestNode.Sequence list => list.Items,
+            _ => [node],
+        };
 
     /// <summary>Returns the <see cref="Items"/> that are non-empty scalars.</summary>
     public static IEnumerable<ManifestNode.Scalar> Scalars(this ManifestNode? node) =>
@@ -40,12 +45,12 @@ internal static partial class NodeQueries
     /// <summary>Returns the node at a field path, or null.</summary>
     public static ManifestNode? At(this ManifestNode? node, FieldPath path) =>
         path.Steps.Aggregate(node, (parent, step) => step switch
-        {
-            FieldStep.Field field => (parent as ManifestNode.Map)?.Find(field.Name)?.Value,
-            FieldStep.Key key => (parent as ManifestNode.Map)?.Find(key.Name)?.Value,
-            FieldStep.Index index => (parent as ManifestNode.Sequence)?.Items.ElementAtOrDefault(index.Position),
-            _ => null,
-        });
+            {
+                FieldStep.Field field => (parent as ManifestNode.Map)?.Find(field.Name)?.Value,
+                FieldStep.Key key => (parent as ManifestNode.Map)?.Find(key.Name)?.Value,
+                FieldStep.Index index => (parent as ManifestNode.Sequence)?.Items.ElementAtOrDefault(index.Position),
+                _ => null,
+            });
 
     /// <summary>Returns the position of a field, or of its nearest ancestor that exists.</summary>
     public static TextPosition PositionAt(this ManifestNode root, FieldPath path)
@@ -54,7 +59,7 @@ internal static partial class NodeQueries
         var position = root.Position;
         foreach (var step in path.Steps)
         {
-            if (node.At(FieldPath.Root.Then(step)) is not { } child)
+            if (node.At(FieldPath.Root.Append(step)) is not { } child)
                 break;
             var entry = (node as ManifestNode.Map)?.Entries.First(entry => entry.Value == child);
             position = entry?.Position ?? child.Position;
@@ -75,11 +80,11 @@ internal static partial class NodeQueries
 
     /// <summary>Replaces escaped surrogate pairs, the one part of JSON that Go's YAML parser rejects.</summary>
     public static string JsonToYaml(string json) => Escape.Replace(json, match =>
-    {
-        if (!match.Groups["high"].Success)
-            return match.Value;
-        var high = (char)Convert.ToUInt16(match.Groups["high"].Value, 16);
-        var low = (char)Convert.ToUInt16(match.Groups["low"].Value, 16);
-        return $"{high}{low}";
-    });
+        {
+            if (!match.Groups["high"].Success)
+                return match.Value;
+            var high = (char)Convert.ToUInt16(match.Groups["high"].Value, 16);
+            var low = (char)Convert.ToUInt16(match.Groups["low"].Value, 16);
+            return $"{high}{low}";
+        });
 }

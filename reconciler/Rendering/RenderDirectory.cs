@@ -40,11 +40,12 @@ internal sealed class RenderDirectory : IDisposable
     }
 
     /// <summary>Replaces the paths of this directory in a message with paths from the repository root.</summary>
-    public string RemovePrefix(string message) => message
-        .Replace($"{Path}/{RenderJob.RepositoryFolder}/", "", StringComparison.Ordinal)
-        .Replace($"{Path}/{RenderJob.RepositoryFolder}", ".", StringComparison.Ordinal)
-        .Replace($"./{RenderJob.RepositoryFolder}/", "", StringComparison.Ordinal)
-        .Replace(Path, "", StringComparison.Ordinal);
+    public string RemovePrefix(string message) =>
+        message
+            .Replace($"{Path}/{RenderJob.RepositoryFolder}/", "", StringComparison.Ordinal)
+            .Replace($"{Path}/{RenderJob.RepositoryFolder}", ".", StringComparison.Ordinal)
+            .Replace($"./{RenderJob.RepositoryFolder}/", "", StringComparison.Ordinal)
+            .Replace(Path, "", StringComparison.Ordinal);
 
     public void Dispose() => _directory.Delete(recursive: true);
 

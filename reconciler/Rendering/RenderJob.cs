@@ -104,9 +104,12 @@ internal sealed class RenderJob(string tool, RepositoryEntry marker, GitSourceOp
         _bytes += bytes;
         if (IsFull && !wasFull)
         {
-            Reject(marker, GitRule.RenderLimit,
+            Reject(
+                marker,
+                GitRule.RenderLimit,
                 $"the input of {tool} exceeds {limits.MaxFiles} files or {limits.MaxTotalBytes} bytes: "
-                + "remove files, or raise MaxFiles or MaxTotalBytes");
+                    + "remove files, or raise MaxFiles or MaxTotalBytes"
+            );
         }
     }
 
@@ -142,8 +145,11 @@ internal sealed class RenderJob(string tool, RepositoryEntry marker, GitSourceOp
     {
         if (!RepositoryPath.IsPlain(path))
         {
-            Reject(marker, GitRule.RenderForbidden,
-                $"the file name {GitRule.Quote(path)} is not allowed: rename the file");
+            Reject(
+                marker,
+                GitRule.RenderForbidden,
+                $"the file name {GitRule.Quote(path)} is not allowed: rename the file"
+            );
             return;
         }
 

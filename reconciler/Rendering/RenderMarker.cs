@@ -17,19 +17,21 @@ internal static class RenderMarker
     private const int MaxBytes = 4 << 20;
 
     public static IReadOnlyList<string> Kustomizations { get; } =
-        ["kustomization.yaml", "kustomization.yml", BareKustomization];
+    ["kustomization.yaml", "kustomization.yml", BareKustomization];
 
     /// <summary>Returns the marker among the entries of a folder, or null. A kustomization takes precedence.</summary>
-    public static RepositoryEntry? Find(IReadOnlyList<RepositoryEntry> children) => children
-        .Where(entry => entry.Name is Chart or "kustomization.yaml" or "kustomization.yml")
-        .Where(entry => entry.Kind is EntryKind.File or EntryKind.Link && !IsPlainManifest(entry, children))
-        .OrderBy(entry => entry.Name == Chart)
-        .FirstOrDefault();
+    public static RepositoryEntry? Find(IReadOnlyList<RepositoryEntry> children) =>
+        children
+            .Where(entry => entry.Name is Chart or "kustomization.yaml" or "kustomization.yml")
+            .Where(entry => entry.Kind is EntryKind.File or EntryKind.Link && !IsPlainManifest(entry, children))
+            .OrderBy(entry => entry.Name == Chart)
+            .FirstOrDefault();
 
     /// <summary>Parses a configuration file. A file over the size limit has an error and no documents.</summary>
-    public static YamlTree Parse(RepositoryEntry file) => file.Size > MaxBytes
-        ? YamlTree.TooLarge(file.DisplayPath, MaxBytes)
-        : YamlTree.Read(file.DisplayPath, file.Read());
+    public static YamlTree Parse(RepositoryEntry file) =>
+        file.Size > MaxBytes
+            ? YamlTree.TooLarge(file.DisplayPath, MaxBytes)
+            : YamlTree.Read(file.DisplayPath, file.Read());
 
     /// <summary>Returns the first document of a marker; null if it cannot be read or is not an object.</summary>
     public static ManifestNode.Map? Content(RepositoryEntry marker) =>
@@ -38,7 +40,7 @@ internal static class RenderMarker
             : null;
 
     /// <summary>
-    /// Returns whether the file only shares the name: a Flux Kustomization, one of our resources, or an empty
+    /// Returns whether the file only shares the name: a Flux Kustomization, a GitOpsKafka resource, or an empty
     /// placeholder next to manifests.
     /// </summary>
     private static bool IsPlainManifest(RepositoryEntry marker, IReadOnlyList<RepositoryEntry> siblings)

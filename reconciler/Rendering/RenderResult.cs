@@ -3,7 +3,9 @@ using GitOpsKafka.Platform.Manifests;
 namespace GitOpsKafka.Reconciler.Rendering;
 
 /// <summary>The output of a render, or the reasons why there is none. Immutable.</summary>
-/// <param name="IsRetryable">Whether the failure can pass without a new commit, such as a timeout.</param>
+/// <param name="IsRetryable">
+/// Whether the failure is temporary, such as a timeout, so that a retry can succeed without a new commit.
+/// </param>
 internal sealed record RenderResult(byte[] Output, IReadOnlyList<ManifestError> Errors, bool IsRetryable = false)
 {
     /// <summary>Identifies this output in the parser's cache. A chart can render the same input differently.</summary>

@@ -89,7 +89,9 @@ internal sealed class RenderedFolder(RenderJob job, RenderResult result)
     /// </summary>
     private RepositoryEntry? TemplateAt(int start)
     {
-        var comment = _lines.Value.Skip(start).Take(2)
+        var comment = _lines
+            .Value.Skip(start)
+            .Take(2)
             .FirstOrDefault(line => line.StartsWith(HelmSource, StringComparison.Ordinal));
         var path = $"{RenderJob.StagedPath(job.Folder.Path)}/{comment?.Split('/', 2)[^1].TrimEnd()}";
         return job.Files.GetValueOrDefault(path)?.Origin;

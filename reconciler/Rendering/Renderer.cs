@@ -64,8 +64,8 @@ internal sealed partial class Renderer(GitSourceOptions options)
         if (job.Fingerprint() is not { } key)
             return Run(job, cancellationToken);
         _used.Add(key);
-        if (_cache.TryGetValue(key, out var known))
-            return known;
+        if (_cache.TryGetValue(key, out var cachedResult))
+            return cachedResult;
         var result = Run(job, cancellationToken);
         // There is room for the previous revision and the new one, but not for a long run of rejected commits.
         var hasRoom = _cache.Values.Sum(cached => (long)cached.Output.Length) <= 2 * options.MaxTotalBytes;
@@ -96,7 +96,8 @@ internal sealed partial class Renderer(GitSourceOptions options)
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or Win32Exception)
         {
-            var message = $"{job.Tool} could not run: {failure.Message}: "
+            var message =
+                $"{job.Tool} could not run: {failure.Message}: "
                 + "check that the program is executable and that the temporary directory is writable";
             return Failed(job, GitRule.RenderFailed, message, isRetryable: true);
         }
@@ -110,13 +111,20 @@ internal sealed partial class Renderer(GitSourceOptions options)
             case ToolLimit.Output:
                 return TooMuchOutput(job);
             case ToolLimit.Memory:
-                return Failed(job, GitRule.RenderLimit,
+                return Failed(
+                    job,
+                    GitRule.RenderLimit,
                     $"{command} used more than {options.MaxRenderMemoryBytes} bytes of memory: "
-                    + "split the input, or raise MaxRenderMemoryBytes");
+                        + "split the input, or raise MaxRenderMemoryBytes"
+                );
             case ToolLimit.Time:
-                return Failed(job, GitRule.RenderLimit,
+                return Failed(
+                    job,
+                    GitRule.RenderLimit,
                     $"{command} did not finish within {options.RenderTimeout.TotalSeconds:0.#} s: "
-                    + "split the input, or raise RenderTimeout", isRetryable: true);
+                        + "split the input, or raise RenderTimeout",
+                    isRetryable: true
+                );
         }
 
         if (exit.Code == 0)
@@ -138,11 +146,20 @@ internal sealed partial class Renderer(GitSourceOptions options)
         return text.Length <= MaxMessageLength ? text : "..." + text[^MaxMessageLength..];
     }
 
-    private RenderResult TooMuchOutput(RenderJob job) => Failed(job, GitRule.RenderLimit,
-        $"the rendered manifests exceed {options.MaxTotalBytes} bytes: split the source, or raise MaxTotalBytes");
+    private RenderResult TooMuchOutput(RenderJob job) =>
+        Failed(
+            job,
+            GitRule.RenderLimit,
+            $"the rendered manifests exceed {options.MaxTotalBytes} bytes: split the source, or raise MaxTotalBytes"
+        );
 
-    private static RenderResult Missing(RenderJob job, string tool) => Failed(job, GitRule.ToolMissing,
-        $"{tool} is needed to render this folder and was not found on PATH: install {tool}", isRetryable: true);
+    private static RenderResult Missing(RenderJob job, string tool) =>
+        Failed(
+            job,
+            GitRule.ToolMissing,
+            $"{tool} is needed to render this folder and was not found on PATH: install {tool}",
+            isRetryable: true
+        );
 
     private static RenderResult Failed(RenderJob job, string rule, string message, bool isRetryable = false) =>
         new([], [GitRule.At(job.Marker.DisplayPath, rule, message)], isRetryable);

@@ -22,14 +22,19 @@ internal sealed class ToolProcess(GitSourceOptions options)
     /// <summary>Returns the full path of a program, or null. Relative folders are skipped.</summary>
     /// <param name="searchPath">Folders in the format of PATH; null for the PATH of this process.</param>
     public static string? Find(string tool, string? searchPath) =>
-        (searchPath ?? Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
-        .Where(Path.IsPathFullyQualified)
-        .Select(folder => Path.Join(folder, OperatingSystem.IsWindows() ? tool + ".exe" : tool))
-        .FirstOrDefault(File.Exists);
+        (searchPath ?? Environment.GetEnvironmentVariable("PATH") ?? "")
+            .Split(Path.PathSeparator)
+            .Where(Path.IsPathFullyQualified)
+            .Select(folder => Path.Join(folder, OperatingSystem.IsWindows() ? tool + ".exe" : tool))
+            .FirstOrDefault(File.Exists);
 
     /// <summary>Blocks until the program exits or is killed for exceeding a limit.</summary>
     public ToolExit Run(
-        string program, IEnumerable<string> arguments, string directory, CancellationToken cancellationToken)
+        string program,
+        IEnumerable<string> arguments,
+        string directory,
+        CancellationToken cancellationToken
+    )
     {
         using var process = Process.Start(StartInfo(program, arguments, directory))!;
         process.StandardInput.Close();
@@ -114,13 +119,14 @@ internal sealed class ToolProcess(GitSourceOptions options)
             var line = File.ReadLines($"/proc/{processId}/status")
                 .FirstOrDefault(line => line.StartsWith(Field, StringComparison.Ordinal));
             var own = line is null ? 0 : long.Parse(line[Field.Length..^"kB".Length]) << 10;
-            var children = Directory.EnumerateDirectories($"/proc/{processId}/task")
+            var children = Directory
+                .EnumerateDirectories($"/proc/{processId}/task")
                 .Select(task => Path.Join(task, "children"))
                 .Where(File.Exists)
                 .SelectMany(file => File.ReadAllText(file).Split(' ', StringSplitOptions.RemoveEmptyEntries));
             return own + children.Sum(child => ResidentBytes(int.Parse(child)));
         }
-        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             // The process or one of its threads exited during the check. The next check measures again.
             return 0;

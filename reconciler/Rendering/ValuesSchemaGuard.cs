@@ -19,8 +19,10 @@ internal sealed partial class ValuesSchemaGuard(long maxBytes)
     private long _unpackedBytes;
 
     /// <summary>The metaschemas that are built into Helm's validator.</summary>
-    [GeneratedRegex(@"\Ahttps?://json-schema\.org/(draft-0[467]/|draft/(2019-09|2020-12)/)?schema#?\z",
-        RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"\Ahttps?://json-schema\.org/(draft-0[467]/|draft/(2019-09|2020-12)/)?schema#?\z",
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex BuiltInMetaschema { get; }
 
     /// <summary>Returns what is wrong with a file of a chart, or null.</summary>
@@ -40,8 +42,8 @@ internal sealed partial class ValuesSchemaGuard(long maxBytes)
                 return $"{path}: {problem}";
         }
 
-        var isArchive = path.Contains("charts", StringComparison.Ordinal)
-            && name.Contains(".tgz", StringComparison.Ordinal);
+        var isArchive =
+            path.Contains("charts", StringComparison.Ordinal) && name.Contains(".tgz", StringComparison.Ordinal);
         if (!isArchive || content is not [0x1F, 0x8B, ..])
             return null;
         return CheckArchive(content, depth) is { } inner ? $"{path}: {inner}" : null;
@@ -69,8 +71,16 @@ internal sealed partial class ValuesSchemaGuard(long maxBytes)
 
             return null;
         }
-        catch (Exception failure) when (failure is IOException or InvalidDataException or FormatException
-            or NotSupportedException or InvalidOperationException or OverflowException or ArgumentException)
+        catch (Exception failure)
+            when (failure
+                    is IOException
+                        or InvalidDataException
+                        or FormatException
+                        or NotSupportedException
+                        or InvalidOperationException
+                        or OverflowException
+                        or ArgumentException
+            )
         {
             return $"the archive cannot be read ({failure.Message}): create it again with helm dependency build";
         }
@@ -121,10 +131,11 @@ internal sealed partial class ValuesSchemaGuard(long maxBytes)
         }
     }
 
-    private static bool IsExternal(string? keyword, string value) => keyword switch
-    {
-        "$ref" or "$dynamicRef" or "$recursiveRef" => !value.StartsWith('#'),
-        "$schema" => !BuiltInMetaschema.IsMatch(value),
-        _ => false,
-    };
+    private static bool IsExternal(string? keyword, string value) =>
+        keyword switch
+        {
+            "$ref" or "$dynamicRef" or "$recursiveRef" => !value.StartsWith('#'),
+            "$schema" => !BuiltInMetaschema.IsMatch(value),
+            _ => false,
+        };
 }

@@ -3,20 +3,43 @@ using GitOpsKafka.Reconciler.Loop;
 
 namespace GitOpsKafka.Reconciler.Sources;
 
-/// <summary>How each repository is that is followed, for machines. Labels are its namespace and name.</summary>
+/// <summary>Exports the metrics of each tracked source, labeled with its namespace and name.</summary>
 internal static class SourceMetrics
 {
     public const string Name = "GitOpsKafka.Sources";
 
-    public static void Measure(FollowedSources sources, IMeterFactory meters)
+    public static void Register(TrackedSources sources, IMeterFactory meters)
     {
         var meter = meters.Create(Name);
-        meter.CreateObservableGauge("gitopskafka.source.ready", () => Each(sources, source => source is { Trouble: null, Current.IsUsable: true } ? 1 : 0), description: "1 while the last look succeeded and the newest commit can be used");
-        meter.CreateObservableGauge("gitopskafka.source.resources", () => Each(sources, source => source.InForce?.Resources.Count ?? 0), description: "Resources of the commit that is in force");
-        meter.CreateObservableCounter("gitopskafka.source.looks", () => Each(sources, source => source.Reads), description: "Looks at the repository that succeeded");
-        meter.CreateObservableCounter("gitopskafka.source.failures", () => Each(sources, source => source.Failures), description: "Looks at the repository that failed");
+        meter.CreateObservableGauge(
+            "gitopskafka.source.ready",
+            () => MeasureEach(sources, source => source is { LastError: null, Current.IsValid: true } ? 1 : 0),
+            description: "1 if the last poll succeeded and the newest commit is valid, otherwise 0"
+        );
+        meter.CreateObservableGauge(
+            "gitopskafka.source.resources",
+            () => MeasureEach(sources, source => source.Active?.Resources.Count ?? 0),
+            description: "Number of resources in the active commit"
+        );
+        meter.CreateObservableCounter(
+            "gitopskafka.source.looks",
+            () => MeasureEach(sources, source => source.SuccessfulPolls),
+            description: "Number of successful polls of the repository"
+        );
+        meter.CreateObservableCounter(
+            "gitopskafka.source.failures",
+            () => MeasureEach(sources, source => source.FailedPolls),
+            description: "Number of failed polls of the repository"
+        );
     }
 
-    private static IEnumerable<Measurement<long>> Each(FollowedSources sources, Func<RevisionFollower, long> value) =>
-        sources.All.Select(source => new Measurement<long>(value(source), new KeyValuePair<string, object?>("namespace", source.Key.Namespace), new KeyValuePair<string, object?>("source", source.Key.Name)));
+    private static IEnumerable<Measurement<long>> MeasureEach(
+        TrackedSources sources,
+        Func<RevisionTracker, long> value
+    ) =>
+        sources.All.Select(source => new Measurement<long>(
+            value(source),
+            new KeyValuePair<string, object?>("namespace", source.Key.Namespace),
+            new KeyValuePair<string, object?>("source", source.Key.Name)
+        ));
 }

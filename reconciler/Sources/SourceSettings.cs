@@ -1,4 +1,5 @@
-using GitOpsKafka.Cluster.Kubernetes;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -8,62 +9,77 @@ using GitOpsKafka.Reconciler.Rendering;
 
 namespace GitOpsKafka.Reconciler.Sources;
 
-/// <summary>The spec of a GitSource as the settings of the parts that follow it. Pure.</summary>
+/// <summary>Converts the spec of a GitSource to the configuration of the components that track it. Pure.</summary>
 internal static class SourceSettings
 {
-    /// <summary>The longest that a source waits after a failure; a server that is back is found sooner than by a long interval.</summary>
-    public static readonly TimeSpan Retry = TimeSpan.FromSeconds(15);
+    /// <summary>
+    /// The maximum delay after a failed poll, so that a source with a long interval still detects a recovered server
+    /// quickly.
+    /// </summary>
+    public static readonly TimeSpan MaxRetryDelay = TimeSpan.FromSeconds(15);
 
-    /// <param name="shared">Limits and the folder for local copies hold for all sources.</param>
-    public static GitSourceOptions Git(GitSource source, GitSourceOptions shared) => new()
-    {
-        // With credentials, SourceAccess applies the user name of an HTTPS URL. These options have no credentials.
-        Url = source.Spec.Credentials is null ? source.Spec.Url : GitUrl.Parse(source.Spec.Url).Text,
-        Branch = source.Spec.Branch,
-        Path = source.Spec.Path ?? "",
-        DefaultNamespace = source.Spec.DefaultNamespace,
-        Helm = new HelmOptions
+    /// <param name="shared">The reconciler's options, whose limits and cache directory apply to all sources.</param>
+    public static GitSourceOptions ToGitOptions(GitSource source, GitSourceOptions shared) =>
+        new()
         {
-            ValuesFiles = string.Join(',', source.Spec.Helm?.ValuesFiles ?? []),
-            Values = source.Spec.Helm?.Values?.ToString(),
-            ReleaseName = source.Spec.Helm?.ReleaseName,
-            Namespace = source.Spec.Helm?.Namespace,
-        },
-        ToolPath = shared.ToolPath,
-        RenderTimeout = shared.RenderTimeout,
-        MaxRenderMemoryBytes = shared.MaxRenderMemoryBytes,
-        Name = source.Metadata.Name,
-        Namespace = source.Metadata.Namespace,
-        Timeout = shared.Timeout,
-        FetchDepth = shared.FetchDepth,
-        CacheDirectory = shared.CacheDirectory,
-        MaxFiles = shared.MaxFiles,
-        MaxFileBytes = shared.MaxFileBytes,
-        MaxTotalBytes = shared.MaxTotalBytes,
-        MaxFetchBytes = shared.MaxFetchBytes,
-    };
+            // With credentials, SourceAccess applies the user name of an HTTPS URL. These options have no credentials.
+            Url = source.Spec.Credentials is null ? source.Spec.Url : GitUrl.Parse(source.Spec.Url).Text,
+            Branch = source.Spec.Branch,
+            Path = source.Spec.Path ?? "",
+            DefaultNamespace = source.Spec.DefaultNamespace,
+            Helm = new HelmOptions
+            {
+                ValuesFiles = string.Join(',', source.Spec.Helm?.ValuesFiles ?? []),
+                Values = source.Spec.Helm?.Values?.ToString(),
+                ReleaseName = source.Spec.Helm?.ReleaseName,
+                Namespace = source.Spec.Helm?.Namespace,
+            },
+            ToolPath = shared.ToolPath,
+            RenderTimeout = shared.RenderTimeout,
+            MaxRenderMemoryBytes = shared.MaxRenderMemoryBytes,
+            Name = source.Metadata.Name,
+            Namespace = source.Metadata.Namespace,
+            Timeout = shared.Timeout,
+            FetchDepth = shared.FetchDepth,
+            CacheDirectory = shared.CacheDirectory,
+            MaxFiles = shared.MaxFiles,
+            MaxFileBytes = shared.MaxFileBytes,
+            MaxTotalBytes = shared.MaxTotalBytes,
+            MaxFetchBytes = shared.MaxFetchBytes,
+        };
 
-    /// <param name="home">Namespace of the reconciler's own source.</param>
-    public static ManifestReading<ManifestFile> Reading(string home, WatchCaches live)
+    /// <param name="reconcilerNamespace">The namespace of the reconciler's own source.</param>
+    public static ManifestReading<ManifestFile> CreateReading(string reconcilerNamespace, WatchCaches live)
     {
-        var reading = ReconcilerServices.Reading(live);
-        return reading with { Assemble = (commit, files) => SourceReach.Check(reading.Assemble(commit, files), home) };
+        var reading = ReconcilerServices.CreateReading(live);
+        return reading with
+        {
+            Assemble = (commit, files) => SourceScope.Check(reading.Assemble(commit, files), reconcilerNamespace),
+        };
     }
 
-    /// <summary>Within what rule GS-04 allows: the webhook may have been away, and no timer runs for years.</summary>
-    public static LoopTimes Times(GitSource source)
+    /// <summary>
+    /// Returns the intervals of a source, clamped to the range that rule GS-04 allows. The GitSource may have bypassed
+    /// the webhook, and a timer cannot run for years.
+    /// </summary>
+    public static LoopIntervals ToIntervals(GitSource source)
     {
-        var given = DurationText.TryParse(source.Spec.Interval) ?? TimeSpan.MaxValue;
-        var interval = new TimeSpan(Math.Clamp(given.Ticks, TimeSpan.TicksPerSecond, TimeSpan.TicksPerDay));
-        return LoopTimes.Default with { Poll = interval, Retry = interval < Retry ? interval : Retry };
+        var configured = DurationText.TryParse(source.Spec.Interval) ?? TimeSpan.MaxValue;
+        var interval = new TimeSpan(Math.Clamp(configured.Ticks, TimeSpan.TicksPerSecond, TimeSpan.TicksPerDay));
+        return LoopIntervals.Default with
+        {
+            Poll = interval,
+            Retry = interval < MaxRetryDelay ? interval : MaxRetryDelay,
+        };
     }
 
-    public static PlanPolicy Policy(GitSource source, ReconcilerOptions options) => new()
-    {
-        Prune = source.Spec.Prune,
-        MaximumDeletes = source.Spec.MaximumDeletes,
-        RestoreDrift = source.Spec.RestoreDrift,
-        IsPaused = options.Paused || source.Spec.Suspend,
-        HandApplied = false,
-    };
+    public static PlanPolicy ToPolicy(GitSource source, ReconcilerOptions options) =>
+        new()
+        {
+            Prune = source.Spec.Prune,
+            MaxDeletes = source.Spec.MaximumDeletes,
+            RestoreDrift = source.Spec.RestoreDrift,
+            IsPaused = options.Paused || source.Spec.Suspend,
+            ReconcileUnmanaged = false,
+        };
 }

@@ -1,88 +1,106 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Cluster.Hosting;
-using GitOpsKafka.Cluster.Kubernetes;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Reconciler.Sources;
 
 /// <summary>
-/// Follows every stored GitSource: begins with one that comes, begins anew where the spec changed, and lets go of one that goes, with all that it described
-/// left as it is. While GitSources cannot be listed the last list holds. Each runs by itself, and no one waits for another.
+/// Tracks every GitSource resource. It starts a run for a new GitSource, restarts the run when the spec changes, and
+/// stops it when the GitSource is deleted, leaving the source's resources in place. While GitSources cannot be listed,
+/// the last list applies. Runs are independent and never wait for each other.
 /// </summary>
-internal sealed class StoredSources(WatchCaches caches, SourceRuns runs, LoopKeeper keeper, TimeProvider time, ILogger<StoredSources> logger)
+internal sealed class StoredSources(
+    WatchCaches caches,
+    GitSourceRunner runner,
+    LoopSupervisor supervisor,
+    TimeProvider time,
+    ILogger<StoredSources> logger
+)
 {
-    /// <summary>Before a run that broke begins anew.</summary>
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(30);
+    /// <summary>The delay before a failed run is restarted.</summary>
+    private static readonly TimeSpan RestartDelay = TimeSpan.FromSeconds(30);
 
     private readonly Dictionary<ObjectKey, Run> _runs = [];
 
-    public async Task RunAsync(CancellationToken stop)
+    public async Task RunAsync(CancellationToken cancellationToken)
     {
-        await caches.WaitForSyncAsync(stop);
+        await caches.WaitForSyncAsync(cancellationToken);
         var cache = caches.Of(ResourceKinds.Sources);
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var shutdown = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         try
         {
             while (true)
             {
-                var seen = cache.Version;
-                Adjust(cache.Snapshot, ending.Token);
-                await cache.WaitForChangeAsync(seen, stop);
+                var seenVersion = cache.Version;
+                SyncRuns(cache.Snapshot, shutdown.Token);
+                await cache.WaitForChangeAsync(seenVersion, cancellationToken);
             }
         }
         finally
         {
-            await ending.CancelAsync();
-            await Task.WhenAll(_runs.Values.Select(run => run.Ended));
+            await shutdown.CancelAsync();
+            await Task.WhenAll(_runs.Values.Select(run => run.Completion));
             _runs.Clear();
         }
     }
 
-    private void Adjust(ImmutableDictionary<ObjectKey, KubeObject> stored, CancellationToken stop)
+    private void SyncRuns(ImmutableDictionary<ObjectKey, KubeObject> liveSources, CancellationToken stoppingToken)
     {
-        foreach (var key in stored.Keys.Union(_runs.Keys).ToList())
+        foreach (var key in liveSources.Keys.Union(_runs.Keys).ToList())
         {
-            var wanted = stored.GetValueOrDefault(key) is { IsTerminating: false } live ? live : null;
+            var desired = liveSources.GetValueOrDefault(key) is { IsTerminating: false } live ? live : null;
             var run = _runs.GetValueOrDefault(key);
-            if (run is { Source: null, Ended.IsCompleted: true })
+            if (run is { Source: null, Completion.IsCompleted: true })
                 _runs.Remove(key);
-            if (wanted?.Uid == run?.Source?.Uid && wanted?.Generation == run?.Source?.Generation)
+            if (desired?.Uid == run?.Source?.Uid && desired?.Generation == run?.Source?.Generation)
                 continue;
-            run?.Stop.Cancel();
-            var next = new CancellationTokenSource();
-            _runs[key] = new Run(wanted, next, FollowAsync(wanted, run?.Ended ?? Task.CompletedTask, next.Token, stop));
+            run?.Cancellation.Cancel();
+            var cancellation = new CancellationTokenSource();
+            _runs[key] = new Run(
+                desired,
+                cancellation,
+                TrackAsync(desired, run?.Completion ?? Task.CompletedTask, cancellation.Token, stoppingToken)
+            );
         }
     }
 
-    /// <summary>Ends normally, whatever happens.</summary>
-    /// <param name="source">Null when there is none to follow any more.</param>
-    /// <param name="before">The run that this one takes the place of: both would write the same status.</param>
-    private async Task FollowAsync(KubeObject? source, Task before, CancellationToken ended, CancellationToken stop)
+    /// <summary>Tracks one GitSource until canceled. The task always completes successfully.</summary>
+    /// <param name="source">Null if the GitSource was deleted.</param>
+    /// <param name="previousRun">
+    /// The run that this one replaces. It must finish first, because both would write the same status.
+    /// </param>
+    private async Task TrackAsync(
+        KubeObject? source,
+        Task previousRun,
+        CancellationToken runToken,
+        CancellationToken stoppingToken
+    )
     {
-        await before;
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(ended, stop);
+        await previousRun;
+        using var linkedCancellation = CancellationTokenSource.CreateLinkedTokenSource(runToken, stoppingToken);
         using var scope = logger.BeginScope("{Source}", source?.Key);
-        var pause = TimeSpan.Zero;
-        while (source is not null && !both.IsCancellationRequested)
+        var delay = TimeSpan.Zero;
+        while (source is not null && !linkedCancellation.IsCancellationRequested)
         {
             try
             {
-                await Task.Delay(pause, time, both.Token);
-                await runs.RunAsync(source, stop, both.Token);
+                await Task.Delay(delay, time, linkedCancellation.Token);
+                await runner.RunAsync(source, stoppingToken, linkedCancellation.Token);
             }
-            catch (OperationCanceledException) when (both.IsCancellationRequested)
+            catch (OperationCanceledException) when (linkedCancellation.IsCancellationRequested)
             {
-                // The end that was asked for.
+                // The run was stopped on request.
             }
             catch (Exception exception)
             {
-                keeper.Tell($"{ResourceKinds.ResourceOf(source.Key)}", exception);
-                pause = Pause;
+                supervisor.ReportFailure($"{ResourceKinds.ResourceOf(source.Key)}", exception);
+                delay = RestartDelay;
             }
         }
     }
 
-    /// <param name="Source">As it is followed; null when it has gone.</param>
-    private sealed record Run(KubeObject? Source, CancellationTokenSource Stop, Task Ended);
+    /// <param name="Source">The tracked version of the GitSource; null after its deletion.</param>
+    private sealed record Run(KubeObject? Source, CancellationTokenSource Cancellation, Task Completion);
 }

@@ -3,34 +3,43 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Simulation.Bus;
 
-/// <summary>One run of one consumer: a queue per key, and the offset below which all is done. Thread-safe.</summary>
-/// <param name="store">Takes the offset whenever it has moved.</param>
-/// <param name="failed">Called when a handler has thrown.</param>
-internal sealed class BusConsumer(long start, Func<BusRecord, CancellationToken, Task> handler, BusDelivery delivery, Action<long> store, Action failed)
+/// <summary>
+/// One subscription of a consumer. It keeps a queue for each key and tracks the offset below which all events are
+/// processed. Thread-safe.
+/// </summary>
+/// <param name="commitOffset">Receives that offset whenever an event completes.</param>
+/// <param name="onFailure">Called when a handler throws.</param>
+internal sealed class BusConsumer(
+    long start,
+    Func<BusRecord, CancellationToken, Task> handler,
+    BusDelivery delivery,
+    Action<long> commitOffset,
+    Action onFailure
+)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<ResourceKey, LinkedList<BusRecord>> _queues = [];
-    private readonly SortedSet<long> _open = [];
+    private readonly SortedSet<long> _pendingOffsets = [];
     private readonly List<Task> _running = [];
 
-    /// <summary>Offset of the next event to take.</summary>
-    public long Next { get; private set; } = start;
+    /// <summary>The offset of the next event to fetch.</summary>
+    public long NextOffset { get; private set; } = start;
 
     public ExceptionDispatchInfo? Failure { get; private set; }
 
-    public void Take(BusRecord[] records, CancellationToken cancellationToken)
+    public void Enqueue(BusRecord[] records, CancellationToken cancellationToken)
     {
-        List<ResourceKey> idle = [];
+        List<ResourceKey> idleKeys = [];
         lock (_lock)
         {
             foreach (var record in records)
             {
-                Next = record.Offset + 1;
-                _open.Add(record.Offset);
+                NextOffset = record.Offset + 1;
+                _pendingOffsets.Add(record.Offset);
                 if (!_queues.TryGetValue(record.Key, out var queue))
                 {
                     _queues[record.Key] = queue = new LinkedList<BusRecord>();
-                    idle.Add(record.Key);
+                    idleKeys.Add(record.Key);
                 }
 
                 queue.AddLast(record);
@@ -39,12 +48,12 @@ internal sealed class BusConsumer(long start, Func<BusRecord, CancellationToken,
             _running.RemoveAll(task => task.IsCompleted);
         }
 
-        var started = idle.ConvertAll(key => WorkAsync(key, cancellationToken));
+        var started = idleKeys.ConvertAll(key => ProcessKeyAsync(key, cancellationToken));
         lock (_lock)
             _running.AddRange(started);
     }
 
-    /// <summary>Completes when no handler runs any more.</summary>
+    /// <summary>Completes when all running handlers have finished.</summary>
     public Task DrainAsync()
     {
         lock (_lock)
@@ -53,7 +62,7 @@ internal sealed class BusConsumer(long start, Func<BusRecord, CancellationToken,
 
     public void ThrowIfFailed() => Failure?.Throw();
 
-    private async Task WorkAsync(ResourceKey key, CancellationToken cancellationToken)
+    private async Task ProcessKeyAsync(ResourceKey key, CancellationToken cancellationToken)
     {
         try
         {
@@ -61,18 +70,16 @@ internal sealed class BusConsumer(long start, Func<BusRecord, CancellationToken,
             {
                 await delivery.DelayAsync(cancellationToken);
                 await handler(record, cancellationToken);
-                if (delivery.IsDuplicated())
+                if (delivery.ShouldDuplicate())
                     await handler(record, cancellationToken);
-                Finish(record);
+                Complete(record);
             }
         }
-        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
-        {
-        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested) { }
         catch (Exception failure)
         {
             Failure ??= ExceptionDispatchInfo.Capture(failure);
-            failed();
+            onFailure();
         }
     }
 
@@ -87,18 +94,18 @@ internal sealed class BusConsumer(long start, Func<BusRecord, CancellationToken,
                 return null;
             }
 
-            var next = first.Next is { } second && delivery.IsOvertaken() ? second : first;
+            var next = first.Next is { } second && delivery.ShouldReorder() ? second : first;
             queue.Remove(next);
             return next.Value;
         }
     }
 
-    private void Finish(BusRecord record)
+    private void Complete(BusRecord record)
     {
         lock (_lock)
         {
-            _open.Remove(record.Offset);
-            store(_open.Count > 0 ? _open.Min : Next);
+            _pendingOffsets.Remove(record.Offset);
+            commitOffset(_pendingOffsets.Count > 0 ? _pendingOffsets.Min : NextOffset);
         }
     }
 }

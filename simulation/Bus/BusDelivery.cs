@@ -1,20 +1,22 @@
 namespace GitOpsKafka.Simulation.Bus;
 
-/// <summary>Rolls the dice for the delivery of events. Thread-safe.</summary>
+/// <summary>Decides randomly which delivery faults affect each event. Thread-safe.</summary>
 internal sealed class BusDelivery(TimeProvider clock, Random random, Func<BusFaults> faults)
 {
     private readonly Lock _lock = new();
 
-    public bool IsDuplicated() => Happens(faults().Duplicate);
+    public bool ShouldDuplicate() => Occurs(faults().Duplicate);
 
-    public bool IsOvertaken() => Happens(faults().ReorderWithinKey);
+    public bool ShouldReorder() => Occurs(faults().ReorderWithinKey);
 
     public Task DelayAsync(CancellationToken cancellationToken) =>
-        Happens(faults().Delay) ? Task.Delay(Roll() * faults().MaxDelay, clock, cancellationToken) : Task.CompletedTask;
+        Occurs(faults().Delay)
+            ? Task.Delay(NextRandom() * faults().MaxDelay, clock, cancellationToken)
+            : Task.CompletedTask;
 
-    private bool Happens(double chance) => chance > 0 && Roll() < chance;
+    private bool Occurs(double probability) => probability > 0 && NextRandom() < probability;
 
-    private double Roll()
+    private double NextRandom()
     {
         lock (_lock)
             return random.NextDouble();

@@ -3,8 +3,8 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Simulation.Bus;
 
-/// <summary>One event as it stands in the log. Immutable.</summary>
-/// <param name="Offset">Position, from 0, without gaps.</param>
+/// <summary>An event in the log of a simulated bus. Immutable.</summary>
+/// <param name="Offset">The position in the log, starting at 0 and without gaps.</param>
 public sealed record BusRecord(long Offset, DateTimeOffset Time, PlatformEvent Event)
 {
     public ResourceKey Key => Event.About;

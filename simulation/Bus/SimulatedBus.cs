@@ -5,18 +5,20 @@ using GitOpsKafka.Simulation.Time;
 
 namespace GitOpsKafka.Simulation.Bus;
 
-/// <summary>The event topic in memory: one log that is never shortened, and offsets per group of consumers. Thread-safe.</summary>
+/// <summary>
+/// An in-memory event topic: a single log that is never truncated, with an offset for each consumer group. Thread-safe.
+/// </summary>
 public sealed class SimulatedBus(TimeProvider clock, Random random, Trace? trace = null) : IEventPublisher
 {
     private readonly Lock _lock = new();
     private readonly List<BusRecord> _log = [];
     private readonly Dictionary<string, long> _offsets = new(StringComparer.Ordinal);
-    private readonly List<WakeSignal> _waiting = [];
+    private readonly List<WakeSignal> _subscribers = [];
 
-    /// <summary>May be changed at any time.</summary>
+    /// <summary>The delivery faults. They can be changed at any time.</summary>
     public BusFaults Faults { get; set; } = new();
 
-    /// <summary>Everything that was ever published, in order.</summary>
+    /// <summary>All published events, in order.</summary>
     public IReadOnlyList<BusRecord> Records
     {
         get
@@ -26,16 +28,19 @@ public sealed class SimulatedBus(TimeProvider clock, Random random, Trace? trace
         }
     }
 
-    public IReadOnlyList<BusRecord> Of(ResourceKey key) => [.. Records.Where(record => record.Key == key)];
+    public IReadOnlyList<BusRecord> RecordsOf(ResourceKey key) => [.. Records.Where(record => record.Key == key)];
 
-    /// <summary>The first offset that the group has not finished: everything before it is done.</summary>
+    /// <summary>Returns the committed offset of a group. The group has processed every event before it.</summary>
     public long OffsetOf(string group)
     {
         lock (_lock)
             return _offsets.GetValueOrDefault(group);
     }
 
-    /// <summary>Sends a group back (or forth), as an operator may to replay the trail. Consumers that run do not notice.</summary>
+    /// <summary>
+    /// Moves the offset of a group, as an administrator does to replay the event topic. Running consumers are not
+    /// affected.
+    /// </summary>
     public void Seek(string group, long offset)
     {
         lock (_lock)
@@ -54,42 +59,53 @@ public sealed class SimulatedBus(TimeProvider clock, Random random, Trace? trace
                 trace?.Add($"bus {_log.Count - 1}: {published.EventType} {published.About}");
             }
 
-            _waiting.ForEach(waiting => waiting.Set());
+            _subscribers.ForEach(subscriber => subscriber.Set());
         }
 
         return Task.CompletedTask;
     }
 
     /// <summary>
-    /// Delivers from the group's offset on, until cancelled: events of one key one after another, different keys side by side. The offset is
-    /// stored up to the first event that is not finished, so after a crash everything behind it comes again. One consumer per group.
+    /// Delivers events from the group's offset until canceled. Events of one key are delivered in order, and different
+    /// keys concurrently. The committed offset never passes an unfinished event, so after a crash that event and all
+    /// later ones are redelivered. Each group supports one consumer.
     /// </summary>
-    /// <exception cref="Exception">What the handler threw first; its event was not finished and comes again with the next subscription.</exception>
-    public async Task SubscribeAsync(string group, Func<BusRecord, CancellationToken, Task> handler, CancellationToken cancellationToken)
+    /// <exception cref="Exception">
+    /// The first exception that the handler threw. The next subscription redelivers its event.
+    /// </exception>
+    public async Task SubscribeAsync(
+        string group,
+        Func<BusRecord, CancellationToken, Task> handler,
+        CancellationToken cancellationToken
+    )
     {
         var wake = new WakeSignal();
-        var consumer = new BusConsumer(OffsetOf(group), handler, new BusDelivery(clock, random, () => Faults), done => Seek(group, done), wake.Set);
+        var consumer = new BusConsumer(
+            OffsetOf(group),
+            handler,
+            new BusDelivery(clock, random, () => Faults),
+            offset => Seek(group, offset),
+            wake.Set
+        );
         lock (_lock)
-            _waiting.Add(wake);
-        using var life = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            _subscribers.Add(wake);
+        using var subscription = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         try
         {
             while (consumer.Failure is null && !cancellationToken.IsCancellationRequested)
             {
-                Take(consumer, life.Token);
-                await wake.WaitAsync(life.Token);
+                Deliver(consumer, subscription.Token);
+                await wake.WaitAsync(subscription.Token);
             }
         }
-        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
-        {
-        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested) { }
         finally
         {
             lock (_lock)
-                _waiting.Remove(wake);
-            // CancelAsync would go through the thread pool, and so out of a simulation.
+                _subscribers.Remove(wake);
+            // CancelAsync would use the thread pool and so leave the simulation loop.
 #pragma warning disable VSTHRD103
-            life.Cancel();
+            subscription.Cancel();
 #pragma warning restore VSTHRD103
             await consumer.DrainAsync();
         }
@@ -97,11 +113,11 @@ public sealed class SimulatedBus(TimeProvider clock, Random random, Trace? trace
         consumer.ThrowIfFailed();
     }
 
-    private void Take(BusConsumer consumer, CancellationToken cancellationToken)
+    private void Deliver(BusConsumer consumer, CancellationToken cancellationToken)
     {
-        BusRecord[] fresh;
+        BusRecord[] records;
         lock (_lock)
-            fresh = [.. _log.Skip((int)consumer.Next)];
-        consumer.Take(fresh, cancellationToken);
+            records = [.. _log.Skip((int)consumer.NextOffset)];
+        consumer.Enqueue(records, cancellationToken);
     }
 }

@@ -1,87 +1,131 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Simulation.Connect;
 
-/// <summary>One group of Connect workers. Every connector has one task, which does as it does. Thread-safe.</summary>
+/// <summary>
+/// Simulates one group of Connect workers. Every connector has one task, which has the same state as the connector.
+/// Thread-safe.
+/// </summary>
 public sealed class SimulatedConnect : IConnectApi
 {
     private readonly Lock _lock = new();
     private readonly ResourceKey _key;
     private readonly Func<bool> _isUp;
-    private ImmutableSortedDictionary<string, ConnectorView> _connectors = ImmutableSortedDictionary.Create<string, ConnectorView>(StringComparer.Ordinal);
+    private ImmutableSortedDictionary<string, ConnectorView> _connectors = ImmutableSortedDictionary.Create<
+        string,
+        ConnectorView
+    >(StringComparer.Ordinal);
 
     internal SimulatedConnect(ResourceKey key, Func<bool> isUp) => (_key, _isUp) = (key, isUp);
 
-    /// <summary>What has failed cannot be started again.</summary>
-    public bool RefusesRestarts { get; set; }
+    /// <summary>Whether requests to restart failed connectors and tasks fail.</summary>
+    public bool FailsRestarts { get; set; }
 
     /// <summary>The message with which new connectors are rejected with status 400; null to accept them.</summary>
     public string? Rejection { get; set; }
 
-    public Task<ImmutableSortedDictionary<string, ConnectorView>> DescribeConnectorsAsync(CancellationToken cancellationToken) => AnswerAsync(() => _connectors);
+    public Task<ImmutableSortedDictionary<string, ConnectorView>> DescribeConnectorsAsync(
+        CancellationToken cancellationToken
+    ) => RespondAsync(() => _connectors);
 
     public Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken) =>
-        AnswerAsync(() => ImmutableArray.Create(new ConnectorPlugin { Class = "org.apache.kafka.connect.file.FileStreamSourceConnector", Type = "source" }));
+        RespondAsync(() =>
+            ImmutableArray.Create(
+                new ConnectorPlugin
+                {
+                    Class = "org.apache.kafka.connect.file.FileStreamSourceConnector",
+                    Type = "source",
+                }
+            )
+        );
 
-    public Task CreateConnectorAsync(string name, ConnectorState state, IReadOnlyDictionary<string, string> config, CancellationToken cancellationToken) =>
-        ChangeAsync(
-            name, known => known is null ? NewView(config, state) : throw Refuse($"Connector {name} already exists"));
+    public Task CreateConnectorAsync(
+        string name,
+        ConnectorState state,
+        IReadOnlyDictionary<string, string> config,
+        CancellationToken cancellationToken
+    ) =>
+        ChangeAsync(name, existing =>
+            existing is null ? NewView(config, state) : throw TransientFailure($"Connector {name} already exists")
+        );
 
-    public Task ConfigureConnectorAsync(string name, IReadOnlyDictionary<string, string> config, CancellationToken cancellationToken) =>
-        ChangeAsync(name, known => View(config, known?.Wanted ?? ConnectorState.Running));
+    public Task ConfigureConnectorAsync(
+        string name,
+        IReadOnlyDictionary<string, string> config,
+        CancellationToken cancellationToken
+    ) => ChangeAsync(name, existing => View(config, existing?.TargetState ?? ConnectorState.Running));
 
     public Task SetStateAsync(string name, ConnectorState state, CancellationToken cancellationToken) =>
-        ChangeAsync(name, known => View((known ?? throw Refuse($"Unknown connector {name}")).Config, state));
+        ChangeAsync(name, existing =>
+            View((existing ?? throw TransientFailure($"Unknown connector {name}")).Config, state)
+        );
 
     public Task RestartFailedAsync(string name, CancellationToken cancellationToken) =>
-        ChangeAsync(name, known => RefusesRestarts ? throw Refuse("Cannot complete request momentarily") : known is { Failure: not null } ? View(known.Config, ConnectorState.Running) : known ?? throw Refuse($"Unknown connector {name}"));
+        ChangeAsync(name, existing => FailsRestarts ? throw TransientFailure("Cannot complete request momentarily")
+            : existing is { Failure: not null } ? View(existing.Config, ConnectorState.Running)
+            : existing ?? throw TransientFailure($"Unknown connector {name}"));
 
-    public Task<bool> DeleteConnectorAsync(string name, CancellationToken cancellationToken) => AnswerAsync(() =>
-    {
-        var isKnown = _connectors.ContainsKey(name);
-        _connectors = _connectors.Remove(name);
-        return isKnown;
-    });
+    public Task<bool> DeleteConnectorAsync(string name, CancellationToken cancellationToken) =>
+        RespondAsync(() =>
+        {
+            var existed = _connectors.ContainsKey(name);
+            _connectors = _connectors.Remove(name);
+            return existed;
+        });
 
-    /// <summary>The task of the connector fails.</summary>
-    public void Fail(string name, string error)
+    /// <summary>Makes the connector's task fail with the given error.</summary>
+    public void FailTask(string name, string error)
     {
         lock (_lock)
-            _connectors = _connectors.SetItem(name, _connectors[name] with { Tasks = [new ConnectorTask { State = "FAILED", Error = error }] });
+            _connectors = _connectors.SetItem(
+                name,
+                _connectors[name] with
+                {
+                    Tasks = [new ConnectorTask { State = "FAILED", Error = error }],
+                }
+            );
     }
 
     private ConnectorView NewView(IReadOnlyDictionary<string, string> config, ConnectorState state) =>
         Rejection is null
             ? View(config, state)
-            : throw new KafkaAdminException(isRefusal: true, Rejection) { Code = 400 };
+            : throw new KafkaAdminException(isRejection: true, Rejection) { Code = 400 };
 
     private static ConnectorView View(IEnumerable<KeyValuePair<string, string>> config, ConnectorState state)
     {
-        var word = state.ToString().ToUpperInvariant();
-        return new ConnectorView(config.ToImmutableSortedDictionary(StringComparer.Ordinal), word, state == ConnectorState.Stopped ? [] : [new ConnectorTask { State = word }]);
+        var stateName = state.ToString().ToUpperInvariant();
+        return new ConnectorView(
+            config.ToImmutableSortedDictionary(StringComparer.Ordinal),
+            stateName,
+            state == ConnectorState.Stopped ? [] : [new ConnectorTask { State = stateName }]
+        );
     }
 
-    private static KafkaAdminException Refuse(string message) => new(isRefusal: false, message);
+    private static KafkaAdminException TransientFailure(string message) => new(isRejection: false, message);
 
     private async Task ChangeAsync(string name, Func<ConnectorView?, ConnectorView> change) =>
-        await AnswerAsync(() => _connectors = _connectors.SetItem(name, change(_connectors.GetValueOrDefault(name))));
+        await RespondAsync(() => _connectors = _connectors.SetItem(name, change(_connectors.GetValueOrDefault(name))));
 
-    private Task<T> AnswerAsync<T>(Func<T> answer)
+    private Task<T> RespondAsync<T>(Func<T> call)
     {
         if (!_isUp())
-            return Task.FromException<T>(new KafkaAdminException(isRefusal: false, $"workers of {_key} did not answer: no pod is ready"));
+            return Task.FromException<T>(
+                new KafkaAdminException(isRejection: false, $"the workers of {_key} did not respond: no pod is ready")
+            );
         lock (_lock)
         {
             try
             {
-                return Task.FromResult(answer());
+                return Task.FromResult(call());
             }
-            catch (KafkaAdminException refusal)
+            catch (KafkaAdminException failure)
             {
-                return Task.FromException<T>(refusal);
+                return Task.FromException<T>(failure);
             }
         }
     }

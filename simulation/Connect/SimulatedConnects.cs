@@ -1,21 +1,26 @@
+using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Nodes;
 
 namespace GitOpsKafka.Simulation.Connect;
 
-/// <summary>The Connect workers that run in the pods of a simulated Kubernetes: they answer while one of them is Ready, and never forget. Thread-safe.</summary>
-public sealed class SimulatedConnects(SimulatedKubernetes api) : IConnectApis
+/// <summary>
+/// Simulates the Connect workers in the pods of a simulated Kubernetes cluster. A group responds while one of its pods
+/// is Ready, and never loses its connectors. Thread-safe.
+/// </summary>
+public sealed class SimulatedConnects(SimulatedKubernetes api) : IConnectApiProvider
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<ResourceKey, SimulatedConnect> _groups = [];
 
     public IConnectApi For(ResourceKey connect) => Group(connect);
 
-    /// <summary>What the workers do not let others do: fail.</summary>
+    /// <summary>
+    /// Returns the simulated group, through which tests inject failures that the REST API cannot cause.
+    /// </summary>
     public SimulatedConnect Group(ResourceKey connect)
     {
         lock (_lock)
@@ -27,5 +32,9 @@ public sealed class SimulatedConnects(SimulatedKubernetes api) : IConnectApis
     }
 
     private bool IsUp(ResourceKey connect) =>
-        api.Store.List(ResourceType.Pods, connect.Namespace).Items.Any(pod => pod.Label(Marks.Cluster) == ConnectRenderer.LabelOf(connect.Name) && Pods.IsReady(pod));
+        api
+            .Store.List(ResourceType.Pods, connect.Namespace)
+            .Items.Any(pod =>
+                pod.Label(MetadataKeys.Cluster) == ConnectRenderer.LabelOf(connect.Name) && Pods.IsReady(pod)
+            );
 }

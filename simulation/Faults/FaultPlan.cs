@@ -2,34 +2,43 @@ using GitOpsKafka.Simulation.Time;
 
 namespace GitOpsKafka.Simulation.Faults;
 
-/// <summary>Decides by seeded chance what goes wrong, and writes it to the trace. The same seed and the same calls give the same faults. Thread-safe.</summary>
+/// <summary>
+/// Decides from a seeded random generator which faults occur, and records them in the trace. The same seed and the same
+/// calls produce the same faults. Thread-safe.
+/// </summary>
 public sealed class FaultPlan(Random random, TimeProvider clock, Trace trace)
 {
     private readonly Lock _lock = new();
 
-    /// <summary>May be changed at any time; <see cref="FaultRates.None"/> lets a history come to rest.</summary>
+    /// <summary>
+    /// The fault rates. They can be changed at any time, and <see cref="FaultRates.None"/> lets a simulation converge.
+    /// </summary>
     public FaultRates Rates { get; set; } = FaultRates.None;
 
-    /// <summary>While true every call finds its other side unreachable.</summary>
+    /// <summary>Whether the network is partitioned. While it is, every call fails as unreachable.</summary>
     public bool IsPartitioned { get; set; }
 
     internal TimeProvider Clock => clock;
 
-    /// <summary>One roll of the dice. A chance of zero rolls none, so that faults that are off do not shift the others.</summary>
-    internal bool Happens(double chance)
+    /// <summary>
+    /// Decides whether a fault occurs. A probability of zero draws no random number, so disabled faults do not shift
+    /// the sequence for the others.
+    /// </summary>
+    internal bool Occurs(double probability)
     {
-        if (chance <= 0)
+        if (probability <= 0)
             return false;
         lock (_lock)
-            return random.NextDouble() < chance;
+            return random.NextDouble() < probability;
     }
 
-    /// <summary>From zero up to the limit.</summary>
-    internal TimeSpan UpTo(TimeSpan limit)
+    /// <summary>Returns a random duration from zero up to the limit.</summary>
+    internal TimeSpan RandomDelay(TimeSpan limit)
     {
         lock (_lock)
             return random.NextDouble() * limit;
     }
 
-    internal void Note(Incarnation process, string fault, string call) => trace.Add($"fault in {process.Name}: {fault} at {call}");
+    internal void Record(ProcessIncarnation process, string fault, string call) =>
+        trace.Add($"fault in {process.Name}: {fault} at {call}");
 }

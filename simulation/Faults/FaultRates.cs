@@ -1,35 +1,43 @@
 namespace GitOpsKafka.Simulation.Faults;
 
-/// <summary>How often each fault happens, as chances per call from 0 to 1, and how long delays are. All zero by default. Immutable.</summary>
+/// <summary>
+/// The probability of each fault per call, from 0 to 1, and the maximum delays. All probabilities are zero by default.
+/// Immutable.
+/// </summary>
 public sealed record FaultRates
 {
     public static FaultRates None { get; } = new();
 
-    /// <summary>The call is refused before anything happened: 503, or a broker that cannot be reached.</summary>
+    /// <summary>
+    /// The probability that a call fails without any effect, as with HTTP 503 or an unreachable broker.
+    /// </summary>
     public double Unavailable { get; init; }
 
-    /// <summary>The call did what it does, and the answer was lost.</summary>
-    public double LostAnswer { get; init; }
+    /// <summary>The probability that a call takes effect but its response is lost.</summary>
+    public double LostResponse { get; init; }
 
-    /// <summary>A write to Kubernetes meets another one: 409.</summary>
+    /// <summary>The probability that a write to Kubernetes conflicts with another write (HTTP 409).</summary>
     public double Conflict { get; init; }
 
-    /// <summary>The call takes a while, up to <see cref="MaxLatency"/>.</summary>
+    /// <summary>The probability that a call is delayed by up to <see cref="MaxLatency"/>.</summary>
     public double Latency { get; init; }
 
     public TimeSpan MaxLatency { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>Per event of a watch: the connection ends.</summary>
+    /// <summary>The probability, per watch event, that the connection closes.</summary>
     public double WatchBreak { get; init; }
 
-    /// <summary>Per event of a watch: the version has expired, 410.</summary>
+    /// <summary>The probability, per watch event, that the resource version has expired (HTTP 410).</summary>
     public double WatchExpired { get; init; }
 
-    /// <summary>Per event of a watch: it and all behind it come late, by up to <see cref="MaxWatchLag"/>.</summary>
+    /// <summary>
+    /// The probability, per watch event, that this event and all later ones are delayed by up to
+    /// <see cref="MaxWatchLag"/>.
+    /// </summary>
     public double WatchLag { get; init; }
 
     public TimeSpan MaxWatchLag { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>The process dies, before or after the call was carried out.</summary>
+    /// <summary>The probability that the process crashes, either before or after the call takes effect.</summary>
     public double Crash { get; init; }
 }

@@ -3,10 +3,13 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Simulation.Faults;
 
-/// <summary>The ways to Kafka clusters as one process meets them on a bad day; registries have none. Thread-safe.</summary>
-public sealed class FaultyKafka(IKafkaAdmins inner, FaultPlan plan, Incarnation process) : IKafkaAdmins
+/// <summary>
+/// Injects faults into the Kafka admin clients of one process. Schema registry clients get no faults. Thread-safe.
+/// </summary>
+public sealed class FaultyKafka(IKafkaAdminProvider inner, FaultPlan plan, ProcessIncarnation process)
+    : IKafkaAdminProvider
 {
     public IKafkaAdmin For(ResourceKey cluster) => new FaultyKafkaAdmin(inner.For(cluster), plan, process);
 
-    public ISchemaRegistry Registry(ResourceKey registry) => inner.Registry(registry);
+    public ISchemaRegistry ForRegistry(ResourceKey registry) => inner.ForRegistry(registry);
 }

@@ -2,11 +2,18 @@ using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Simulation.Faults;
 
-/// <summary>One Kafka cluster as one process meets it on a bad day. Thread-safe.</summary>
-public sealed class FaultyKafkaAdmin(IKafkaAdmin inner, FaultPlan plan, Incarnation process) : RelayedKafkaAdmin
+/// <summary>Injects faults into the calls of one process to one Kafka cluster. Thread-safe.</summary>
+public sealed class FaultyKafkaAdmin(IKafkaAdmin inner, FaultPlan plan, ProcessIncarnation process)
+    : DelegatingKafkaAdmin
 {
-    private readonly FaultyCalls _calls = new(plan, process, call => new KafkaAdminException(isRefusal: false, $"Local: Timed out ({call})"));
+    private readonly FaultInjector _faults = new(plan, process, call => new KafkaAdminException(
+        isRejection: false,
+        $"Local: Timed out ({call})"
+    ));
 
-    protected override Task<T> CallAsync<T>(KafkaCall call, Func<IKafkaAdmin, Task<T>> ask, CancellationToken cancellationToken) =>
-        _calls.CallAsync(call.ToString(), () => ask(inner), cancellationToken);
+    protected override Task<T> CallAsync<T>(
+        KafkaCall call,
+        Func<IKafkaAdmin, Task<T>> invoke,
+        CancellationToken cancellationToken
+    ) => _faults.CallAsync(call.ToString(), () => invoke(inner), cancellationToken);
 }

@@ -1,4 +1,4 @@
 namespace GitOpsKafka.Simulation.Faults;
 
-/// <summary>The process that made the call is gone: nothing that it does after this counts.</summary>
+/// <summary>The calling process has crashed, so nothing that it does afterward has any effect.</summary>
 public sealed class SimulatedCrashException(string message) : Exception(message);

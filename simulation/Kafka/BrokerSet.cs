@@ -2,62 +2,65 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Simulation.Kafka;
 
-/// <summary>The brokers that are up, and when each will have caught up. Changed under the lock of its cluster.</summary>
-internal sealed class BrokerSet(TimeSpan catchUp)
+/// <summary>Tracks the brokers that are up, and when each will have caught up. Guarded by the cluster's lock.</summary>
+internal sealed class BrokerSet(TimeSpan catchUpTime)
 {
     private readonly SortedDictionary<int, KafkaNode> _up = [];
-    private readonly SortedDictionary<int, DateTimeOffset> _catchingUp = [];
+    private readonly SortedDictionary<int, DateTimeOffset> _caughtUpAt = [];
     private readonly SortedSet<int> _registered = [];
 
-    public TimeSpan CatchUp => catchUp;
+    public TimeSpan CatchUpTime => catchUpTime;
 
-    /// <summary>By id.</summary>
+    /// <summary>The brokers that are up, sorted by id.</summary>
     public ImmutableArray<KafkaNode> Live => [.. _up.Values];
 
-    /// <summary>All that were up once and were not forgotten since.</summary>
+    /// <summary>The brokers that have been up at some time and were not unregistered since.</summary>
     public ImmutableArray<int> Registered => [.. _registered];
 
-    /// <summary>Those that answer nobody; controllers too.</summary>
-    public SilentNodes Silent { get; } = new();
+    /// <summary>The nodes that do not respond, including controllers.</summary>
+    public UnresponsiveNodes Unresponsive { get; } = new();
 
     public bool IsUp(int id) => _up.ContainsKey(id);
 
-    /// <returns>False when it was up already.</returns>
+    /// <summary>Marks a broker as up. Returns false if it was already up.</summary>
     public bool TryAdd(KafkaNode node, DateTimeOffset now)
     {
         if (!_up.TryAdd(node.Id, node))
             return false;
-        _catchingUp[node.Id] = now + catchUp;
+        _caughtUpAt[node.Id] = now + catchUpTime;
         _registered.Add(node.Id);
         return true;
     }
 
-    /// <summary>There is a leader to catch up with again: whoever had none until now begins.</summary>
-    public void CatchUpAgain(DateTimeOffset now)
+    /// <summary>
+    /// Restarts the catch-up of all brokers after a partition regains a leader, because followers can catch up only
+    /// from a leader.
+    /// </summary>
+    public void RestartCatchUp(DateTimeOffset now)
     {
         foreach (var id in _up.Keys)
-            _catchingUp[id] = now + catchUp;
+            _caughtUpAt[id] = now + catchUpTime;
     }
 
     public void Remove(int id)
     {
         _up.Remove(id);
-        _catchingUp.Remove(id);
+        _caughtUpAt.Remove(id);
     }
 
-    /// <summary>Kafka also forgets one that is up.</summary>
-    /// <returns>False when there was no such broker.</returns>
-    public bool Forget(int id) => _registered.Remove(id);
+    /// <summary>Removes a broker's registration. Like Kafka, it does so even if the broker is up.</summary>
+    /// <returns>False if the broker was not registered.</returns>
+    public bool Unregister(int id) => _registered.Remove(id);
 
-    /// <summary>The metadata is gone: only those that are up make themselves known again.</summary>
-    public void ForgetAll() => _registered.IntersectWith(_up.Keys);
+    /// <summary>Simulates the loss of the metadata, after which only the brokers that are up register again.</summary>
+    public void ResetRegistrations() => _registered.IntersectWith(_up.Keys);
 
-    /// <summary>The brokers whose time has come since the last call, by id.</summary>
+    /// <summary>Returns the brokers that have caught up since the last call, sorted by id.</summary>
     public ImmutableArray<int> TakeCaughtUp(DateTimeOffset now)
     {
-        ImmutableArray<int> done = [.. _catchingUp.Where(entry => entry.Value <= now).Select(entry => entry.Key)];
-        foreach (var id in done)
-            _catchingUp.Remove(id);
-        return done;
+        ImmutableArray<int> caughtUp = [.. _caughtUpAt.Where(entry => entry.Value <= now).Select(entry => entry.Key)];
+        foreach (var id in caughtUp)
+            _caughtUpAt.Remove(id);
+        return caughtUp;
     }
 }

@@ -1,6 +1,9 @@
 namespace GitOpsKafka.Simulation.Kafka;
 
-/// <summary>A pod as Kafka knows it. Immutable.</summary>
+/// <summary>The Kafka node that runs in a simulated pod. Immutable.</summary>
 /// <param name="Role"><c>broker</c>, <c>controller</c>, <c>combined</c> or <c>zookeeper</c>.</param>
-/// <param name="IsFirstVoter">It was formatted with a vote, if it has one; other controllers follow until they are added.</param>
-internal sealed record KafkaNode(int Id, string Role, string Host, string? Version, bool IsFirstVoter = true);
+/// <param name="IsInitialVoter">
+/// For a controller, whether it was formatted as an initial voter. Other controllers are observers until they are
+/// added.
+/// </param>
+internal sealed record KafkaNode(int Id, string Role, string Host, string? Version, bool IsInitialVoter = true);

@@ -1,12 +1,17 @@
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Kinds.Schemas;
 
 namespace GitOpsKafka.Simulation.Kafka;
 
-/// <summary>One version of a subject. Changed under the lock of its registry.</summary>
-/// <param name="Text">The schema with all that makes it another one.</param>
-/// <param name="Top">The type at its top.</param>
-internal sealed record RegisteredSchema(int Version, string Text, string Top, IReadOnlyList<SchemaReference> References)
+/// <summary>One version of a subject. Guarded by the registry's lock.</summary>
+/// <param name="Text">The identity of the schema: its type, definition and references.</param>
+/// <param name="RootType">The top-level type of the schema.</param>
+internal sealed record RegisteredSchema(
+    int Version,
+    string Text,
+    string RootType,
+    IReadOnlyList<SchemaReference> References
+)
 {
-    /// <summary>Softly: the id still leads to it.</summary>
+    /// <summary>Whether the version is soft-deleted. Its id still resolves to it.</summary>
     public bool IsDeleted { get; set; }
 }

@@ -1,16 +1,17 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Time;
 
 namespace GitOpsKafka.Simulation.Kafka;
 
 /// <summary>
-/// One Kafka cluster in memory, without records. Nodes come and go; topics outlive them until the KafkaCluster is deleted. Clients ask through
-/// <see cref="SimulatedKafka.For"/>. Thread-safe: its parts are used under its lock.
+/// An in-memory Kafka cluster without records. Topics outlive the nodes until the KafkaCluster is deleted. Clients
+/// access it through <see cref="SimulatedKafka.For"/>. Thread-safe, because its lock guards all its components.
 /// </summary>
 public sealed class SimulatedKafkaCluster
 {
@@ -18,32 +19,44 @@ public sealed class SimulatedKafkaCluster
     private readonly TimeProvider _clock;
     private readonly SimulatedReplication _replication;
 
-    internal SimulatedKafkaCluster(ResourceKey key, TimeProvider clock, TimeSpan catchUp, long partitionBytes, Trace? trace)
+    internal SimulatedKafkaCluster(
+        ResourceKey key,
+        TimeProvider clock,
+        TimeSpan catchUpTime,
+        long partitionBytes,
+        Trace? trace
+    )
     {
         (Key, _clock) = (key, clock);
-        (Brokers, Quorum) = (new BrokerSet(catchUp), new QuorumWatch(catchUp));
+        (Brokers, Quorum) = (new BrokerSet(catchUpTime), new SimulatedQuorum(catchUpTime));
         Users = new SimulatedUsers(Quotas);
         Topics = new SimulatedTopics(Brokers);
-        Placement = new SimulatedPlacement(Topics, Brokers, new SimulatedCopying(Settings, partitionBytes), clock);
+        Placement = new SimulatedPlacement(
+            Topics,
+            Brokers,
+            new SimulatedReplicaTransfer(Settings, partitionBytes),
+            clock
+        );
         _replication = new SimulatedReplication(key.Name, Topics, Brokers, Features, trace);
     }
 
-    /// <summary>Every time that a partition fell below its minimum, oldest first.</summary>
-    public IReadOnlyList<UnavailableWrite> UnavailableWrites => Read<IReadOnlyList<UnavailableWrite>>(() => [.. _replication.UnavailableWrites]);
+    /// <summary>Each occasion on which a partition fell below its <c>min.insync.replicas</c>, oldest first.</summary>
+    public IReadOnlyList<UnavailableWrite> UnavailableWrites =>
+        Read<IReadOnlyList<UnavailableWrite>>(() => [.. _replication.UnavailableWrites]);
 
-    /// <summary>How often the majority of the controllers was lost.</summary>
+    /// <summary>How often the controller quorum lost its majority.</summary>
     public int QuorumLosses => Read(() => Quorum.Losses);
 
     internal ResourceKey Key { get; }
 
-    /// <summary>Empty while there is no KafkaCluster.</summary>
+    /// <summary>The cluster id; empty while the KafkaCluster does not exist.</summary>
     internal string Id { get; private set; } = "";
 
     internal DateTimeOffset Now => _clock.GetUtcNow();
 
     internal BrokerSet Brokers { get; }
 
-    internal QuorumWatch Quorum { get; }
+    internal SimulatedQuorum Quorum { get; }
 
     internal SimulatedSettings Settings { get; } = new();
 
@@ -57,16 +70,18 @@ public sealed class SimulatedKafkaCluster
 
     internal SimulatedPlacement Placement { get; }
 
-    /// <summary>Brokers that Kafka knows, up or not.</summary>
+    /// <summary>Returns the registered brokers, including those that are down.</summary>
     public ImmutableArray<int> RegisteredBrokers() => Read(() => Brokers.Registered);
 
-    /// <summary>What one broker runs with, whether it can be reached or not.</summary>
-    public ImmutableSortedDictionary<string, BrokerSetting> SettingsOf(int broker) => Read(() => Settings.Of(broker));
+    /// <summary>Returns the configuration that a broker runs with, even if the broker is unreachable.</summary>
+    public ImmutableSortedDictionary<string, BrokerSetting> SettingsOf(int broker) =>
+        Read(() => Settings.ForBroker(broker));
 
-    /// <summary>Whether a client with that name and password is let in.</summary>
+    /// <summary>Returns whether a client can authenticate with this user name and password.</summary>
     public bool Accepts(string user, string password) => Read(() => Users.Accepts(user, password));
 
-    /// <param name="cluster">The resource; null when it was deleted: then its data goes.</param>
+    /// <summary>Applies a change of the KafkaCluster.</summary>
+    /// <param name="cluster">The resource; null if it was deleted, which discards the cluster's data.</param>
     internal void Configure(KubeObject? cluster)
     {
         lock (_lock)
@@ -75,47 +90,52 @@ public sealed class SimulatedKafkaCluster
             Topics.DefaultPartitions = NumberOrOne("num.partitions");
             Topics.DefaultReplicationFactor = NumberOrOne("default.replication.factor");
             var resource = cluster is null ? null : ResourceJson.TryRead<KafkaCluster>(cluster.Json);
-            // What does not fit its kind is not told to nodes: they go on as they are.
+            // A resource that does not match its schema is never rolled out, so the nodes keep their configuration.
             if (cluster is not null && resource is null)
                 return;
-            Id = resource is null ? "" : ClusterRenderer.ClusterId(resource, cluster!.Uid) ?? $"made-by-kafka-{cluster.Uid}";
+            Id = resource is null
+                ? ""
+                : ClusterRenderer.ClusterId(resource, cluster!.Uid) ?? $"made-by-kafka-{cluster.Uid}";
             Settings.Configure(resource);
             Users.HasAuthorizer = resource?.Spec.Authorization is not null;
             if (cluster is not null)
                 return;
             Topics.Clear();
-            Brokers.ForgetAll();
-            Features.Forget();
-            Quotas.Forget();
-            Users.Forget();
-            Quorum.Forget();
+            Brokers.ResetRegistrations();
+            Features.Reset();
+            Quotas.Reset();
+            Users.Reset();
+            Quorum.Reset();
         }
 
         int NumberOrOne(string name) =>
             int.TryParse(cluster?.At("spec", "config", name)?.ToString(), out var number) ? number : 1;
     }
 
-    /// <summary>The machine of the node has died: nobody gets an answer from it until it was seen unready.</summary>
-    internal void Silence(KafkaNode node)
+    /// <summary>
+    /// Simulates the failure of the node's machine. The node does not respond until its pod has been observed as not
+    /// ready.
+    /// </summary>
+    internal void MakeUnresponsive(KafkaNode node)
     {
         lock (_lock)
         {
-            _replication.Settle(Now);
-            Brokers.Silent.Add(node.Id, Now);
-            Quorum.See(node, isReady: false, Now);
+            _replication.AdvanceTo(Now);
+            Brokers.Unresponsive.Add(node.Id, Now);
+            Quorum.OnNodeChanged(node, isReady: false, Now);
         }
     }
 
-    internal void See(KafkaNode node, bool isReady)
+    internal void OnNodeChanged(KafkaNode node, bool isReady)
     {
         lock (_lock)
         {
-            _replication.Settle(Now);
-            // Kubernetes goes on calling it ready for a while.
-            if (isReady && Brokers.Silent.Contains(node.Id))
+            _replication.AdvanceTo(Now);
+            // Kubernetes still reports the pod as Ready for a while.
+            if (isReady && Brokers.Unresponsive.Contains(node.Id))
                 return;
-            Brokers.Silent.Remove(node.Id);
-            Quorum.See(node, isReady, Now);
+            Brokers.Unresponsive.Remove(node.Id);
+            Quorum.OnNodeChanged(node, isReady, Now);
             if (node.Role is "controller" or "zookeeper")
                 return;
             if (!isReady)
@@ -125,14 +145,14 @@ public sealed class SimulatedKafkaCluster
             else if (_replication.TryStart(node, Now))
             {
                 Settings.Start(node.Id);
-                Features.See(node);
+                Features.OnBrokerStarted(node);
             }
         }
     }
 
-    /// <summary>Answers a client, if there is somebody to answer it.</summary>
-    /// <param name="isWrite">It needs a controller.</param>
-    internal Task<T> AnswerAsync<T>(bool isWrite, Func<T> call, CancellationToken cancellationToken)
+    /// <summary>Serves a client request, or fails if no broker is responsive.</summary>
+    /// <param name="isWrite">Whether the request needs an active controller.</param>
+    internal Task<T> RespondAsync<T>(bool isWrite, Func<T> call, CancellationToken cancellationToken)
     {
         if (cancellationToken.IsCancellationRequested)
             return Task.FromCanceled<T>(cancellationToken);
@@ -140,11 +160,14 @@ public sealed class SimulatedKafkaCluster
         {
             try
             {
-                _replication.Settle(Now);
-                if (Brokers.Live.All(broker => Brokers.Silent.Contains(broker.Id)))
-                    throw new KafkaAdminException(isRefusal: false, $"no broker of {Key} can be reached");
+                _replication.AdvanceTo(Now);
+                if (Brokers.Live.All(broker => Brokers.Unresponsive.Contains(broker.Id)))
+                    throw new KafkaAdminException(isRejection: false, $"no broker of {Key} is reachable");
                 if (isWrite && Quorum.IsLost)
-                    throw new KafkaAdminException(isRefusal: false, $"{Key} has no active controller: the request timed out");
+                    throw new KafkaAdminException(
+                        isRejection: false,
+                        $"{Key} has no active controller: the request timed out"
+                    );
                 return Task.FromResult(call());
             }
             catch (KafkaAdminException failure)

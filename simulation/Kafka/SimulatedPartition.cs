@@ -3,116 +3,171 @@ using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Simulation.Kafka;
 
-/// <summary>One partition: who holds it, who is in sync, who leads. Without unclean election.</summary>
+/// <summary>
+/// Simulates the replicas, the ISR and the leader of one partition. Unclean leader election is disabled.
+/// </summary>
 internal sealed class SimulatedPartition
 {
     private ImmutableArray<int> _replicas;
     private ImmutableArray<int> _inSync;
     private ImmutableArray<int> _eligible = [];
     private int? _leader;
-    private SimulatedMove? _move;
-    private SimulatedMove? _refusing;
+    private SimulatedReassignment? _reassignment;
+    private SimulatedReassignment? _reportedReassignment;
 
-    public SimulatedPartition(int id, ImmutableArray<int> replicas) => (Id, _replicas, _inSync, _leader) = (id, replicas, replicas, replicas[0]);
+    public SimulatedPartition(int id, ImmutableArray<int> replicas) =>
+        (Id, _replicas, _inSync, _leader) = (id, replicas, replicas, replicas[0]);
 
     public int Id { get; }
 
     public PartitionView View => new(Id, _leader, _replicas, _inSync);
 
-    /// <summary>Null while no replica is on the move.</summary>
-    public ReassignmentView? MoveOf(string topic) => _move is null ? null : new ReassignmentView(new PartitionId(topic, Id), _replicas, _move.Adding, _move.Removing);
+    /// <summary>Returns the reassignment in progress, or null if there is none.</summary>
+    public ReassignmentView? ReassignmentOf(string topic) =>
+        _reassignment is null
+            ? null
+            : new ReassignmentView(new PartitionId(topic, Id), _replicas, _reassignment.Adding, _reassignment.Removing);
 
-    public int LiveInSync(Func<int, bool> isUp) => _inSync.Count(isUp);
+    public int CountLiveInSync(Func<int, bool> isUp) => _inSync.Count(isUp);
 
-    /// <param name="minimum">
-    /// Replicas that leave below it may lead once nobody is in sync. Null where Kafka does not track them: then the last one stays in sync while it is down.
+    /// <summary>Removes a stopped broker from the ISR, and elects a new leader if needed.</summary>
+    /// <param name="minInSync">
+    /// The minimum ISR size. Replicas whose departure leaves the ISR below it are eligible to lead when the ISR is
+    /// empty. Null if eligible leader replicas are disabled; the last replica then stays in the ISR while it is down.
     /// </param>
-    public void Lose(int broker, int? minimum, Func<int, bool> isUp)
+    public void OnBrokerDown(int broker, int? minInSync, Func<int, bool> isUp)
     {
-        if (_inSync.Contains(broker) && (minimum is not null || _inSync.Length > 1))
+        if (_inSync.Contains(broker) && (minInSync is not null || _inSync.Length > 1))
         {
-            // While enough were in sync, records were acknowledged that those who left before do not have.
-            _eligible = minimum is null ? [] : _inSync.Length >= minimum ? [broker] : _eligible.Add(broker);
+            // While the ISR was large enough, Kafka acknowledged records that the replicas that left earlier do not
+            // have.
+            _eligible =
+                minInSync is null ? []
+                : _inSync.Length >= minInSync ? [broker]
+                : _eligible.Add(broker);
             _inSync = _inSync.Remove(broker);
         }
 
         if (_leader == broker)
-            Elect(isUp);
+            ElectLeader(isUp);
     }
 
-    /// <summary>Nobody may lead any more but who is in sync, or leaves from now on: while nobody is, there will be no leader, whoever comes back.</summary>
-    public void ForgetEligible() => _eligible = [];
+    /// <summary>
+    /// Clears the eligible leader replicas. Only current ISR members can lead afterward, so a partition with an empty
+    /// ISR stays leaderless even if its brokers return.
+    /// </summary>
+    public void ClearEligibleLeaders() => _eligible = [];
 
-    /// <summary>A broker is up: a partition without a leader gets it at once if it may lead.</summary>
-    /// <returns>True when the partition had no leader, and now has one.</returns>
-    public bool Regain(Func<int, bool> isUp)
+    /// <summary>
+    /// Elects a leader for a leaderless partition immediately after a broker starts, if a replica is allowed to lead.
+    /// </summary>
+    /// <returns>True if the partition was leaderless and now has a leader.</returns>
+    public bool TryRegainLeader(Func<int, bool> isUp)
     {
         if (_leader is not null)
             return false;
-        Elect(isUp);
+        ElectLeader(isUp);
         return _leader is not null;
     }
 
-    /// <summary>A broker has caught up with the leader, where there is one.</summary>
+    /// <summary>Adds a broker that has caught up to the ISR, if the partition has a leader.</summary>
     public void Rejoin(int broker)
     {
-        if (_leader is not null && _replicas.Contains(broker) && !_inSync.Contains(broker) && _move?.Adding.Contains(broker) != true)
+        if (
+            _leader is not null
+            && _replicas.Contains(broker)
+            && !_inSync.Contains(broker)
+            && _reassignment?.Adding.Contains(broker) != true
+        )
             _inSync = _inSync.Add(broker);
     }
 
-    /// <param name="doneAt">When the replicas that are added have copied everything.</param>
-    public void Move(ImmutableArray<int> goal, DateTimeOffset now, DateTimeOffset doneAt, Func<int, bool> isUp)
+    /// <summary>Starts a reassignment, which replaces any reassignment in progress.</summary>
+    /// <param name="completesAt">The time at which the added replicas will have copied all data.</param>
+    public void StartReassignment(
+        ImmutableArray<int> target,
+        DateTimeOffset now,
+        DateTimeOffset completesAt,
+        Func<int, bool> isUp
+    )
     {
-        CancelMove(isUp);
-        _move = new SimulatedMove(goal, [.. goal.Except(_replicas)], [.. _replicas.Except(goal)], _replicas, now, doneAt);
-        _replicas = [.. goal, .. _move.Removing];
-        EndMove(doneAt: _move.Adding.IsEmpty ? doneAt : null, isUp);
+        CancelReassignment(isUp);
+        _reassignment = new SimulatedReassignment(
+            target,
+            [.. target.Except(_replicas)],
+            [.. _replicas.Except(target)],
+            _replicas,
+            now,
+            completesAt
+        );
+        _replicas = [.. target, .. _reassignment.Removing];
+        CompleteReassignmentIfDue(now: _reassignment.Adding.IsEmpty ? completesAt : null, isUp);
     }
 
-    /// <summary>How much of the partition a broker that holds it has, from 0 to 1.</summary>
-    public double ShareOf(int broker, DateTimeOffset now) =>
-        _move?.Adding.Contains(broker) == true && _move.DoneAt > _move.BeganAt ? Math.Min(1, (now - _move.BeganAt) / (_move.DoneAt - _move.BeganAt)) : 1;
+    /// <summary>Returns the fraction of the partition that a replica on this broker has, from 0 to 1.</summary>
+    public double CopiedFraction(int broker, DateTimeOffset now) =>
+        _reassignment?.Adding.Contains(broker) == true && _reassignment.CompletesAt > _reassignment.StartedAt
+            ? Math.Min(1, (now - _reassignment.StartedAt) / (_reassignment.CompletesAt - _reassignment.StartedAt))
+            : 1;
 
-    /// <summary>Kafka counts replicas that are still copied among those that could be in sync: it refuses writes where that makes the minimum more than the others are.</summary>
-    /// <param name="minimum">As it is set.</param>
-    /// <returns>True once for each move that has such an effect.</returns>
-    public bool BeginsToRefuse(int minimum, Func<int, bool> isUp)
+    /// <summary>
+    /// Detects a reassignment that blocks writes. Kafka caps the minimum ISR size at the replica count, including
+    /// replicas that are still being copied, so adding replicas can raise the effective minimum above the ISR size.
+    /// </summary>
+    /// <param name="minInSync">The configured <c>min.insync.replicas</c>.</param>
+    /// <returns>True once for each reassignment that has this effect.</returns>
+    public bool StartsRejectingWrites(int minInSync, Func<int, bool> isUp)
     {
-        if (_move is not { Adding.IsEmpty: false } move || ReferenceEquals(_refusing, move))
+        if (
+            _reassignment is not { Adding.IsEmpty: false } reassignment
+            || ReferenceEquals(_reportedReassignment, reassignment)
+        )
             return false;
-        var inSync = LiveInSync(isUp);
-        if (inSync >= Math.Min(minimum, _replicas.Length) || inSync < Math.Min(minimum, _replicas.Length - move.Adding.Length))
+        var inSync = CountLiveInSync(isUp);
+        if (
+            inSync >= Math.Min(minInSync, _replicas.Length)
+            || inSync < Math.Min(minInSync, _replicas.Length - reassignment.Adding.Length)
+        )
             return false;
-        _refusing = move;
+        _reportedReassignment = reassignment;
         return true;
     }
 
-    /// <summary>Replicas are where they were.</summary>
-    public void CancelMove(Func<int, bool> isUp)
+    /// <summary>Cancels the reassignment and restores the original replicas.</summary>
+    public void CancelReassignment(Func<int, bool> isUp)
     {
-        if (_move is null)
+        if (_reassignment is null)
             return;
-        var (before, adding) = (_move.Before, _move.Adding);
-        _move = null;
-        Keep(before, [.. _inSync.Except(adding)], isUp);
+        var (original, adding) = (_reassignment.Original, _reassignment.Adding);
+        _reassignment = null;
+        SetReplicas(original, [.. _inSync.Except(adding)], isUp);
     }
 
-    /// <summary>A move ends once its time has come, all that it adds are up, and one that stays is in sync. Source: <c>PartitionReassignmentReplicas.maybeCompleteReassignment</c>.</summary>
-    /// <param name="doneAt">The time by now; null when it does not matter yet.</param>
-    public void EndMove(DateTimeOffset? doneAt, Func<int, bool> isUp)
+    /// <summary>
+    /// Completes the reassignment if it is due, all added replicas are up, and a target replica is in sync. Source:
+    /// <c>PartitionReassignmentReplicas.maybeCompleteReassignment</c>.
+    /// </summary>
+    /// <param name="now">The current time; null if the reassignment cannot complete yet.</param>
+    public void CompleteReassignmentIfDue(DateTimeOffset? now, Func<int, bool> isUp)
     {
-        if (_move is null || doneAt is null || doneAt < _move.DoneAt || _leader is null || !_move.Adding.All(isUp))
+        if (
+            _reassignment is null
+            || now is null
+            || now < _reassignment.CompletesAt
+            || _leader is null
+            || !_reassignment.Adding.All(isUp)
+        )
             return;
-        var goal = _move.Goal;
-        ImmutableArray<int> inSync = [.. _inSync.Union(_move.Adding).Intersect(goal)];
+        var target = _reassignment.Target;
+        ImmutableArray<int> inSync = [.. _inSync.Union(_reassignment.Adding).Intersect(target)];
         if (inSync.IsEmpty)
             return;
-        _move = null;
-        Keep(goal, inSync, isUp);
+        _reassignment = null;
+        SetReplicas(target, inSync, isUp);
     }
 
-    /// <returns>False when the preferred leader cannot lead.</returns>
-    public bool TryPrefer(Func<int, bool> isUp)
+    /// <summary>Elects the preferred leader. Returns false if it is down or not in sync.</summary>
+    public bool TryElectPreferredLeader(Func<int, bool> isUp)
     {
         if (!_inSync.Contains(_replicas[0]) || !isUp(_replicas[0]))
             return false;
@@ -120,17 +175,20 @@ internal sealed class SimulatedPartition
         return true;
     }
 
-    private void Keep(ImmutableArray<int> replicas, ImmutableArray<int> inSync, Func<int, bool> isUp)
+    private void SetReplicas(ImmutableArray<int> replicas, ImmutableArray<int> inSync, Func<int, bool> isUp)
     {
         (_replicas, _inSync) = (replicas, inSync);
         if (_leader is not { } leader || !_inSync.Contains(leader))
-            Elect(isUp);
+            ElectLeader(isUp);
     }
 
-    private void Elect(Func<int, bool> isUp)
+    private void ElectLeader(Func<int, bool> isUp)
     {
-        var able = _inSync.IsEmpty ? _eligible : _inSync;
-        _leader = _replicas.Where(replica => able.Contains(replica) && isUp(replica)).Select(replica => (int?)replica).FirstOrDefault();
+        var candidates = _inSync.IsEmpty ? _eligible : _inSync;
+        _leader = _replicas
+            .Where(replica => candidates.Contains(replica) && isUp(replica))
+            .Select(replica => (int?)replica)
+            .FirstOrDefault();
         if (_inSync.IsEmpty && _leader is { } elected)
             _inSync = [elected];
     }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -7,100 +8,183 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Simulation.Kafka;
 
 /// <summary>
-/// The subjects of one schema registry, which answers while one of its pods is Ready. Of compatibility it only knows this: the type at the top of an Avro or
-/// JSON schema stays. Thread-safe.
+/// Simulates one schema registry, which responds while one of its pods is Ready. Its only compatibility rule is that
+/// the top-level type of an Avro or JSON schema must not change. Thread-safe.
 /// </summary>
 internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
 {
     private readonly Lock _lock = new();
-    private readonly HashSet<string> _pods = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _readyPods = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, List<RegisteredSchema>> _subjects = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, SchemaCompatibility> _levels = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SchemaCompatibility> _subjectLevels = new(StringComparer.Ordinal);
     private readonly List<string> _ids = [];
-    private SchemaCompatibility _level = SchemaCompatibility.Backward;
+    private SchemaCompatibility _globalLevel = SchemaCompatibility.Backward;
 
-    public void See(string pod, bool isReady)
+    public void OnPodChanged(string pod, bool isReady)
     {
         lock (_lock)
-            _ = isReady ? _pods.Add(pod) : _pods.Remove(pod);
+            _ = isReady ? _readyPods.Add(pod) : _readyPods.Remove(pod);
     }
 
-    public Task<RegistryView> DescribeAsync(IReadOnlyCollection<string> levels, CancellationToken cancellationToken) => AnswerAsync(() => View(_subjects.Keys, levels), cancellationToken);
+    public Task<RegistryView> DescribeAsync(
+        IReadOnlyCollection<string> subjectsWithCompatibility,
+        CancellationToken cancellationToken
+    ) => RespondAsync(() => View(_subjects.Keys, subjectsWithCompatibility), cancellationToken);
 
-    public Task<RegistryView> FindAsync(Schema schema, CancellationToken cancellationToken) => AnswerAsync(() =>
-    {
-        var place = Living(schema.SubjectName).LastOrDefault(version => version.Text == TextOf(schema));
-        return View([schema.SubjectName], [schema.SubjectName]) with { Compatibility = null, Place = place is null ? SchemaPlace.None : new SchemaPlace(place.Version, 1 + _ids.IndexOf(place.Text)) };
-    }, cancellationToken);
+    public Task<RegistryView> FindAsync(Schema schema, CancellationToken cancellationToken) =>
+        RespondAsync(
+            () =>
+            {
+                var match = ActiveVersions(schema.SubjectName)
+                    .LastOrDefault(version => version.Text == IdentityOf(schema));
+                return View([schema.SubjectName], [schema.SubjectName]) with
+                {
+                    Compatibility = null,
+                    Place = match is null
+                        ? SchemaRegistration.None
+                        : new SchemaRegistration(match.Version, 1 + _ids.IndexOf(match.Text)),
+                };
+            },
+            cancellationToken
+        );
 
-    public Task RegisterAsync(Schema schema, CancellationToken cancellationToken) => AnswerAsync(() =>
-    {
-        var (subject, text) = (schema.SubjectName, TextOf(schema));
-        if (schema.Spec.References.FirstOrDefault(reference => Living(reference.Subject).All(version => version.Version != reference.Version)) is { } missing)
-            throw Fail(isRefusal: false, $"subject {missing.Subject} version {missing.Version}, which {schema.Key} refers to, is not registered yet");
-        if (Living(subject).Any(version => version.Text == text))
-            return false;
-        var top = TopOf(schema);
-        if (_levels.GetValueOrDefault(subject, _level) != SchemaCompatibility.None && Living(subject).LastOrDefault() is { } newest && newest.Top != top)
-            throw Fail(isRefusal: true, $"Incompatible schema, compatibility_mode={_levels.GetValueOrDefault(subject, _level)}: type {top} was {newest.Top}");
-        if (!_ids.Contains(text))
-            _ids.Add(text);
-        if (!_subjects.TryGetValue(subject, out var versions))
-            _subjects[subject] = versions = [];
-        versions.Add(new RegisteredSchema(versions.Count + 1, text, top, schema.Spec.References));
-        return true;
-    }, cancellationToken);
+    public Task RegisterAsync(Schema schema, CancellationToken cancellationToken) =>
+        RespondAsync(
+            () =>
+            {
+                var (subject, text) = (schema.SubjectName, IdentityOf(schema));
+                if (
+                    schema.Spec.References.FirstOrDefault(reference =>
+                        ActiveVersions(reference.Subject).All(version => version.Version != reference.Version)
+                    ) is
+                    { } missing
+                )
+                    throw CreateFailure(
+                        isRejection: false,
+                        $"subject {missing.Subject} version {missing.Version} (referenced by {schema.Key}) is "
+                            + "not registered yet"
+                    );
+                if (ActiveVersions(subject).Any(version => version.Text == text))
+                    return false;
+                var rootType = RootTypeOf(schema);
+                if (
+                    _subjectLevels.GetValueOrDefault(subject, _globalLevel) != SchemaCompatibility.None
+                    && ActiveVersions(subject).LastOrDefault() is { } latest
+                    && latest.RootType != rootType
+                )
+                    throw CreateFailure(
+                        isRejection: true,
+                        "Incompatible schema, "
+                            + $"compatibility_mode={_subjectLevels.GetValueOrDefault(subject, _globalLevel)}: "
+                            + $"type {rootType} was {latest.RootType}"
+                    );
+                if (!_ids.Contains(text))
+                    _ids.Add(text);
+                if (!_subjects.TryGetValue(subject, out var versions))
+                    _subjects[subject] = versions = [];
+                versions.Add(new RegisteredSchema(versions.Count + 1, text, rootType, schema.Spec.References));
+                return true;
+            },
+            cancellationToken
+        );
 
-    public Task SetCompatibilityAsync(string? subject, SchemaCompatibility? level, CancellationToken cancellationToken) => AnswerAsync(() =>
-    {
-        if (subject is null)
-            _level = level!.Value;
-        else if (level is { } own)
-            _levels[subject] = own;
-        else
-            _levels.Remove(subject);
-        return true;
-    }, cancellationToken);
+    public Task SetCompatibilityAsync(
+        string? subject,
+        SchemaCompatibility? level,
+        CancellationToken cancellationToken
+    ) =>
+        RespondAsync(
+            () =>
+            {
+                if (subject is null)
+                    _globalLevel = level!.Value;
+                else if (level is { } subjectLevel)
+                    _subjectLevels[subject] = subjectLevel;
+                else
+                    _subjectLevels.Remove(subject);
+                return true;
+            },
+            cancellationToken
+        );
 
-    public Task<bool> DeleteAsync(string subject, CancellationToken cancellationToken) => AnswerAsync(() =>
-    {
-        if (Living(subject).LastOrDefault() is not { } newest)
-            return false;
-        var referents = _subjects.Values.SelectMany(versions => versions).Where(version => version.References.Any(reference => reference.Subject == subject && reference.Version == newest.Version)).ToList();
-        if (referents.Exists(version => !version.IsDeleted))
-            throw Fail(isRefusal: false, "One or more references exist to the schema");
-        if (referents.Count > 0)
-            return false;
-        foreach (var version in Living(subject))
-            version.IsDeleted = true;
-        return true;
-    }, cancellationToken);
+    public Task<bool> DeleteAsync(string subject, CancellationToken cancellationToken) =>
+        RespondAsync(
+            () =>
+            {
+                if (ActiveVersions(subject).LastOrDefault() is not { } latest)
+                    return false;
+                var referencing = _subjects
+                    .Values.SelectMany(versions => versions)
+                    .Where(version =>
+                        version.References.Any(reference =>
+                            reference.Subject == subject && reference.Version == latest.Version
+                        )
+                    )
+                    .ToList();
+                if (referencing.Exists(version => !version.IsDeleted))
+                    throw CreateFailure(isRejection: false, "One or more references exist to the schema");
+                if (referencing.Count > 0)
+                    return false;
+                foreach (var version in ActiveVersions(subject))
+                    version.IsDeleted = true;
+                return true;
+            },
+            cancellationToken
+        );
 
-    /// <summary>Deleted versions keep their numbers.</summary>
-    private IEnumerable<RegisteredSchema> Living(string subject) => _subjects.GetValueOrDefault(subject, []).Where(version => !version.IsDeleted);
+    /// <summary>Returns the versions that are not deleted. Version numbers are not reused after a deletion.</summary>
+    private IEnumerable<RegisteredSchema> ActiveVersions(string subject) =>
+        _subjects.GetValueOrDefault(subject, []).Where(version => !version.IsDeleted);
 
-    private RegistryView View(IEnumerable<string> subjects, IEnumerable<string> levels) => new(
-        subjects.Where(subject => Living(subject).Any()).ToImmutableSortedDictionary(subject => subject, subject => Living(subject).Last().Version, StringComparer.Ordinal),
-        _level)
-    {
-        Levels = levels.ToImmutableDictionary(subject => subject, subject => _levels.TryGetValue(subject, out var own) ? own : (SchemaCompatibility?)null, StringComparer.Ordinal),
-    };
+    private RegistryView View(IEnumerable<string> subjects, IEnumerable<string> levels) =>
+        new(
+            subjects
+                .Where(subject => ActiveVersions(subject).Any())
+                .ToImmutableSortedDictionary(
+                    subject => subject,
+                    subject => ActiveVersions(subject).Last().Version,
+                    StringComparer.Ordinal
+                ),
+            _globalLevel
+        )
+        {
+            Levels = levels.ToImmutableDictionary(
+                subject => subject,
+                subject =>
+                    _subjectLevels.TryGetValue(subject, out var subjectLevel)
+                        ? subjectLevel
+                        : (SchemaCompatibility?)null,
+                StringComparer.Ordinal
+            ),
+        };
 
-    private static string TextOf(Schema schema) => string.Join('\n', schema.Spec.References.Select(reference => $"{reference}").Prepend(schema.Spec.Schema).Prepend($"{schema.Spec.Type}"));
+    private static string IdentityOf(Schema schema) =>
+        string.Join(
+            '\n',
+            schema
+                .Spec.References.Select(reference => $"{reference}")
+                .Prepend(schema.Spec.Schema)
+                .Prepend($"{schema.Spec.Type}")
+        );
 
-    private static string TopOf(Schema schema)
+    private static string RootTypeOf(Schema schema)
     {
         try
         {
-            return schema.Spec.Type != SchemaType.Protobuf && JsonElement.Parse(schema.Spec.Schema) is { ValueKind: JsonValueKind.Object } json && json.TryGetProperty("type", out var type) ? $"{type}" : "any";
+            return
+                schema.Spec.Type != SchemaType.Protobuf
+                && JsonElement.Parse(schema.Spec.Schema) is { ValueKind: JsonValueKind.Object } json
+                && json.TryGetProperty("type", out var type)
+                ? $"{type}"
+                : "any";
         }
-        catch (JsonException misfit)
+        catch (JsonException failure)
         {
-            throw Fail(isRefusal: true, $"Invalid {schema.Spec.Type} schema. Error: {misfit.Message}");
+            throw CreateFailure(isRejection: true, $"Invalid {schema.Spec.Type} schema. Error: {failure.Message}");
         }
     }
 
-    private Task<T> AnswerAsync<T>(Func<T> call, CancellationToken cancellationToken)
+    private Task<T> RespondAsync<T>(Func<T> call, CancellationToken cancellationToken)
     {
         if (cancellationToken.IsCancellationRequested)
             return Task.FromCanceled<T>(cancellationToken);
@@ -108,7 +192,9 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
         {
             try
             {
-                return _pods.Count == 0 ? throw Fail(isRefusal: false, $"no pod of {key} can be reached") : Task.FromResult(call());
+                return _readyPods.Count == 0
+                    ? throw CreateFailure(isRejection: false, $"no pod of {key} is reachable")
+                    : Task.FromResult(call());
             }
             catch (KafkaAdminException failure)
             {
@@ -117,5 +203,6 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
         }
     }
 
-    private static KafkaAdminException Fail(bool isRefusal, string message) => new(isRefusal, message) { Server = ISchemaRegistry.Server };
+    private static KafkaAdminException CreateFailure(bool isRejection, string message) =>
+        new(isRejection, message) { Server = ISchemaRegistry.Server };
 }

@@ -2,51 +2,70 @@ using GitOpsKafka.Simulation.Time;
 
 namespace GitOpsKafka.Simulation.Kafka;
 
-/// <summary>What becomes of leaders and in-sync replicas as the brokers of one cluster start, stop and catch up. Used under the lock of its cluster.</summary>
-/// <param name="cluster">Its name, for the trace.</param>
-internal sealed class SimulatedReplication(string cluster, SimulatedTopics topics, BrokerSet brokers, SimulatedFeatures features, Trace? trace)
+/// <summary>
+/// Updates leaders and in-sync replicas as the brokers of one cluster start, stop and catch up. Guarded by the
+/// cluster's lock.
+/// </summary>
+/// <param name="cluster">The cluster name for the trace.</param>
+internal sealed class SimulatedReplication(
+    string cluster,
+    SimulatedTopics topics,
+    BrokerSet brokers,
+    SimulatedFeatures features,
+    Trace? trace
+)
 {
-    /// <summary>Every time that a partition fell below its minimum, oldest first.</summary>
+    /// <summary>Each occasion on which a partition fell below its <c>min.insync.replicas</c>, oldest first.</summary>
     public List<UnavailableWrite> UnavailableWrites { get; } = [];
 
-    /// <returns>False when the broker was up already.</returns>
+    /// <summary>Starts a broker. Returns false if it was already up.</summary>
     public bool TryStart(KafkaNode broker, DateTimeOffset now)
     {
         if (!brokers.TryAdd(broker, now))
             return false;
         trace?.Add($"kafka {cluster}: broker {broker.Id} is up");
-        var isLedAgain = false;
+        var hasRegainedLeader = false;
         foreach (var (_, partition) in topics.Partitions)
-            isLedAgain |= partition.Regain(brokers.IsUp);
-        if (isLedAgain)
-            brokers.CatchUpAgain(now);
+            hasRegainedLeader |= partition.TryRegainLeader(brokers.IsUp);
+        if (hasRegainedLeader)
+            brokers.RestartCatchUp(now);
         return true;
     }
 
-    /// <summary>Nothing happens when the broker was not up.</summary>
+    /// <summary>Stops a broker. Does nothing if it is already down.</summary>
     public void Stop(int broker, DateTimeOffset now)
     {
         if (!brokers.IsUp(broker))
             return;
         trace?.Add($"kafka {cluster}: broker {broker} is down");
-        var before = topics.Partitions.ToDictionary(entry => (entry.Topic.Name, entry.Partition.Id), entry => entry.Partition.LiveInSync(brokers.IsUp));
+        var before = topics.Partitions.ToDictionary(
+            entry => (entry.Topic.Name, entry.Partition.Id),
+            entry => entry.Partition.CountLiveInSync(brokers.IsUp)
+        );
         brokers.Remove(broker);
         foreach (var (topic, partition) in topics.Partitions)
         {
-            var minimum = topic.MinimumInSync(topics.DefaultMinimumInSync);
-            partition.Lose(broker, features.HasEligibleLeaders ? Math.Min(minimum, topic.ReplicationFactor) : null, brokers.IsUp);
-            var after = partition.LiveInSync(brokers.IsUp);
-            if (before[(topic.Name, partition.Id)] >= minimum && after < minimum)
-                Note(new UnavailableWrite(now, topic.Name, partition.Id, after, minimum));
+            var minInSync = topic.MinimumInSync(topics.DefaultMinimumInSync);
+            partition.OnBrokerDown(
+                broker,
+                features.HasEligibleLeaders ? Math.Min(minInSync, topic.ReplicationFactor) : null,
+                brokers.IsUp
+            );
+            var after = partition.CountLiveInSync(brokers.IsUp);
+            if (before[(topic.Name, partition.Id)] >= minInSync && after < minInSync)
+                RecordUnavailableWrite(new UnavailableWrite(now, topic.Name, partition.Id, after, minInSync));
         }
     }
 
-    /// <summary>Ends sessions of silent brokers, and brings in sync whoever has caught up by now. State changes are worked out when somebody looks, so no timer is needed.</summary>
-    public void Settle(DateTimeOffset now)
+    /// <summary>
+    /// Expires the sessions of unresponsive brokers, adds caught-up brokers to the ISR and completes due reassignments.
+    /// The state is computed on each access, so no timer is needed.
+    /// </summary>
+    public void AdvanceTo(DateTimeOffset now)
     {
-        foreach (var broker in brokers.Silent.Expired(now))
+        foreach (var broker in brokers.Unresponsive.Expired(now))
             Stop(broker, now);
-        foreach (var broker in brokers.TakeCaughtUp(now).Where(broker => !brokers.Silent.Contains(broker)))
+        foreach (var broker in brokers.TakeCaughtUp(now).Where(broker => !brokers.Unresponsive.Contains(broker)))
         {
             foreach (var (_, partition) in topics.Partitions)
                 partition.Rejoin(broker);
@@ -54,16 +73,27 @@ internal sealed class SimulatedReplication(string cluster, SimulatedTopics topic
 
         foreach (var (topic, partition) in topics.Partitions)
         {
-            partition.EndMove(now, brokers.IsUp);
-            var minimum = topic.MinimumInSync(topics.DefaultMinimumInSync);
-            if (partition.BeginsToRefuse(minimum, brokers.IsUp))
-                Note(new UnavailableWrite(now, topic.Name, partition.Id, partition.LiveInSync(brokers.IsUp), minimum));
+            partition.CompleteReassignmentIfDue(now, brokers.IsUp);
+            var minInSync = topic.MinimumInSync(topics.DefaultMinimumInSync);
+            if (partition.StartsRejectingWrites(minInSync, brokers.IsUp))
+                RecordUnavailableWrite(
+                    new UnavailableWrite(
+                        now,
+                        topic.Name,
+                        partition.Id,
+                        partition.CountLiveInSync(brokers.IsUp),
+                        minInSync
+                    )
+                );
         }
     }
 
-    private void Note(UnavailableWrite shortage)
+    private void RecordUnavailableWrite(UnavailableWrite incident)
     {
-        UnavailableWrites.Add(shortage);
-        trace?.Add($"kafka {cluster}: {shortage.Topic}-{shortage.Partition} has {shortage.InSync} in sync, needs {shortage.Minimum}");
+        UnavailableWrites.Add(incident);
+        trace?.Add(
+            $"kafka {cluster}: {incident.Topic}-{incident.Partition} has ISR size {incident.InSync}, below "
+                + $"the minimum of {incident.Minimum}"
+        );
     }
 }

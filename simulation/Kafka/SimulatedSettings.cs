@@ -1,51 +1,91 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Simulation.Kafka;
 
-/// <summary>The settings of the brokers of one cluster: what was in their file when they started, and what they were told since. Changed under the lock of its cluster.</summary>
+/// <summary>
+/// Simulates the broker configuration of one cluster: the static configuration that each broker started with, and the
+/// dynamic changes since then. Guarded by the cluster's lock.
+/// </summary>
 internal sealed class SimulatedSettings
 {
-    private static readonly ImmutableSortedDictionary<string, string> None = ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
+    private static readonly ImmutableSortedDictionary<string, string> None = ImmutableSortedDictionary.Create<
+        string,
+        string
+    >(StringComparer.Ordinal);
 
-    private readonly SortedDictionary<int, ImmutableSortedDictionary<string, string>> _files = [];
-    private readonly SortedDictionary<int, ImmutableSortedDictionary<string, string>> _own = [];
-    private ImmutableSortedDictionary<string, string> _shared = None;
-    private ImmutableSortedDictionary<string, string> _file = None;
+    private readonly SortedDictionary<int, ImmutableSortedDictionary<string, string>> _staticByBroker = [];
+    private readonly SortedDictionary<int, ImmutableSortedDictionary<string, string>> _dynamicByBroker = [];
+    private ImmutableSortedDictionary<string, string> _clusterDefaults = None;
+    private ImmutableSortedDictionary<string, string> _desiredStatic = None;
     private KafkaVersion _version = KafkaVersions.Newest;
 
-    /// <param name="cluster">The resource; null when it was deleted: then its data goes.</param>
+    /// <summary>Applies a change of the KafkaCluster.</summary>
+    /// <param name="cluster">The resource; null if it was deleted, which discards the dynamic configuration.</param>
     public void Configure(KafkaCluster? cluster)
     {
-        _file = cluster?.Spec.Config.ToImmutableSortedDictionary(setting => setting.Key, setting => setting.Value.Text, StringComparer.Ordinal) ?? None;
+        _desiredStatic = cluster?.Spec.Config.ToImmutableSortedDictionary(
+            setting => setting.Key,
+            setting => setting.Value.Text,
+            StringComparer.Ordinal
+        ) ?? None;
         _version = KafkaVersions.Find(cluster?.Spec.Version) ?? KafkaVersions.Newest;
         if (cluster is not null)
             return;
-        _own.Clear();
-        _shared = None;
+        _dynamicByBroker.Clear();
+        _clusterDefaults = None;
     }
 
-    /// <summary>A broker starts, from the settings as they are now.</summary>
-    public void Start(int broker) => _files[broker] = _file;
+    /// <summary>Starts a broker with the current static configuration.</summary>
+    public void Start(int broker) => _staticByBroker[broker] = _desiredStatic;
 
-    public ImmutableSortedDictionary<string, BrokerSetting> Of(int broker)
+    public ImmutableSortedDictionary<string, BrokerSetting> ForBroker(int broker)
     {
-        var (own, file) = (_own.GetValueOrDefault(broker, None), _files.GetValueOrDefault(broker, None));
-        return own.Keys.Concat(_shared.Keys).Concat(file.Keys).Distinct(StringComparer.Ordinal).ToImmutableSortedDictionary(
-            name => name, name => new BrokerSetting(own.GetValueOrDefault(name), _shared.GetValueOrDefault(name), file.GetValueOrDefault(name)), StringComparer.Ordinal);
+        var (perBroker, staticConfig) = (
+            _dynamicByBroker.GetValueOrDefault(broker, None),
+            _staticByBroker.GetValueOrDefault(broker, None)
+        );
+        return perBroker
+            .Keys.Concat(_clusterDefaults.Keys)
+            .Concat(staticConfig.Keys)
+            .Distinct(StringComparer.Ordinal)
+            .ToImmutableSortedDictionary(
+                name => name,
+                name => new BrokerSetting(
+                    perBroker.GetValueOrDefault(name),
+                    _clusterDefaults.GetValueOrDefault(name),
+                    staticConfig.GetValueOrDefault(name)
+                ),
+                StringComparer.Ordinal
+            );
     }
 
-    /// <param name="hasEligibleLeaders">Then the minimum in sync is one for the whole cluster. Source: KIP-966.</param>
+    /// <param name="hasEligibleLeaders">
+    /// Whether eligible leader replicas are enabled. If so, <c>min.insync.replicas</c> can be neither set per broker
+    /// nor removed from the cluster-wide default. Source: KIP-966.
+    /// </param>
     public void Validate(int? broker, IReadOnlyDictionary<string, string?> changes, bool hasEligibleLeaders)
     {
-        if (hasEligibleLeaders && changes.TryGetValue("min.insync.replicas", out var minimum) && (broker is not null || minimum is null))
-            throw TopicRules.Refuse($"{(broker is null ? "Cluster-level min.insync.replicas cannot be removed" : "Broker-level min.insync.replicas cannot be altered")} while ELR is enabled.");
-        if (changes.Keys.FirstOrDefault(name => !DynamicSettings.IsDynamic(_version, name) && name is not (MoveThrottle.LeaderRate or MoveThrottle.FollowerRate)) is { } name)
-            throw TopicRules.Refuse($"Cannot update these configs dynamically: Set({name})");
+        if (
+            hasEligibleLeaders
+            && changes.TryGetValue("min.insync.replicas", out var minimum)
+            && (broker is not null || minimum is null)
+        )
+            throw TopicRules.Rejection(
+                $"{(broker is null ? "Cluster-level min.insync.replicas cannot be removed" : "Broker-level min.insync.replicas cannot be altered")} "
+                    + "while ELR is enabled."
+            );
+        if (
+            changes.Keys.FirstOrDefault(name =>
+                !DynamicSettings.IsDynamic(_version, name)
+                && name is not (MoveThrottle.LeaderRate or MoveThrottle.FollowerRate)
+            ) is
+            { } name
+        )
+            throw TopicRules.Rejection($"Cannot update these configs dynamically: Set({name})");
     }
 
     /// <inheritdoc cref="Validate"/>
@@ -53,12 +93,20 @@ internal sealed class SimulatedSettings
     {
         Validate(broker, changes, hasEligibleLeaders);
         if (broker is { } id)
-            _own[id] = With(_own.GetValueOrDefault(id, None), changes);
+            _dynamicByBroker[id] = ApplyChanges(_dynamicByBroker.GetValueOrDefault(id, None), changes);
         else
-            _shared = With(_shared, changes);
+            _clusterDefaults = ApplyChanges(_clusterDefaults, changes);
     }
 
-    private static ImmutableSortedDictionary<string, string> With(ImmutableSortedDictionary<string, string> settings, IReadOnlyDictionary<string, string?> changes) => settings
-        .RemoveRange(changes.Keys)
-        .AddRange(changes.Where(change => change.Value is not null).Select(change => KeyValuePair.Create(change.Key, change.Value!)));
+    private static ImmutableSortedDictionary<string, string> ApplyChanges(
+        ImmutableSortedDictionary<string, string> settings,
+        IReadOnlyDictionary<string, string?> changes
+    ) =>
+        settings
+            .RemoveRange(changes.Keys)
+            .AddRange(
+                changes
+                    .Where(change => change.Value is not null)
+                    .Select(change => KeyValuePair.Create(change.Key, change.Value!))
+            );
 }

@@ -3,10 +3,14 @@ using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Simulation.Kafka;
 
-/// <summary>One topic. Changed under the lock of its cluster.</summary>
-internal sealed class SimulatedTopic(string name, ImmutableArray<SimulatedPartition> partitions, ImmutableSortedDictionary<string, string> config)
+/// <summary>One simulated topic. Guarded by the cluster's lock.</summary>
+internal sealed class SimulatedTopic(
+    string name,
+    ImmutableArray<SimulatedPartition> partitions,
+    ImmutableSortedDictionary<string, string> config
+)
 {
-    private const string Minimum = "min.insync.replicas";
+    private const string MinInSyncKey = "min.insync.replicas";
 
     public string Name => name;
 
@@ -18,29 +22,50 @@ internal sealed class SimulatedTopic(string name, ImmutableArray<SimulatedPartit
 
     public TopicView View => new(name, [.. Partitions.Select(partition => partition.View)], Config);
 
-    /// <summary>With each change of its minimum Kafka forgets who may lead. Source: <c>ConfigurationControlManager.createClearElrRecordsAsNeeded</c>.</summary>
-    /// <param name="changes">New value by key; null removes the topic's own value.</param>
+    /// <summary>
+    /// Alters the configuration. Like Kafka, it clears the eligible leader replicas when <c>min.insync.replicas</c>
+    /// changes. Source: <c>ConfigurationControlManager.createClearElrRecordsAsNeeded</c>.
+    /// </summary>
+    /// <param name="changes">The new values by key. A null value removes the topic's override.</param>
     public void Alter(IReadOnlyDictionary<string, string?> changes)
     {
         var before = Config;
-        Config = Config.RemoveRange(changes.Keys).AddRange(changes.Where(change => change.Value is not null).Select(change => KeyValuePair.Create(change.Key, change.Value!)));
-        if (Config.GetValueOrDefault(Minimum) != before.GetValueOrDefault(Minimum))
-            ForgetEligible();
+        Config = Config
+            .RemoveRange(changes.Keys)
+            .AddRange(
+                changes
+                    .Where(change => change.Value is not null)
+                    .Select(change => KeyValuePair.Create(change.Key, change.Value!))
+            );
+        if (Config.GetValueOrDefault(MinInSyncKey) != before.GetValueOrDefault(MinInSyncKey))
+            ClearEligibleLeaders();
     }
 
-    /// <inheritdoc cref="SimulatedPartition.ForgetEligible"/>
-    public void ForgetEligible()
+    /// <inheritdoc cref="SimulatedPartition.ClearEligibleLeaders"/>
+    public void ClearEligibleLeaders()
     {
         foreach (var partition in Partitions)
-            partition.ForgetEligible();
+            partition.ClearEligibleLeaders();
     }
 
-    /// <summary>The minimum is asked for only while replicas are missing, as of a real cluster.</summary>
-    public IEnumerable<PartitionHealth> Health(int otherwise)
+    /// <summary>
+    /// Returns the health of each partition. As with a real cluster, <c>min.insync.replicas</c> is included only while
+    /// the topic is under-replicated.
+    /// </summary>
+    public IEnumerable<PartitionHealth> Health(int clusterDefault)
     {
-        var isInSync = Partitions.All(partition => partition.View is var view && view.InSyncReplicas.Length == view.Replicas.Length);
-        return Partitions.Select(partition => new PartitionHealth(name, partition.View, isInSync ? null : MinimumInSync(otherwise)));
+        var isInSync = Partitions.All(partition =>
+            partition.View is var view && view.InSyncReplicas.Length == view.Replicas.Length
+        );
+        return Partitions.Select(partition => new PartitionHealth(
+            name,
+            partition.View,
+            isInSync ? null : MinimumInSync(clusterDefault)
+        ));
     }
 
-    public int MinimumInSync(int otherwise) => Config.TryGetValue(Minimum, out var text) && int.TryParse(text, out var minimum) ? minimum : otherwise;
+    public int MinimumInSync(int clusterDefault) =>
+        Config.TryGetValue(MinInSyncKey, out var text) && int.TryParse(text, out var minimum)
+            ? minimum
+            : clusterDefault;
 }

@@ -4,13 +4,15 @@ using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Simulation.Kafka;
 
-/// <summary>The topics of one cluster, and what Kafka makes of requests to change them. Used under the lock of its cluster.</summary>
+/// <summary>
+/// Stores the topics of one cluster, and handles requests to change them as Kafka does. Guarded by the cluster's lock.
+/// </summary>
 internal sealed class SimulatedTopics(BrokerSet brokers)
 {
     private readonly SortedDictionary<string, SimulatedTopic> _topics = new(StringComparer.Ordinal);
-    private int _placed;
+    private int _nextStartIndex;
 
-    /// <summary>The <c>min.insync.replicas</c> of topics without one of their own.</summary>
+    /// <summary>The <c>min.insync.replicas</c> of topics that do not override it.</summary>
     public int DefaultMinimumInSync { get; set; } = 1;
 
     /// <summary>The cluster's <c>num.partitions</c>.</summary>
@@ -22,34 +24,45 @@ internal sealed class SimulatedTopics(BrokerSet brokers)
     public IEnumerable<(SimulatedTopic Topic, SimulatedPartition Partition)> Partitions =>
         _topics.Values.SelectMany(topic => topic.Partitions.Select(partition => (topic, partition)));
 
-    public ImmutableArray<PartitionHealth> Health => [.. _topics.Values.SelectMany(topic => topic.Health(DefaultMinimumInSync))];
+    public ImmutableArray<PartitionHealth> Health =>
+        [.. _topics.Values.SelectMany(topic => topic.Health(DefaultMinimumInSync))];
 
-    /// <param name="names">Null for all but internal ones.</param>
-    public ImmutableSortedDictionary<string, TopicView> View(IReadOnlyCollection<string>? names) => _topics.Values
-        .Where(topic => names?.Contains(topic.Name) ?? !TopicRules.IsInternal(topic.Name))
-        .ToImmutableSortedDictionary(topic => topic.Name, topic => topic.View, StringComparer.Ordinal);
+    /// <param name="names">Null for all topics except internal ones.</param>
+    public ImmutableSortedDictionary<string, TopicView> View(IReadOnlyCollection<string>? names) =>
+        _topics
+            .Values.Where(topic => names?.Contains(topic.Name) ?? !TopicRules.IsInternal(topic.Name))
+            .ToImmutableSortedDictionary(topic => topic.Name, topic => topic.View, StringComparer.Ordinal);
 
     public SimulatedTopic? Find(string name) => _topics.GetValueOrDefault(name);
 
-    public SimulatedTopic Create(string name, int partitions, int replicationFactor, IReadOnlyDictionary<string, string> config)
+    public SimulatedTopic Create(
+        string name,
+        int partitions,
+        int replicationFactor,
+        IReadOnlyDictionary<string, string> config
+    )
     {
         TopicRules.CheckName(name);
         if (_topics.ContainsKey(name))
-            throw TopicRules.Refuse($"Topic '{name}' already exists.");
-        if (_topics.Keys.FirstOrDefault(other => other.Replace('.', '_') == name.Replace('.', '_')) is { } close)
-            throw TopicRules.Refuse($"Topic '{name}' collides with existing topic: {close}");
+            throw TopicRules.Rejection($"Topic '{name}' already exists.");
+        if (_topics.Keys.FirstOrDefault(other => other.Replace('.', '_') == name.Replace('.', '_')) is { } colliding)
+            throw TopicRules.Rejection($"Topic '{name}' collides with existing topic: {colliding}");
         if (partitions == TopicRequests.ClusterDefault)
             partitions = DefaultPartitions;
         if (replicationFactor == TopicRequests.ClusterDefault)
             replicationFactor = DefaultReplicationFactor;
         if (TopicRequests.MetadataRecords(partitions, config.Count) > TopicRequests.MaxMetadataRecords)
-            throw TopicRules.Refuse("Unable to perform excessively large batch operation.");
+            throw TopicRules.Rejection("Unable to perform excessively large batch operation.");
         if (partitions < 1)
-            throw TopicRules.Refuse("Number of partitions was set to an invalid non-positive value.");
-        TopicRules.CheckReplicas(replicationFactor, brokers.Live.Length);
+            throw TopicRules.Rejection("Number of partitions was set to an invalid non-positive value.");
+        TopicRules.CheckReplicationFactor(replicationFactor, brokers.Live.Length);
         foreach (var (key, value) in config)
             TopicRules.CheckConfig(key, value);
-        return _topics[name] = new SimulatedTopic(name, Place(0, partitions, replicationFactor), config.ToImmutableSortedDictionary(StringComparer.Ordinal));
+        return _topics[name] = new SimulatedTopic(
+            name,
+            AssignReplicas(0, partitions, replicationFactor),
+            config.ToImmutableSortedDictionary(StringComparer.Ordinal)
+        );
     }
 
     public SimulatedTopic AlterConfig(string name, IReadOnlyDictionary<string, string?> changes)
@@ -61,40 +74,58 @@ internal sealed class SimulatedTopics(BrokerSet brokers)
         return topic;
     }
 
-    /// <summary>The minimum in sync was set for all topics. Unlike that of one topic it counts as changed even if it is the same: <c>ConfigurationControlManager.incrementalAlterConfigResource</c>.</summary>
-    public void ForgetEligible()
+    /// <summary>
+    /// Clears the eligible leader replicas of all topics after the cluster-wide <c>min.insync.replicas</c> was set.
+    /// Unlike for a single topic, Kafka does this even if the value is unchanged. Source:
+    /// <c>ConfigurationControlManager.incrementalAlterConfigResource</c>.
+    /// </summary>
+    public void ClearEligibleLeaders()
     {
         foreach (var topic in _topics.Values)
-            topic.ForgetEligible();
+            topic.ClearEligibleLeaders();
     }
 
-    /// <param name="count">The new total.</param>
+    /// <param name="count">The new total number of partitions.</param>
     public SimulatedTopic IncreasePartitions(string name, int count)
     {
         var topic = Get(name);
-        var now = topic.Partitions.Length;
-        if (count == now)
-            throw TopicRules.InvalidPartitions($"Topic already has {now} partition(s).");
-        if (count < now)
-            throw TopicRules.InvalidPartitions($"The topic {name} currently has {now} partition(s); {count} would not be an increase.");
-        TopicRules.CheckReplicas(topic.ReplicationFactor, brokers.Live.Length);
-        topic.Partitions = topic.Partitions.AddRange(Place(now, count - now, topic.ReplicationFactor));
+        var current = topic.Partitions.Length;
+        if (count == current)
+            throw TopicRules.InvalidPartitions($"Topic already has {current} partition(s).");
+        if (count < current)
+            throw TopicRules.InvalidPartitions(
+                $"The topic {name} currently has {current} partition(s); {count} would not be an increase."
+            );
+        TopicRules.CheckReplicationFactor(topic.ReplicationFactor, brokers.Live.Length);
+        topic.Partitions = topic.Partitions.AddRange(AssignReplicas(current, count - current, topic.ReplicationFactor));
         return topic;
     }
 
-    /// <returns>False when there was no such topic.</returns>
+    /// <returns>False if the topic did not exist.</returns>
     public bool Delete(string name) => _topics.Remove(name);
 
     public void Clear() => _topics.Clear();
 
-    private SimulatedTopic Get(string name) => Find(name) ?? throw TopicRules.Refuse($"This server does not host this topic-partition: {name}");
+    private SimulatedTopic Get(string name) =>
+        Find(name) ?? throw TopicRules.Rejection($"This server does not host this topic-partition: {name}");
 
-    /// <summary>Round robin over the live brokers, each topic beginning one further.</summary>
-    private ImmutableArray<SimulatedPartition> Place(int from, int count, int replicationFactor)
+    /// <summary>Assigns replicas round robin over the live brokers. Each call starts one broker further.</summary>
+    private ImmutableArray<SimulatedPartition> AssignReplicas(int firstPartition, int count, int replicationFactor)
     {
         var live = brokers.Live;
-        var start = _placed++;
-        return [.. Enumerable.Range(from, count).Select(id => new SimulatedPartition(
-            id, [.. Enumerable.Range(0, replicationFactor).Select(replica => live[(start + id + replica) % live.Length].Id)]))];
+        var start = _nextStartIndex++;
+        return
+        [
+            .. Enumerable
+                .Range(firstPartition, count)
+                .Select(id => new SimulatedPartition(
+                    id,
+                    [
+                        .. Enumerable
+                            .Range(0, replicationFactor)
+                            .Select(replica => live[(start + id + replica) % live.Length].Id),
+                    ]
+                )),
+        ];
     }
 }

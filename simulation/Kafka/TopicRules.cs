@@ -6,51 +6,61 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 namespace GitOpsKafka.Simulation.Kafka;
 
 /// <summary>
-/// What Kafka refuses in topics, in its words.
-/// Source: https://kafka.apache.org/documentation/#topicconfigs and org.apache.kafka.common.internals.Topic.
+/// Validates topics as Kafka does, with Kafka's error messages. Source:
+/// https://kafka.apache.org/documentation/#topicconfigs and org.apache.kafka.common.internals.Topic.
 /// </summary>
 internal static partial class TopicRules
 {
-    /// <summary>Kafka marks only these topics as internal. Other names that start with two underscores are ordinary.</summary>
+    /// <summary>
+    /// Kafka marks only these topics as internal. Other names that start with two underscores are ordinary.
+    /// </summary>
     public static bool IsInternal(string name) =>
         name is "__consumer_offsets" or "__transaction_state" or "__share_group_state";
 
     public static void CheckName(string name)
     {
-        if (name is "." or ".." || !Name().IsMatch(name))
-            throw Refuse($"Topic name is invalid: '{name}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-', or has not 1 to 249 of them");
+        if (name is "." or ".." || !NamePattern().IsMatch(name))
+            throw Rejection(
+                $"Topic name is invalid: '{name}' contains one or more characters other than ASCII "
+                    + "alphanumerics, '.', '_' and '-', or has not 1 to 249 of them"
+            );
     }
 
     /// <summary>Rejects a topic config that no known Kafka version accepts.</summary>
     public static void CheckConfig(string key, string value)
     {
-        var definitions = KafkaVersions.All
-            .Select(version => SettingTable.Find(SettingScope.Topic, version, key))
-            .OfType<SettingFact>()
+        var definitions = KafkaVersions
+            .All.Select(version => SettingTable.Find(SettingScope.Topic, version, key))
+            .OfType<SettingDefinition>()
             .ToList();
         if (definitions.Count == 0)
-            throw Refuse($"Unknown topic config name: {key}");
+            throw Rejection($"Unknown topic config name: {key}");
         if (!definitions.Exists(definition => Accepts(definition, value.Trim())))
-            throw Refuse($"Invalid value {value} for configuration {key}");
+            throw Rejection($"Invalid value {value} for configuration {key}");
     }
 
-    public static void CheckReplicas(int replicationFactor, int brokers)
+    public static void CheckReplicationFactor(int replicationFactor, int brokerCount)
     {
         if (replicationFactor < 1)
-            throw Refuse("Replication factor must be larger than 0, or -1 to use the default value.");
-        if (replicationFactor > brokers)
-            throw new KafkaAdminException(isRefusal: false, $"Unable to replicate the partition {replicationFactor} time(s): The target replication factor of {replicationFactor} cannot be reached because only {brokers} broker(s) are registered.");
+            throw Rejection("Replication factor must be larger than 0, or -1 to use the default value.");
+        if (replicationFactor > brokerCount)
+            throw new KafkaAdminException(
+                isRejection: false,
+                $"Unable to replicate the partition {replicationFactor} time(s): "
+                    + $"The target replication factor of {replicationFactor} cannot be reached because only "
+                    + $"{brokerCount} broker(s) are registered."
+            );
     }
 
-    public static KafkaAdminException Refuse(string message) => new(isRefusal: true, message);
+    public static KafkaAdminException Rejection(string message) => new(isRejection: true, message);
 
     public static KafkaAdminException InvalidPartitions(string message) =>
-        new(isRefusal: true, message) { Code = TopicRequests.InvalidPartitionsError };
+        new(isRejection: true, message) { Code = TopicRequests.InvalidPartitionsError };
 
     /// <summary>Parses the value like Kafka's <c>ConfigDef.parseType</c>, and checks its range.</summary>
-    private static bool Accepts(SettingFact definition, string value)
+    private static bool Accepts(SettingDefinition definition, string value)
     {
-        var comparer = definition.AnyCase ? StringComparer.OrdinalIgnoreCase : StringComparer.Ordinal;
+        var comparer = definition.IgnoresCase ? StringComparer.OrdinalIgnoreCase : StringComparer.Ordinal;
         const StringSplitOptions ListItems = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
         return definition.Type switch
         {
@@ -70,5 +80,5 @@ internal static partial class TopicRules
     }
 
     [GeneratedRegex("^[a-zA-Z0-9._-]{1,249}$")]
-    private static partial Regex Name();
+    private static partial Regex NamePattern();
 }

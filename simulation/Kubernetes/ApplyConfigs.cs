@@ -1,28 +1,36 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Simulation.Kubernetes.Kinds;
 
 namespace GitOpsKafka.Simulation.Kubernetes;
 
-/// <summary>Which part of what a caller sends counts at which endpoint.</summary>
+/// <summary>Selects the part of a request body that the main resource or the status subresource accepts.</summary>
 internal static class ApplyConfigs
 {
-    private static readonly string[] SystemFields = ["resourceVersion", "uid", "generation", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "selfLink"];
+    private static readonly string[] SystemFields =
+    [
+        "resourceVersion",
+        "uid",
+        "generation",
+        "creationTimestamp",
+        "deletionTimestamp",
+        "deletionGracePeriodSeconds",
+        "selfLink",
+    ];
 
-    public static JsonObject MainOf(KubeObject desired, KindTraits traits)
+    public static JsonObject ForMainResource(KubeObject desired, KindTraits traits)
     {
         var json = WithoutNulls(desired.ToNode());
         if (json["metadata"]!["managedFields"] is not null)
             throw ApiErrors.BadRequest("metadata.managedFields must be nil");
         foreach (var name in SystemFields)
-            json.Object("metadata").Remove(name);
+            json.GetOrAddObject("metadata").Remove(name);
         if (traits.HasStatus)
             json.Remove("status");
         return json;
     }
 
-    public static JsonObject StatusOf(KubeObject desired)
+    public static JsonObject ForStatus(KubeObject desired)
     {
         var json = new JsonObject
         {
@@ -35,19 +43,27 @@ internal static class ApplyConfigs
         return json;
     }
 
-    /// <summary>A uid or a version in the configuration says which object is meant.</summary>
+    /// <summary>
+    /// Checks the UID and the resource version of an applied configuration, which act as preconditions.
+    /// </summary>
     public static void CheckPreconditions(KubeObject desired, KubeObject? live)
     {
         if (desired.Uid.Length > 0 && live is null)
-            throw ApiErrors.Conflict(desired.Key, $"uid mismatch: the provided object specified uid {desired.Uid}, and no existing object was found");
+            throw ApiErrors.Conflict(
+                desired.Key,
+                $"uid mismatch: the provided object specified uid {desired.Uid}, and no existing object was found"
+            );
         if (desired.ResourceVersion.Length > 0 && desired.ResourceVersion != live?.ResourceVersion)
             throw ApiErrors.Modified(desired.Key);
         if (desired.Uid.Length > 0 && desired.Uid != live?.Uid)
             throw ApiErrors.ImmutableUid(desired.Key, desired.Uid);
     }
 
-    /// <summary>A write to the status changes nothing else, and any other write does not change the status.</summary>
-    public static void KeepOutside(JsonObject before, JsonObject after, string subresource, KindTraits traits)
+    /// <summary>
+    /// Reverts the fields that a write may not change. A status write changes only the status, and any other write
+    /// leaves the status unchanged.
+    /// </summary>
+    public static void RestoreIgnoredFields(JsonObject before, JsonObject after, string subresource, KindTraits traits)
     {
         if (!traits.HasStatus)
             return;
@@ -57,7 +73,14 @@ internal static class ApplyConfigs
             return;
         }
 
-        foreach (var name in before.Concat(after).Select(field => field.Key).Distinct(StringComparer.Ordinal).Where(name => name != "status").ToArray())
+        foreach (
+            var name in before
+                .Concat(after)
+                .Select(field => field.Key)
+                .Distinct(StringComparer.Ordinal)
+                .Where(name => name != "status")
+                .ToArray()
+        )
             Restore(before, after, name);
     }
 

@@ -5,58 +5,78 @@ using GitOpsKafka.Simulation.Nodes;
 namespace GitOpsKafka.Simulation.Kubernetes;
 
 /// <summary>
-/// Deletes what is owned only by objects that are gone, and takes the owner off what an object that is deleted alone leaves.
-/// Source: https://kubernetes.io/docs/concepts/architecture/garbage-collection/.
+/// Deletes objects whose owners no longer exist. For an owner that is deleted with the <c>Orphan</c> policy, it instead
+/// removes the owner reference from the dependents. Source:
+/// https://kubernetes.io/docs/concepts/architecture/garbage-collection/.
 /// </summary>
 internal sealed class GarbageCollector(ObjectStore store, ObjectWriter writer, TimeProvider clock, TimeSpan delay)
 {
-    private static readonly WriteRequest Asks = new("kube-controller-manager", "status", SimulatedUser.Controllers);
+    private static readonly WriteRequest ControllerRequest = new(
+        "kube-controller-manager",
+        "status",
+        SimulatedUser.Controllers
+    );
 
-    // Kept, or the runtime may collect a timer of the system clock before it fires. A newer one does the work of an older one too.
+    // Without this reference, the runtime could collect a system timer before it fires. A newer timer also does the
+    // work of an older one.
     private ITimer? _timer;
 
     public void CollectIfOrphan(KubeObject written)
     {
         if (Owners.Of(written).Count > 0)
-            CollectSoon();
+            ScheduleCollection();
     }
 
-    public void CollectSoon()
+    public void ScheduleCollection()
     {
         if (delay == TimeSpan.Zero)
             Collect();
-        else if (Leaving().Length > 0 || Orphans().Length > 0)
+        else if (OwnersToOrphan().Length > 0 || Orphans().Length > 0)
             _timer = clock.CreateTimer(_ => Collect(), null, delay, Timeout.InfiniteTimeSpan);
     }
 
-    /// <summary>Goes on until nothing is left: what went may itself have owned something.</summary>
+    /// <summary>Collects until no garbage is left, because a deleted object may itself have been an owner.</summary>
     private void Collect()
     {
-        foreach (var owner in Leaving())
-            Leave(owner);
+        foreach (var owner in OwnersToOrphan())
+            OrphanDependents(owner);
         while (Orphans() is { Length: > 0 } orphans)
         {
             foreach (var orphan in orphans)
-                writer.Delete(orphan.Key, orphan.Uid, Asks);
+                writer.Delete(orphan.Key, orphan.Uid, ControllerRequest);
         }
     }
 
-    /// <summary>First what it owns, then itself: whoever sees it gone finds the rest without an owner.</summary>
-    private void Leave(KubeObject owner)
+    /// <summary>
+    /// Removes the owner reference from the dependents, and then the finalizer from the owner. A client that sees the
+    /// owner deleted therefore finds no reference to it.
+    /// </summary>
+    private void OrphanDependents(KubeObject owner)
     {
-        foreach (var child in store.All(item => Owners.Of(item).Contains(owner.Uid)))
-            Edit(child.Key, metadata => Owners.Remove(metadata, owner.Uid));
-        Edit(owner.Key, metadata => metadata["finalizers"] = new JsonArray([.. metadata["finalizers"]!.AsArray().Where(name => name!.GetValue<string>() != Owners.OrphanFinalizer).Select(name => name!.DeepClone())]));
+        foreach (var dependent in store.FindAll(item => Owners.Of(item).Contains(owner.Uid)))
+            Edit(dependent.Key, metadata => Owners.Remove(metadata, owner.Uid));
+        Edit(owner.Key, metadata =>
+            metadata["finalizers"] = new JsonArray([
+                .. metadata["finalizers"]!
+                    .AsArray()
+                    .Where(name => name!.GetValue<string>() != Owners.OrphanFinalizer)
+                    .Select(name => name!.DeepClone()),
+            ])
+        );
     }
 
-    private void Edit(ObjectKey key, Action<JsonObject> change) => Vanishing.Try(() => writer.Write(key, Asks, live =>
-    {
-        var draft = new Draft(Draft.Copy((live ?? throw ApiErrors.NotFound(key)).Object), live.Managers);
-        change(draft.Metadata);
-        return draft;
-    }));
+    private void Edit(ObjectKey key, Action<JsonObject> change) =>
+        ConcurrentDeletion.Ignore(() => writer.Write(key, ControllerRequest, live =>
+            {
+                var draft = new ObjectDraft(
+                    ObjectDraft.Copy((live ?? throw ApiErrors.NotFound(key)).Object),
+                    live.Managers
+                );
+                change(draft.Metadata);
+                return draft;
+            }));
 
-    private KubeObject[] Leaving() => [.. store.All(Owners.IsLeaving)];
+    private KubeObject[] OwnersToOrphan() => [.. store.FindAll(Owners.IsOrphaningDependents)];
 
     private KubeObject[] Orphans() => [.. store.Orphans().Where(orphan => !orphan.IsTerminating)];
 }

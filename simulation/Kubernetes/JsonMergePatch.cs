@@ -2,20 +2,20 @@ using System.Text.Json.Nodes;
 
 namespace GitOpsKafka.Simulation.Kubernetes;
 
-/// <summary>Source: https://www.rfc-editor.org/rfc/rfc7386.</summary>
+/// <summary>Applies a JSON merge patch. Source: https://www.rfc-editor.org/rfc/rfc7386.</summary>
 internal static class JsonMergePatch
 {
-    /// <param name="target">Changed in place.</param>
+    /// <param name="target">The object to patch, which is modified in place.</param>
     public static void Apply(JsonObject target, JsonObject patch)
     {
         foreach (var (name, value) in patch)
         {
             if (value is null)
                 target.Remove(name);
-            else if (value is not JsonObject below)
+            else if (value is not JsonObject nested)
                 target[name] = value.DeepClone();
             else
-                Apply(Child(target, name), below);
+                Apply(Child(target, name), nested);
         }
     }
 

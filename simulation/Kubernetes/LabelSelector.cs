@@ -3,23 +3,28 @@ using GitOpsKafka.Platform.Objects;
 namespace GitOpsKafka.Simulation.Kubernetes;
 
 /// <summary>
-/// A label selector as text: <c>a=b,c!=d,e,!f,g in (h,i),j notin (k)</c>. Immutable.
-/// Source: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors.
+/// A label selector in text form, such as <c>a=b,c!=d,e,!f,g in (h,i),j notin (k)</c>. Immutable. Source:
+/// https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors.
 /// </summary>
 internal sealed class LabelSelector(IReadOnlyList<Func<KubeObject, bool>> terms)
 {
     /// <param name="text">Null or empty selects everything.</param>
-    public static LabelSelector Parse(string? text) => new([.. Terms(text ?? "").Select(Term)]);
+    public static LabelSelector Parse(string? text) => new([.. SplitTerms(text ?? "").Select(ParseTerm)]);
 
     public bool Matches(KubeObject candidate) => terms.All(term => term(candidate));
 
-    private static IEnumerable<string> Terms(string text)
+    private static IEnumerable<string> SplitTerms(string text)
     {
         var (start, depth) = (0, 0);
         for (var i = 0; i <= text.Length; i++)
         {
             var c = i < text.Length ? text[i] : ',';
-            depth += c switch { '(' => 1, ')' => -1, _ => 0 };
+            depth += c switch
+            {
+                '(' => 1,
+                ')' => -1,
+                _ => 0,
+            };
             if (c != ',' || (depth > 0 && i < text.Length))
                 continue;
             if (text[start..i].Trim() is { Length: > 0 } term)
@@ -28,26 +33,29 @@ internal sealed class LabelSelector(IReadOnlyList<Func<KubeObject, bool>> terms)
         }
     }
 
-    private static Func<KubeObject, bool> Term(string term)
+    private static Func<KubeObject, bool> ParseTerm(string term)
     {
         if (term.EndsWith(')'))
-            return SetTerm(term);
-        if (term.Split("!=") is [var unequal, var not])
-            return candidate => candidate.Label(unequal.Trim()) != not.Trim();
+            return ParseSetTerm(term);
+        if (term.Split("!=") is [var excludedKey, var excludedValue])
+            return candidate => candidate.Label(excludedKey.Trim()) != excludedValue.Trim();
         if (term.Split('=', StringSplitOptions.RemoveEmptyEntries) is [var name, var value])
             return candidate => candidate.Label(name.Trim()) == value.Trim();
         if (term[0] == '!')
             return candidate => candidate.Label(term[1..].Trim()) is null;
-        return candidate => candidate.Label(term.TrimEnd('=')) is { } found && (!term.EndsWith('=') || found.Length == 0);
+        return candidate =>
+            candidate.Label(term.TrimEnd('=')) is { } actual && (!term.EndsWith('=') || actual.Length == 0);
     }
 
-    private static Func<KubeObject, bool> SetTerm(string term)
+    private static Func<KubeObject, bool> ParseSetTerm(string term)
     {
         var open = term.IndexOf('(');
         var words = term[..open].Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        if (words is not [var name, ("in" or "notin") and var how])
+        if (words is not [var name, ("in" or "notin") and var setOperator])
             throw ApiErrors.BadRequest($"unable to parse requirement: {term}");
-        var values = term[(open + 1)..^1].Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).ToHashSet(StringComparer.Ordinal);
-        return candidate => (candidate.Label(name) is { } found && values.Contains(found)) == (how == "in");
+        var values = term[(open + 1)..^1]
+            .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+            .ToHashSet(StringComparer.Ordinal);
+        return candidate => (candidate.Label(name) is { } actual && values.Contains(actual)) == (setOperator == "in");
     }
 }

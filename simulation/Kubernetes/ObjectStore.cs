@@ -6,10 +6,13 @@ using GitOpsKafka.Platform.Ports;
 namespace GitOpsKafka.Simulation.Kubernetes;
 
 /// <summary>
-/// Objects with one version for all of them, as etcd counts, and a history per type to watch. Observers are called in order of the
-/// versions, under the lock: they note what they see and call nothing back. Thread-safe.
+/// Stores objects under one global version counter, as etcd does, and keeps a history for each type to serve watches.
+/// Observers are called in version order while the lock is held, so they may record a change but must not call back
+/// into the store. Thread-safe.
 /// </summary>
-/// <param name="historyLimit">Changes kept per type; a watch from before them is expired.</param>
+/// <param name="historyLimit">
+/// The number of changes to keep for each type. A watch from an older version is expired.
+/// </param>
 internal sealed class ObjectStore(int historyLimit)
 {
     private readonly Lock _lock = new();
@@ -18,67 +21,85 @@ internal sealed class ObjectStore(int historyLimit)
     private ImmutableArray<Action<ObjectChange>> _observers = [];
     private long _version = 1;
 
-    public Stored? Find(ObjectKey key)
+    public StoredObject? Find(ObjectKey key)
     {
         lock (_lock)
-            return Of(key.Type).Objects.GetValueOrDefault(PathOf(key));
+            return StoreOf(key.Type).Objects.GetValueOrDefault(PathOf(key));
     }
 
     public (ImmutableArray<KubeObject> Items, long Version) List(ResourceType type, string? @namespace)
     {
         lock (_lock)
         {
-            var items = Of(type).Objects.Values.Select(stored => stored.Object);
+            var items = StoreOf(type).Objects.Values.Select(stored => stored.Object);
             return ([.. items.Where(item => @namespace is null || item.Key.Namespace == @namespace)], _version);
         }
     }
 
-    /// <summary>Every object that names owners, none of which is there any more; in order of type and key.</summary>
-    public ImmutableArray<KubeObject> Orphans() => All(item => Owners.Of(item) is { Count: > 0 } owners && !owners.Exists(_uids.Contains));
+    /// <summary>Returns the objects whose owners have all been deleted, ordered by type and key.</summary>
+    public ImmutableArray<KubeObject> Orphans() =>
+        FindAll(item => Owners.Of(item) is { Count: > 0 } owners && !owners.Exists(_uids.Contains));
 
-    /// <summary>Every object that is as asked for; in order of type and key.</summary>
-    public ImmutableArray<KubeObject> All(Func<KubeObject, bool> isWanted)
+    /// <summary>Returns the objects that match the predicate, ordered by type and key.</summary>
+    public ImmutableArray<KubeObject> FindAll(Func<KubeObject, bool> predicate)
     {
         lock (_lock)
         {
-            return [.. _types.OrderBy(type => type.Key.ToString(), StringComparer.Ordinal)
-                .SelectMany(type => type.Value.Objects.Values)
-                .Select(stored => stored.Object)
-                .Where(isWanted)];
+            return
+            [
+                .. _types
+                    .OrderBy(type => type.Key.ToString(), StringComparer.Ordinal)
+                    .SelectMany(type => type.Value.Objects.Values)
+                    .Select(stored => stored.Object)
+                    .Where(predicate),
+            ];
         }
     }
 
-    /// <summary>Stores the draft, or removes the object when there is none, if the object is still what it was.</summary>
-    /// <returns>False when someone else was first.</returns>
-    public bool TryCommit(ObjectKey key, Stored? expected, Draft? draft, out KubeObject committed)
+    /// <summary>
+    /// Stores the draft, or deletes the object if the draft is null, provided that the object has not changed since it
+    /// was read.
+    /// </summary>
+    /// <returns>False if another write came first.</returns>
+    public bool TryCommit(ObjectKey key, StoredObject? expected, ObjectDraft? draft, out KubeObject committed)
     {
         lock (_lock)
         {
             committed = expected?.Object!;
-            var objects = Of(key.Type).Objects;
+            var objects = StoreOf(key.Type).Objects;
             if (!ReferenceEquals(objects.GetValueOrDefault(PathOf(key)), expected))
                 return false;
             var version = (++_version).ToString(CultureInfo.InvariantCulture);
             var before = expected?.Object;
-            committed = (draft ?? new Draft(Draft.Copy(before!), expected!.Managers)).Seal(key.Type, version);
+            committed = (draft ?? new ObjectDraft(ObjectDraft.Copy(before!), expected!.Managers)).ToObject(
+                key.Type,
+                version
+            );
             if (draft is null)
                 objects.Remove(PathOf(key));
             else
-                objects[PathOf(key)] = new Stored(committed, draft.Managers);
-            Note(new ObjectChange(_version, TypeOf(before, draft), committed, before));
+                objects[PathOf(key)] = new StoredObject(committed, draft.Managers);
+            Publish(new ObjectChange(_version, TypeOf(before, draft), committed, before));
             return true;
         }
     }
 
-    /// <summary>What happened to the type after the version, and the version up to which that is all.</summary>
-    /// <param name="isBegun">A watch that runs lives on through a compaction unless it missed something; one that begins does not.</param>
-    /// <exception cref="KubernetesApiException">The history does not reach back so far.</exception>
-    public (ImmutableArray<ObjectChange> Changes, long Version) ReadAfter(ResourceType type, long version, bool isBegun)
+    /// <summary>Returns the changes of a type after a version, and the version up to which they are complete.</summary>
+    /// <param name="isRunning">
+    /// Whether the watch is already running. A running watch survives a compaction unless it missed a change, but a new
+    /// watch does not.
+    /// </param>
+    /// <exception cref="KubernetesApiException">The version is older than the history.</exception>
+    public (ImmutableArray<ObjectChange> Changes, long Version) ReadAfter(
+        ResourceType type,
+        long version,
+        bool isRunning
+    )
     {
         lock (_lock)
         {
-            var store = Of(type);
-            var oldest = isBegun ? store.LastLost : store.Compacted;
+            var store = StoreOf(type);
+            var oldest = isRunning ? store.LastTrimmedVersion : store.CompactedVersion;
             if (version < oldest)
                 throw ApiErrors.Expired(version, oldest);
             var start = store.History.FindIndex(change => change.Version > version);
@@ -86,7 +107,7 @@ internal sealed class ObjectStore(int historyLimit)
         }
     }
 
-    /// <summary>Forgets the history: watches from before now are expired.</summary>
+    /// <summary>Discards the history, which expires watches from earlier versions.</summary>
     public void Compact()
     {
         lock (_lock)
@@ -96,21 +117,21 @@ internal sealed class ObjectStore(int historyLimit)
         }
     }
 
-    public void Observe(Action<ObjectChange> observer)
+    public void Subscribe(Action<ObjectChange> observer)
     {
         lock (_lock)
             _observers = _observers.Add(observer);
     }
 
-    public void Forget(Action<ObjectChange> observer)
+    public void Unsubscribe(Action<ObjectChange> observer)
     {
         lock (_lock)
             _observers = _observers.Remove(observer);
     }
 
-    private void Note(ObjectChange change)
+    private void Publish(ObjectChange change)
     {
-        var store = Of(change.Object.Key.Type);
+        var store = StoreOf(change.Object.Key.Type);
         store.History.Add(change);
         if (store.History.Count > historyLimit)
             store.Trim(1, store.History[0].Version);
@@ -119,10 +140,12 @@ internal sealed class ObjectStore(int historyLimit)
             observer(change);
     }
 
-    private static WatchEventType TypeOf(KubeObject? before, Draft? draft) =>
-        draft is null ? WatchEventType.Deleted : before is null ? WatchEventType.Added : WatchEventType.Modified;
+    private static WatchEventType TypeOf(KubeObject? before, ObjectDraft? draft) =>
+        draft is null ? WatchEventType.Deleted
+        : before is null ? WatchEventType.Added
+        : WatchEventType.Modified;
 
-    private TypeStore Of(ResourceType type)
+    private TypeStore StoreOf(ResourceType type)
     {
         if (!_types.TryGetValue(type, out var store))
             _types[type] = store = new TypeStore();
@@ -133,22 +156,22 @@ internal sealed class ObjectStore(int historyLimit)
 
     private sealed class TypeStore
     {
-        public SortedDictionary<string, Stored> Objects { get; } = new(StringComparer.Ordinal);
+        public SortedDictionary<string, StoredObject> Objects { get; } = new(StringComparer.Ordinal);
 
         public List<ObjectChange> History { get; } = [];
 
-        /// <summary>Versions below this are too old to begin a watch from.</summary>
-        public long Compacted { get; private set; }
+        /// <summary>The oldest version from which a new watch can start.</summary>
+        public long CompactedVersion { get; private set; }
 
-        /// <summary>Version of the newest change that is no longer in the history.</summary>
-        public long LastLost { get; private set; }
+        /// <summary>The version of the newest change that was dropped from the history.</summary>
+        public long LastTrimmedVersion { get; private set; }
 
         public void Trim(int count, long version)
         {
             if (count > 0)
-                LastLost = History[count - 1].Version;
+                LastTrimmedVersion = History[count - 1].Version;
             History.RemoveRange(0, count);
-            Compacted = version;
+            CompactedVersion = version;
         }
     }
 }

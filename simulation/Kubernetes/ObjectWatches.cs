@@ -5,10 +5,16 @@ using GitOpsKafka.Simulation.Time;
 
 namespace GitOpsKafka.Simulation.Kubernetes;
 
-/// <summary>Serves watches from the history. A watch lasts until it is cancelled or has fallen behind the history.</summary>
+/// <summary>
+/// Serves watches from the history of the store. A watch runs until it is canceled or falls behind the history.
+/// </summary>
 internal sealed class ObjectWatches(ObjectStore store, TimeProvider clock, TimeSpan? bookmarkInterval)
 {
-    public async IAsyncEnumerable<WatchEvent> Watch(WatchScope scope, string resourceVersion, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<WatchEvent> Watch(
+        WatchScope scope,
+        string resourceVersion,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         if (!long.TryParse(resourceVersion, CultureInfo.InvariantCulture, out var version))
             throw ApiErrors.BadRequest($"invalid resource version \"{resourceVersion}\"");
@@ -18,25 +24,31 @@ internal sealed class ObjectWatches(ObjectStore store, TimeProvider clock, TimeS
             if (change.Object.Key.Type == scope.Type)
                 wake.Set();
         };
-        store.Observe(observer);
-        await using var alarm = bookmarkInterval is { } interval ? clock.CreateTimer(_ => wake.Set(), null, interval, interval) : null;
+        store.Subscribe(observer);
+        await using var bookmarkTimer = bookmarkInterval is { } interval
+            ? clock.CreateTimer(_ => wake.Set(), null, interval, interval)
+            : null;
         try
         {
-            for (var isBegun = false; ; isBegun = true)
+            for (var isRunning = false; ; isRunning = true)
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                var (changes, reached) = store.ReadAfter(scope.Type, version, isBegun);
-                foreach (var seen in changes.Select(scope.Show).OfType<WatchEvent>())
-                    yield return seen;
-                if (isBegun && changes.IsEmpty && reached > version)
-                    yield return new WatchEvent(WatchEventType.Bookmark, null, reached.ToString(CultureInfo.InvariantCulture));
-                version = reached;
+                var (changes, latestVersion) = store.ReadAfter(scope.Type, version, isRunning);
+                foreach (var watchEvent in changes.Select(scope.ToWatchEvent).OfType<WatchEvent>())
+                    yield return watchEvent;
+                if (isRunning && changes.IsEmpty && latestVersion > version)
+                    yield return new WatchEvent(
+                        WatchEventType.Bookmark,
+                        null,
+                        latestVersion.ToString(CultureInfo.InvariantCulture)
+                    );
+                version = latestVersion;
                 await wake.WaitAsync(cancellationToken);
             }
         }
         finally
         {
-            store.Forget(observer);
+            store.Unsubscribe(observer);
         }
     }
 }

@@ -7,13 +7,18 @@ namespace GitOpsKafka.Simulation.Kubernetes;
 /// <summary>Reads <c>metadata.ownerReferences</c>.</summary>
 internal static class Owners
 {
-    /// <summary>On an object that is deleted alone, until what it owns is without an owner.</summary>
+    /// <summary>
+    /// The finalizer that holds an object that was deleted with the <c>Orphan</c> policy until its dependents no longer
+    /// refer to it.
+    /// </summary>
     public const string OrphanFinalizer = "orphan";
 
-    public static List<string> Of(KubeObject child) =>
-        child.At("metadata", "ownerReferences") is { ValueKind: JsonValueKind.Array } owners ? [.. owners.EnumerateArray().Select(owner => owner.GetProperty("uid").GetString()!)] : [];
+    public static List<string> Of(KubeObject dependent) =>
+        dependent.At("metadata", "ownerReferences") is { ValueKind: JsonValueKind.Array } owners
+            ? [.. owners.EnumerateArray().Select(owner => owner.GetProperty("uid").GetString()!)]
+            : [];
 
-    /// <summary>Takes the owner with that uid away.</summary>
+    /// <summary>Removes the owner reference with the given UID.</summary>
     public static void Remove(JsonObject metadata, string uid)
     {
         var owners = metadata["ownerReferences"]!.AsArray();
@@ -22,7 +27,11 @@ internal static class Owners
             metadata.Remove("ownerReferences");
     }
 
-    /// <summary>It is deleted alone, and still owns something, perhaps.</summary>
-    public static bool IsLeaving(KubeObject item) =>
-        item.IsTerminating && item.At("metadata", "finalizers") is { } finalizers && finalizers.EnumerateArray().Any(name => name.ValueEquals(OrphanFinalizer));
+    /// <summary>
+    /// Returns whether the object is being deleted with the <c>Orphan</c> policy and may still have dependents.
+    /// </summary>
+    public static bool IsOrphaningDependents(KubeObject item) =>
+        item.IsTerminating
+        && item.At("metadata", "finalizers") is { } finalizers
+        && finalizers.EnumerateArray().Any(name => name.ValueEquals(OrphanFinalizer));
 }

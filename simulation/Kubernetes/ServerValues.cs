@@ -2,10 +2,14 @@ using System.Text.Json.Nodes;
 
 namespace GitOpsKafka.Simulation.Kubernetes;
 
-/// <summary>What the server itself chooses: uids, name endings, addresses and ports. The same seed gives the same values. Thread-safe.</summary>
+/// <summary>
+/// Generates the values that the API server assigns: UIDs, name suffixes, cluster IPs and node ports. The same seed
+/// produces the same values. Thread-safe.
+/// </summary>
 internal sealed class ServerValues(Random random)
 {
-    // Without vowels and look-alikes. Source: https://github.com/kubernetes/apimachinery/blob/master/pkg/util/rand/rand.go.
+    // The alphabet has no vowels or easily confused characters. Source:
+    // https://github.com/kubernetes/apimachinery/blob/master/pkg/util/rand/rand.go.
     private const string NameLetters = "bcdfghjklmnpqrstvwxz2456789";
 
     private readonly Lock _lock = new();
@@ -20,18 +24,20 @@ internal sealed class ServerValues(Random random)
         return new Guid(bytes).ToString();
     }
 
-    /// <summary>Five letters for <c>generateName</c>.</summary>
-    public string NextNameEnding()
+    /// <summary>Returns five random characters for <c>generateName</c>.</summary>
+    public string NextNameSuffix()
     {
         lock (_lock)
             return new string(random.GetItems<char>(NameLetters, 5));
     }
 
-    /// <summary>An address in 10.96.0.0/16. Services without one never ask.</summary>
-    public string ServiceAddressOf(JsonObject service)
+    /// <summary>
+    /// Returns the cluster IP of a Service. If the Service does not set one, it allocates an address in 10.96.0.0/16.
+    /// </summary>
+    public string ClusterIpOf(JsonObject service)
     {
-        if (service["spec"]?["clusterIP"] is { } given)
-            return given.GetValue<string>();
+        if (service["spec"]?["clusterIP"] is { } existing)
+            return existing.GetValue<string>();
         var number = Interlocked.Increment(ref _lastAddress);
         return $"10.96.{number / 256 % 256}.{number % 256}";
     }

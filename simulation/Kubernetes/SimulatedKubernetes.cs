@@ -9,23 +9,29 @@ using GitOpsKafka.Simulation.Kubernetes.Kinds;
 namespace GitOpsKafka.Simulation.Kubernetes;
 
 /// <summary>
-/// A Kubernetes API server in memory, for namespaced objects of any type: versions and watches, server-side apply with managed fields,
-/// defaults, status and scale subresources, admission, finalizers, garbage collection. Every namespace exists. Calls complete at
-/// once; <see cref="Faults.FaultyKubernetes"/> adds delay and failure. Thread-safe.
+/// An in-memory Kubernetes API server for namespaced objects of any type. It supports resource versions, watches,
+/// server-side apply with managed fields, defaulting, the status and scale subresources, admission, finalizers and
+/// garbage collection. Every namespace exists. Calls complete synchronously, and <see cref="Faults.FaultyKubernetes"/>
+/// adds delays and failures. Thread-safe.
 /// </summary>
 public sealed class SimulatedKubernetes : IKubernetesApi
 {
     private readonly ServerValues _values;
     private readonly ObjectWatches _watches;
 
-    /// <param name="random">Source of uids and name endings.</param>
+    /// <param name="random">The source of UIDs and name suffixes.</param>
     public SimulatedKubernetes(TimeProvider clock, Random random, SimulatedKubernetesOptions? options = null)
     {
         options ??= new SimulatedKubernetesOptions();
         _values = new ServerValues(random);
         Store = new ObjectStore(options.HistoryLimit);
         Writer = new ObjectWriter(Store, _values, clock);
-        Verbs = new WriteVerbs(Writer, new GarbageCollector(Store, Writer, clock, options.GarbageCollectionDelay), _values, clock);
+        Verbs = new WriteVerbs(
+            Writer,
+            new GarbageCollector(Store, Writer, clock, options.GarbageCollectionDelay),
+            _values,
+            clock
+        );
         _watches = new ObjectWatches(Store, clock, options.BookmarkInterval);
     }
 
@@ -36,87 +42,177 @@ public sealed class SimulatedKubernetes : IKubernetesApi
     internal WriteVerbs Verbs { get; }
 
     /// <summary>
-    /// Registers the validating webhook for writes of our kinds, with failurePolicy Fail: takes an AdmissionReview v1 with a request and returns
-    /// one with a response. Null takes it away.
+    /// Registers the validating webhook for writes to GitOpsKafka kinds, with <c>failurePolicy: Fail</c>. The function
+    /// takes an AdmissionReview v1 with a request and returns one with a response. Null unregisters the webhook.
     /// </summary>
-    public void UseAdmission(Func<ReadOnlyMemory<byte>, byte[]>? webhook) => Writer.Admission = webhook is null ? null : new Admission(webhook, _values);
+    public void UseAdmission(Func<ReadOnlyMemory<byte>, byte[]>? webhook) =>
+        Writer.Webhook = webhook is null ? null : new WebhookAdmission(webhook, _values);
 
-    /// <summary>Forgets the history, as etcd's compaction does: watches from versions before now end with 410.</summary>
+    /// <summary>
+    /// Discards the history, as an etcd compaction does. Watches from earlier versions then fail with HTTP 410.
+    /// </summary>
     public void Compact() => Store.Compact();
 
-    public Task<ObjectList> ListAsync(ResourceType type, string? @namespace, string? labelSelector, CancellationToken cancellationToken) => Answer(() =>
-    {
-        var selector = LabelSelector.Parse(labelSelector);
-        var (items, version) = Store.List(type, @namespace);
-        return new ObjectList(items.RemoveAll(item => !selector.Matches(item)), version.ToString(CultureInfo.InvariantCulture));
-    }, cancellationToken);
+    public Task<ObjectList> ListAsync(
+        ResourceType type,
+        string? @namespace,
+        string? labelSelector,
+        CancellationToken cancellationToken
+    ) =>
+        Execute(
+            () =>
+            {
+                var selector = LabelSelector.Parse(labelSelector);
+                var (items, version) = Store.List(type, @namespace);
+                return new ObjectList(
+                    items.RemoveAll(item => !selector.Matches(item)),
+                    version.ToString(CultureInfo.InvariantCulture)
+                );
+            },
+            cancellationToken
+        );
 
     public IAsyncEnumerable<WatchEvent> WatchAsync(
-        ResourceType type, string? @namespace, string? labelSelector, string resourceVersion, CancellationToken cancellationToken) =>
-        _watches.Watch(new WatchScope(type, @namespace, LabelSelector.Parse(labelSelector)), resourceVersion, cancellationToken);
+        ResourceType type,
+        string? @namespace,
+        string? labelSelector,
+        string resourceVersion,
+        CancellationToken cancellationToken
+    ) =>
+        _watches.Watch(
+            new WatchScope(type, @namespace, LabelSelector.Parse(labelSelector)),
+            resourceVersion,
+            cancellationToken
+        );
 
-    public Task<KubeObject?> GetAsync(ObjectKey key, CancellationToken cancellationToken) => Answer(() => Store.Find(key)?.Object, cancellationToken);
+    public Task<KubeObject?> GetAsync(ObjectKey key, CancellationToken cancellationToken) =>
+        Execute(() => Store.Find(key)?.Object, cancellationToken);
 
     public Task<KubeObject> ApplyAsync(KubeObject desired, ApplyOptions options, CancellationToken cancellationToken) =>
-        Answer(() => Verbs.Apply(desired, options, SimulatedUser.Operator), cancellationToken);
+        Execute(() => Verbs.Apply(desired, options, SimulatedUser.Operator), cancellationToken);
 
-    /// <summary>Server-side apply by somebody else, for example a person with <c>kubectl apply --server-side</c>.</summary>
-    public Task<KubeObject> ApplyAsync(KubeObject desired, ApplyOptions options, SimulatedUser user, CancellationToken cancellationToken) =>
-        Answer(() => Verbs.Apply(desired, options, user), cancellationToken);
+    /// <summary>
+    /// Performs a server-side apply as another user, such as a person who runs <c>kubectl apply --server-side</c>.
+    /// </summary>
+    public Task<KubeObject> ApplyAsync(
+        KubeObject desired,
+        ApplyOptions options,
+        SimulatedUser user,
+        CancellationToken cancellationToken
+    ) => Execute(() => Verbs.Apply(desired, options, user), cancellationToken);
 
-    public Task<KubeObject> ApplyStatusAsync(KubeObject desired, ApplyOptions options, CancellationToken cancellationToken) =>
-        Answer(() => Verbs.ApplyStatus(desired, options), cancellationToken);
+    public Task<KubeObject> ApplyStatusAsync(
+        KubeObject desired,
+        ApplyOptions options,
+        CancellationToken cancellationToken
+    ) => Execute(() => Verbs.ApplyStatus(desired, options), cancellationToken);
 
-    public Task<bool> DeleteAsync(ObjectKey key, string? uid, CancellationToken cancellationToken) => DeleteAsync(key, uid, SimulatedUser.Operator, cancellationToken);
+    public Task<bool> DeleteAsync(ObjectKey key, string? uid, CancellationToken cancellationToken) =>
+        DeleteAsync(key, uid, SimulatedUser.Operator, cancellationToken);
 
-    public Task<bool> DeleteAloneAsync(ObjectKey key, string uid, CancellationToken cancellationToken) =>
-        Answer(() => Verbs.Delete(key, uid, SimulatedUser.Operator, isAlone: true), cancellationToken);
+    public Task<bool> DeleteAndOrphanAsync(ObjectKey key, string uid, CancellationToken cancellationToken) =>
+        Execute(() => Verbs.Delete(key, uid, SimulatedUser.Operator, orphanDependents: true), cancellationToken);
 
-    public Task<bool> ReleaseAsync(KubeObject live, string finalizer, CancellationToken cancellationToken) => Answer(() =>
-    {
-        if (Store.Find(live.Key) is not { } stored)
-            return false;
-        if (stored.Object.Uid != live.Uid)
-            throw ApiErrors.ImmutableUid(live.Key, live.Uid);
-        Verbs.Update(live.Key, new WriteRequest(Marks.FieldManager, "", SimulatedUser.Operator), json => json["metadata"]!["finalizers"] = live.FinalizersWithout(finalizer));
-        return true;
-    }, cancellationToken);
+    public Task<bool> RemoveFinalizerAsync(KubeObject live, string finalizer, CancellationToken cancellationToken) =>
+        Execute(
+            () =>
+            {
+                if (Store.Find(live.Key) is not { } stored)
+                    return false;
+                if (stored.Object.Uid != live.Uid)
+                    throw ApiErrors.ImmutableUid(live.Key, live.Uid);
+                Verbs.Update(live.Key, new WriteRequest(MetadataKeys.FieldManager, "", SimulatedUser.Operator), json =>
+                    json["metadata"]!["finalizers"] = live.FinalizersWithout(finalizer)
+                );
+                return true;
+            },
+            cancellationToken
+        );
 
-    public Task<bool> SetFieldManagersAsync(KubeObject live, JsonArray managedFields, CancellationToken cancellationToken) => Answer(() =>
-    {
-        if (Store.Find(live.Key) is null)
-            return false;
-        Writer.Write(live.Key, new WriteRequest(Marks.FieldManager, "", SimulatedUser.Operator), stored => stored is { Object: var found } && found.ResourceVersion == live.ResourceVersion
-            ? new Draft(Draft.Copy(found), [.. managedFields.Select(entry => ManagedEntry.Read(entry!.AsObject()))])
-            : throw ApiErrors.Modified(live.Key));
-        return true;
-    }, cancellationToken);
+    public Task<bool> SetManagedFieldsAsync(
+        KubeObject live,
+        JsonArray managedFields,
+        CancellationToken cancellationToken
+    ) =>
+        Execute(
+            () =>
+            {
+                if (Store.Find(live.Key) is null)
+                    return false;
+                Writer.Write(
+                    live.Key,
+                    new WriteRequest(MetadataKeys.FieldManager, "", SimulatedUser.Operator),
+                    stored =>
+                        stored is { Object: var current } && current.ResourceVersion == live.ResourceVersion
+                            ? new ObjectDraft(
+                                ObjectDraft.Copy(current),
+                                [.. managedFields.Select(entry => ManagedFieldsEntry.Read(entry!.AsObject()))]
+                            )
+                            : throw ApiErrors.Modified(live.Key)
+                );
+                return true;
+            },
+            cancellationToken
+        );
 
-    /// <summary>Delete by somebody else.</summary>
-    public Task<bool> DeleteAsync(ObjectKey key, string? uid, SimulatedUser user, CancellationToken cancellationToken) =>
-        Answer(() => Verbs.Delete(key, uid, user), cancellationToken);
+    /// <summary>Deletes an object as another user.</summary>
+    public Task<bool> DeleteAsync(
+        ObjectKey key,
+        string? uid,
+        SimulatedUser user,
+        CancellationToken cancellationToken
+    ) => Execute(() => Verbs.Delete(key, uid, user), cancellationToken);
 
-    public Task CreateAsync(KubeObject desired, CancellationToken cancellationToken) => Answer(() => Verbs.Create(desired, SimulatedUser.Operator, Marks.FieldManager), cancellationToken);
+    public Task CreateAsync(KubeObject desired, CancellationToken cancellationToken) =>
+        Execute(() => Verbs.Create(desired, SimulatedUser.Operator, MetadataKeys.FieldManager), cancellationToken);
 
-    /// <summary>A change by hand, as <c>kubectl patch --type=merge</c> or <c>kubectl edit</c> makes it.</summary>
-    /// <param name="patch">RFC 7386: null removes a field. Status is not touched.</param>
-    /// <param name="manager">Field manager, such as <c>kubectl-edit</c>.</param>
-    /// <exception cref="KubernetesApiException">No such object, or refused.</exception>
-    public Task<KubeObject> PatchAsync(ObjectKey key, JsonObject patch, string manager, CancellationToken cancellationToken) =>
-        Answer(() => Verbs.Update(key, new WriteRequest(manager, "", SimulatedUser.Person), json => JsonMergePatch.Apply(json, patch)), cancellationToken);
+    /// <summary>Makes a manual change, as <c>kubectl patch --type=merge</c> or <c>kubectl edit</c> does.</summary>
+    /// <param name="patch">An RFC 7386 merge patch, in which null removes a field. The status is not changed.</param>
+    /// <param name="manager">The field manager, such as <c>kubectl-edit</c>.</param>
+    /// <exception cref="KubernetesApiException">The object does not exist, or the write was rejected.</exception>
+    public Task<KubeObject> PatchAsync(
+        ObjectKey key,
+        JsonObject patch,
+        string manager,
+        CancellationToken cancellationToken
+    ) =>
+        Execute(
+            () =>
+                Verbs.Update(key, new WriteRequest(manager, "", SimulatedUser.Person), json =>
+                    JsonMergePatch.Apply(json, patch)
+                ),
+            cancellationToken
+        );
 
-    /// <summary>Sets the number of replicas through the scale subresource, as <c>kubectl scale</c> and autoscalers do.</summary>
-    /// <exception cref="KubernetesApiException">No such object or subresource, or refused.</exception>
-    public Task<KubeObject> ScaleAsync(ObjectKey key, int replicas, string manager, CancellationToken cancellationToken) => Answer(() =>
-    {
-        var traits = KindTraits.Of(key.Type);
-        if (traits.ScalePath is null)
-            throw ApiErrors.NotFound(key);
-        return Verbs.Update(key, new WriteRequest(manager, "scale", SimulatedUser.Person), json => Scales.Set(json, traits, replicas));
-    }, cancellationToken);
+    /// <summary>
+    /// Sets the number of replicas through the scale subresource, as <c>kubectl scale</c> and autoscalers do.
+    /// </summary>
+    /// <exception cref="KubernetesApiException">
+    /// The object or the subresource does not exist, or the write was rejected.
+    /// </exception>
+    public Task<KubeObject> ScaleAsync(
+        ObjectKey key,
+        int replicas,
+        string manager,
+        CancellationToken cancellationToken
+    ) =>
+        Execute(
+            () =>
+            {
+                var traits = KindTraits.Of(key.Type);
+                if (traits.ScalePath is null)
+                    throw ApiErrors.NotFound(key);
+                return Verbs.Update(key, new WriteRequest(manager, "scale", SimulatedUser.Person), json =>
+                    ScaleSubresource.Set(json, traits, replicas)
+                );
+            },
+            cancellationToken
+        );
 
-    /// <summary>A call that is cancelled does nothing; one that fails gives a failed task, as a real client's would.</summary>
-    private static Task<T> Answer<T>(Func<T> call, CancellationToken cancellationToken)
+    /// <summary>
+    /// Runs a call as a real client would: a canceled call has no effect, and an API error returns a faulted task.
+    /// </summary>
+    private static Task<T> Execute<T>(Func<T> call, CancellationToken cancellationToken)
     {
         if (cancellationToken.IsCancellationRequested)
             return Task.FromCanceled<T>(cancellationToken);
@@ -124,9 +220,9 @@ public sealed class SimulatedKubernetes : IKubernetesApi
         {
             return Task.FromResult(call());
         }
-        catch (KubernetesApiException refused)
+        catch (KubernetesApiException rejection)
         {
-            return Task.FromException<T>(refused);
+            return Task.FromException<T>(rejection);
         }
     }
 }

@@ -2,8 +2,9 @@ using System.Globalization;
 
 namespace GitOpsKafka.Simulation.Kubernetes;
 
-/// <summary>Times as the API server writes them: UTC, whole seconds.</summary>
+/// <summary>Formats timestamps as the API server does: in UTC, with whole seconds.</summary>
 internal static class Timestamps
 {
-    public static string Text(DateTimeOffset time) => time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+    public static string Format(DateTimeOffset time) =>
+        time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 }

@@ -4,17 +4,20 @@ using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Simulation.Kubernetes;
 
-/// <summary>What one watch looks at. Immutable.</summary>
+/// <summary>The objects that one watch selects. Immutable.</summary>
 internal sealed record WatchScope(ResourceType Type, string? Namespace, LabelSelector Selector)
 {
-    /// <summary>The change as this watch shows it: an object that stops to match is deleted for it. Null when it shows nothing.</summary>
-    public WatchEvent? Show(ObjectChange change)
+    /// <summary>
+    /// Converts a change to the event that this watch delivers, or null if it delivers none. An object that stops
+    /// matching the selector appears as deleted.
+    /// </summary>
+    public WatchEvent? ToWatchEvent(ObjectChange change)
     {
         if (Namespace is not null && change.Object.Key.Namespace != Namespace)
             return null;
-        var was = change.Before is not null && Selector.Matches(change.Before);
-        var now = change.Type != WatchEventType.Deleted && Selector.Matches(change.Object);
-        return (was, now) switch
+        var matchedBefore = change.Before is not null && Selector.Matches(change.Before);
+        var matchesNow = change.Type != WatchEventType.Deleted && Selector.Matches(change.Object);
+        return (matchedBefore, matchesNow) switch
         {
             (false, false) => null,
             (false, true) => Event(WatchEventType.Added, change),
@@ -23,5 +26,6 @@ internal sealed record WatchScope(ResourceType Type, string? Namespace, LabelSel
         };
     }
 
-    private static WatchEvent Event(WatchEventType type, ObjectChange change) => new(type, change.Object, change.Version.ToString(CultureInfo.InvariantCulture));
+    private static WatchEvent Event(WatchEventType type, ObjectChange change) =>
+        new(type, change.Object, change.Version.ToString(CultureInfo.InvariantCulture));
 }

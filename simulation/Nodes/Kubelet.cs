@@ -6,35 +6,41 @@ using GitOpsKafka.Simulation.Kubernetes.Kinds;
 
 namespace GitOpsKafka.Simulation.Nodes;
 
-/// <summary>Brings pods up, and takes down those that are deleted, each in its time. Thread-safe.</summary>
+/// <summary>Starts pods and terminates deleted pods, each after a simulated delay. Thread-safe.</summary>
 internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeTiming timing, Random random)
 {
     private static readonly string[] ConditionTypes = ["PodScheduled", "Initialized", "ContainersReady", "Ready"];
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, DateTimeOffset> _due = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _lost = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, DateTimeOffset> _dueAt = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _podsOnFailedNodes = new(StringComparer.Ordinal);
 
-    /// <summary>Says which pods can become Ready; one that cannot stays down, as with a bad image, and is tried again after the time that a start takes.</summary>
+    /// <summary>
+    /// Selects the pods that can become Ready. Any other pod stays down, as with a bad image, and is retried after the
+    /// startup time.
+    /// </summary>
     public Func<KubeObject, bool> CanStart { get; set; } = static _ => true;
 
-    /// <summary>Says which pods still recover their logs: they run, and are looked at again after the time that a start takes.</summary>
+    /// <summary>
+    /// Selects the pods that are still recovering their logs. They keep running and are checked again after the startup
+    /// time.
+    /// </summary>
     public Func<KubeObject, bool> IsRecovering { get; set; } = static _ => false;
 
-    /// <summary>When a pod next comes up or goes; null when none is on its way.</summary>
+    /// <summary>The time at which the next pod starts or terminates; null if none is pending.</summary>
     public DateTimeOffset? NextDue
     {
         get
         {
             lock (_lock)
-                return _due.Count == 0 ? null : _due.Values.Min();
+                return _dueAt.Count == 0 ? null : _dueAt.Values.Min();
         }
     }
 
-    public void Pass()
+    public void Reconcile()
     {
-        var pods = api.Store.List(ResourceType.Pods, null).Items.Where(pod => !IsLost(pod)).ToList();
-        ForgetAllBut([.. pods.Select(pod => pod.IsTerminating ? StopOf(pod) : pod.Uid)]);
+        var pods = api.Store.List(ResourceType.Pods, null).Items.Where(pod => !IsOnFailedNode(pod)).ToList();
+        RemoveTimersExcept([.. pods.Select(pod => pod.IsTerminating ? StopTimerKey(pod) : pod.Uid)]);
         foreach (var pod in pods)
         {
             if (pod.IsTerminating)
@@ -46,141 +52,168 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
         }
     }
 
-    /// <summary>The container ends and is started again; on a machine that is gone nothing happens.</summary>
+    /// <summary>Restarts the pod's container. Does nothing if the pod's node has failed.</summary>
     public void Restart(ObjectKey key)
     {
-        if (api.Store.Find(key)?.Object is not { } pod || IsLost(pod))
+        if (api.Store.Find(key)?.Object is not { } pod || IsOnFailedNode(pod))
             return;
-        Due(pod.Uid, timing.Start);
-        Report(pod, isReady: false, restarts: 1);
+        SetTimer(pod.Uid, timing.Start);
+        ReportStatus(pod, isReady: false, restarts: 1);
     }
 
-    /// <summary>The machine of the pod is gone: it serves no more, and nobody tells of its end.</summary>
-    /// <param name="isNoticed">False: the pod stays what it was.</param>
-    public void Lose(ObjectKey key, bool isNoticed)
+    /// <summary>
+    /// Simulates the failure of the pod's node. The pod stops serving, and no kubelet confirms its termination.
+    /// </summary>
+    /// <param name="isDetected">
+    /// Whether Kubernetes has detected the failure. If false, the pod's status is unchanged.
+    /// </param>
+    public void FailNode(ObjectKey key, bool isDetected)
     {
         if (api.Store.Find(key)?.Object is not { } pod)
             return;
         lock (_lock)
-            _lost.Add(pod.Uid);
-        if (isNoticed)
-            Report(pod, isReady: false, restarts: 0);
+            _podsOnFailedNodes.Add(pod.Uid);
+        if (isDetected)
+            ReportStatus(pod, isReady: false, restarts: 0);
     }
 
-    /// <summary>The machine of the pod is there again, and starts its containers.</summary>
-    public void Return(ObjectKey key)
+    /// <summary>Simulates the recovery of the pod's node, which restarts the containers.</summary>
+    public void RestoreNode(ObjectKey key)
     {
         if (api.Store.Find(key)?.Object is not { } pod)
             return;
         lock (_lock)
-            _lost.Remove(pod.Uid);
+            _podsOnFailedNodes.Remove(pod.Uid);
         Restart(key);
     }
 
-    private bool IsLost(KubeObject pod)
+    private bool IsOnFailedNode(KubeObject pod)
     {
         lock (_lock)
-            return _lost.Contains(pod.Uid);
+            return _podsOnFailedNodes.Contains(pod.Uid);
     }
 
     private void Start(KubeObject pod)
     {
         if (IsRecovering(pod))
         {
-            Due(pod.Uid, timing.Start);
+            SetTimer(pod.Uid, timing.Start);
             return;
         }
 
         var canStart = CanStart(pod);
-        Report(pod, isReady: canStart, restarts: 0, isGivenUp: !canStart);
+        ReportStatus(pod, isReady: canStart, restarts: 0, isCrashLooping: !canStart);
         if (!canStart)
-            Due(pod.Uid, timing.Start);
+            SetTimer(pod.Uid, timing.Start);
     }
 
     private void Stop(KubeObject pod)
     {
-        if (IsDue(StopOf(pod), timing.Stop))
+        if (IsDue(StopTimerKey(pod), timing.Stop))
             api.Writer.Remove(pod.Key, pod.Uid);
         else
-            Report(pod, isReady: false, restarts: 0);
+            ReportStatus(pod, isReady: false, restarts: 0);
     }
 
     private void Schedule(KubeObject pod)
     {
-        Due(pod.Uid, timing.Start);
+        SetTimer(pod.Uid, timing.Start);
         var node = $"node-{(Pods.OrdinalOf(pod.Key.Name) ?? 0) % 3}";
-        Vanishing.Try(() => api.Verbs.Update(pod.Key, new WriteRequest("kube-scheduler", "", SimulatedUser.Controllers), json => json.Object("spec")["nodeName"] = node));
-        Report(pod, isReady: false, restarts: 0);
+        ConcurrentDeletion.Ignore(() =>
+            api.Verbs.Update(pod.Key, new WriteRequest("kube-scheduler", "", SimulatedUser.Controllers), json =>
+                json.GetOrAddObject("spec")["nodeName"] = node
+            )
+        );
+        ReportStatus(pod, isReady: false, restarts: 0);
     }
 
-    /// <returns>True once, when the time has come; the first time that it is asked, it sets the time.</returns>
-    private bool IsDue(string what, TimeSpan after)
+    /// <summary>Returns true once when the timer has expired. The first call starts the timer.</summary>
+    private bool IsDue(string timerKey, TimeSpan delay)
     {
         lock (_lock)
         {
-            if (!_due.TryGetValue(what, out var at))
+            if (!_dueAt.TryGetValue(timerKey, out var dueAt))
             {
-                Due(what, after);
+                SetTimer(timerKey, delay);
                 return false;
             }
 
-            return at <= clock.GetUtcNow() && _due.Remove(what);
+            return dueAt <= clock.GetUtcNow() && _dueAt.Remove(timerKey);
         }
     }
 
-    private static string StopOf(KubeObject pod) => pod.Uid + "/stop";
+    private static string StopTimerKey(KubeObject pod) => pod.Uid + "/stop";
 
-    /// <summary>A time that nobody waits for any more would wake the loop for ever.</summary>
-    private void ForgetAllBut(HashSet<string> awaited)
+    /// <summary>Removes obsolete timers, which would otherwise wake the loop forever.</summary>
+    private void RemoveTimersExcept(HashSet<string> activeKeys)
     {
         lock (_lock)
         {
-            foreach (var what in _due.Keys.Where(what => !awaited.Contains(what)).ToArray())
-                _due.Remove(what);
+            foreach (var timerKey in _dueAt.Keys.Where(timerKey => !activeKeys.Contains(timerKey)).ToArray())
+                _dueAt.Remove(timerKey);
         }
     }
 
-    private void Due(string what, TimeSpan after)
+    private void SetTimer(string timerKey, TimeSpan delay)
     {
         lock (_lock)
-            _due[what] = clock.GetUtcNow() + after + (random.NextDouble() * timing.Jitter);
+            _dueAt[timerKey] = clock.GetUtcNow() + delay + (random.NextDouble() * timing.Jitter);
     }
 
-    /// <param name="isGivenUp">Its containers do not come up; they are tried again later.</param>
-    private void Report(KubeObject pod, bool isReady, int restarts, bool isGivenUp = false) => Vanishing.Try(() =>
-        api.Verbs.Update(pod.Key, new WriteRequest("kubelet", "status", SimulatedUser.Controllers), json =>
-        {
-            var status = json.Object("status");
-            status["phase"] = "Running";
-            status.Put("startTime", Timestamps.Text(clock.GetUtcNow()));
-            status["conditions"] = Conditions(status, isReady);
-            status["containerStatuses"] = ContainerStatuses(json, isReady, restarts, isGivenUp);
-        }));
+    /// <param name="isCrashLooping">Whether the containers failed to start and are waiting in CrashLoopBackOff.</param>
+    private void ReportStatus(KubeObject pod, bool isReady, int restarts, bool isCrashLooping = false) =>
+        ConcurrentDeletion.Ignore(() =>
+            api.Verbs.Update(pod.Key, new WriteRequest("kubelet", "status", SimulatedUser.Controllers), json =>
+            {
+                var status = json.GetOrAddObject("status");
+                status["phase"] = "Running";
+                status.SetDefault("startTime", Timestamps.Format(clock.GetUtcNow()));
+                status["conditions"] = Conditions(status, isReady);
+                status["containerStatuses"] = ContainerStatuses(json, isReady, restarts, isCrashLooping);
+            })
+        );
 
     private JsonArray Conditions(JsonObject status, bool isReady)
     {
-        var was = status.Each("conditions").FirstOrDefault(condition => condition.Text("type") == "Ready");
-        var isSame = was?.Text("status") == (isReady ? "True" : "False");
-        var since = isSame ? was!.Text("lastTransitionTime")! : Timestamps.Text(clock.GetUtcNow());
-        return [.. ConditionTypes.Select(JsonNode (type) => new JsonObject
-        {
-            ["type"] = type,
-            ["status"] = isReady || type is "PodScheduled" or "Initialized" ? "True" : "False",
-            ["lastTransitionTime"] = since,
-        })];
+        var previous = status.ObjectsIn("conditions").FirstOrDefault(condition => condition.Text("type") == "Ready");
+        var isUnchanged = previous?.Text("status") == (isReady ? "True" : "False");
+        var since = isUnchanged ? previous!.Text("lastTransitionTime")! : Timestamps.Format(clock.GetUtcNow());
+        return
+        [
+            .. ConditionTypes.Select(
+                JsonNode (type) =>
+                    new JsonObject
+                    {
+                        ["type"] = type,
+                        ["status"] = isReady || type is "PodScheduled" or "Initialized" ? "True" : "False",
+                        ["lastTransitionTime"] = since,
+                    }
+            ),
+        ];
     }
 
-    private static JsonArray ContainerStatuses(JsonObject pod, bool isReady, int restarts, bool isGivenUp) => [.. pod.Object("spec").Each("containers").Select(JsonNode (container) =>
-    {
-        var was = pod.Object("status").Each("containerStatuses").FirstOrDefault(status => status.Text("name") == container.Text("name"));
-        return new JsonObject
-        {
-            ["name"] = container.Text("name"),
-            ["image"] = container.Text("image"),
-            ["ready"] = isReady,
-            ["started"] = isReady,
-            ["restartCount"] = (was?.Number("restartCount") ?? 0) + restarts,
-            ["state"] = isGivenUp ? new JsonObject { ["waiting"] = new JsonObject { ["reason"] = "CrashLoopBackOff" } } : new JsonObject { ["running"] = new JsonObject() },
-        };
-    })];
+    private static JsonArray ContainerStatuses(JsonObject pod, bool isReady, int restarts, bool isCrashLooping) =>
+        [
+            .. pod.GetOrAddObject("spec")
+                .ObjectsIn("containers")
+                .Select(
+                    JsonNode (container) =>
+                    {
+                        var previous = pod.GetOrAddObject("status")
+                            .ObjectsIn("containerStatuses")
+                            .FirstOrDefault(status => status.Text("name") == container.Text("name"));
+                        return new JsonObject
+                        {
+                            ["name"] = container.Text("name"),
+                            ["image"] = container.Text("image"),
+                            ["ready"] = isReady,
+                            ["started"] = isReady,
+                            ["restartCount"] = (previous?.Number("restartCount") ?? 0) + restarts,
+                            ["state"] = isCrashLooping
+                                ? new JsonObject { ["waiting"] = new JsonObject { ["reason"] = "CrashLoopBackOff" } }
+                                : new JsonObject { ["running"] = new JsonObject() },
+                        };
+                    }
+                ),
+        ];
 }

@@ -7,7 +7,7 @@ using GitOpsKafka.Simulation.Kubernetes.Kinds;
 
 namespace GitOpsKafka.Simulation.Nodes;
 
-/// <summary>Reads and makes pods of StatefulSets.</summary>
+/// <summary>Inspects and builds the pods of StatefulSets.</summary>
 internal static class Pods
 {
     public const string RevisionLabel = "controller-revision-hash";
@@ -15,67 +15,127 @@ internal static class Pods
     public static bool IsReady(KubeObject pod) =>
         !pod.IsTerminating
         && pod.At("status", "conditions") is { ValueKind: JsonValueKind.Array } conditions
-        && conditions.EnumerateArray().Any(condition => condition.GetProperty("type").GetString() == "Ready" && condition.GetProperty("status").GetString() == "True");
+        && conditions
+            .EnumerateArray()
+            .Any(condition =>
+                condition.GetProperty("type").GetString() == "Ready"
+                && condition.GetProperty("status").GetString() == "True"
+            );
 
-    /// <summary>The number at the end of the name; null for a pod that is in no set.</summary>
+    /// <summary>Returns the ordinal at the end of a pod name, or null if the name has none.</summary>
     public static int? OrdinalOf(string pod) =>
-        int.TryParse(pod.AsSpan(pod.LastIndexOf('-') + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var ordinal) ? ordinal : null;
+        int.TryParse(
+            pod.AsSpan(pod.LastIndexOf('-') + 1),
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out var ordinal
+        )
+            ? ordinal
+            : null;
 
-    /// <summary>A pod as the StatefulSet controller makes it. Source: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-identity.</summary>
-    public static KubeObject Make(KubeObject set, int ordinal, string revision)
+    /// <summary>
+    /// Builds a pod as the StatefulSet controller does. Source:
+    /// https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-identity.
+    /// </summary>
+    public static KubeObject Create(KubeObject statefulSet, int ordinal, string revision)
     {
-        var template = set.ToNode().Object("spec").Object("template");
-        var name = $"{set.Key.Name}-{ordinal}";
-        var metadata = template.Object("metadata").DeepClone().AsObject();
-        (metadata["name"], metadata["namespace"], metadata["generateName"]) = (name, set.Key.Namespace, set.Key.Name + "-");
+        var template = statefulSet.ToNode().GetOrAddObject("spec").GetOrAddObject("template");
+        var name = $"{statefulSet.Key.Name}-{ordinal}";
+        var metadata = template.GetOrAddObject("metadata").DeepClone().AsObject();
+        (metadata["name"], metadata["namespace"], metadata["generateName"]) = (
+            name,
+            statefulSet.Key.Namespace,
+            statefulSet.Key.Name + "-"
+        );
         metadata.Remove("creationTimestamp");
-        var labels = metadata.Object("labels");
+        var labels = metadata.GetOrAddObject("labels");
         labels[RevisionLabel] = revision;
         labels["statefulset.kubernetes.io/pod-name"] = name;
         labels["apps.kubernetes.io/pod-index"] = ordinal.ToString(CultureInfo.InvariantCulture);
-        metadata["ownerReferences"] = new JsonArray(OwnerReference(set));
-        var spec = template.Object("spec").DeepClone().AsObject();
+        metadata["ownerReferences"] = new JsonArray(OwnerReference(statefulSet));
+        var spec = template.GetOrAddObject("spec").DeepClone().AsObject();
         spec["hostname"] = name;
-        spec["subdomain"] = set.At("spec", "serviceName")?.GetString();
-        MountClaims(set, name, spec);
-        return KubeObject.Of(ResourceType.Pods, new JsonObject { ["apiVersion"] = "v1", ["kind"] = "Pod", ["metadata"] = metadata, ["spec"] = spec });
+        spec["subdomain"] = statefulSet.At("spec", "serviceName")?.GetString();
+        MountPvcs(statefulSet, name, spec);
+        return KubeObject.Of(
+            ResourceType.Pods,
+            new JsonObject
+            {
+                ["apiVersion"] = "v1",
+                ["kind"] = "Pod",
+                ["metadata"] = metadata,
+                ["spec"] = spec,
+            }
+        );
     }
 
-    /// <summary>The claims of one pod: they outlive it. Source: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-storage.</summary>
-    public static IEnumerable<KubeObject> Claims(KubeObject set, int ordinal)
+    /// <summary>
+    /// Builds the PVCs of one pod, which outlive the pod. Source:
+    /// https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-storage.
+    /// </summary>
+    public static IEnumerable<KubeObject> CreatePvcs(KubeObject statefulSet, int ordinal)
     {
-        foreach (var template in set.ToNode().Object("spec").Each("volumeClaimTemplates"))
+        foreach (var template in statefulSet.ToNode().GetOrAddObject("spec").ObjectsIn("volumeClaimTemplates"))
         {
-            var claim = new JsonObject { ["apiVersion"] = "v1", ["kind"] = "PersistentVolumeClaim", ["spec"] = template["spec"]?.DeepClone() };
-            var metadata = claim.Object("metadata");
-            (metadata["name"], metadata["namespace"]) = ($"{template.Object("metadata").Text("name")}-{set.Key.Name}-{ordinal}", set.Key.Namespace);
-            metadata["labels"] = set.ToNode().Object("spec").Object("selector")["matchLabels"]?.DeepClone();
-            yield return KubeObject.Of(ResourceType.PersistentVolumeClaims, claim);
+            var pvc = new JsonObject
+            {
+                ["apiVersion"] = "v1",
+                ["kind"] = "PersistentVolumeClaim",
+                ["spec"] = template["spec"]?.DeepClone(),
+            };
+            var metadata = pvc.GetOrAddObject("metadata");
+            (metadata["name"], metadata["namespace"]) = (
+                $"{template.GetOrAddObject("metadata").Text("name")}-{statefulSet.Key.Name}-{ordinal}",
+                statefulSet.Key.Namespace
+            );
+            metadata["labels"] = statefulSet
+                .ToNode()
+                .GetOrAddObject("spec")
+                .GetOrAddObject("selector")["matchLabels"]
+                ?.DeepClone();
+            yield return KubeObject.Of(ResourceType.PersistentVolumeClaims, pvc);
         }
     }
 
-    /// <summary>It has no owner, and looks like one of the set.</summary>
-    public static bool IsForsaken(KubeObject pod, KubeObject set) =>
-        !pod.IsTerminating && Owners.Of(pod).Count == 0 && OrdinalOf(pod.Key.Name) is { } ordinal && pod.Key.Name == $"{set.Key.Name}-{ordinal}"
-        && set.At("spec", "selector", "matchLabels") is { } labels && labels.EnumerateObject().All(label => pod.Label(label.Name) == label.Value.GetString());
+    /// <summary>
+    /// Returns whether the pod has no owner and matches the name and the selector of the StatefulSet.
+    /// </summary>
+    public static bool IsAdoptable(KubeObject pod, KubeObject statefulSet) =>
+        !pod.IsTerminating
+        && Owners.Of(pod).Count == 0
+        && OrdinalOf(pod.Key.Name) is { } ordinal
+        && pod.Key.Name == $"{statefulSet.Key.Name}-{ordinal}"
+        && statefulSet.At("spec", "selector", "matchLabels") is { } labels
+        && labels.EnumerateObject().All(label => pod.Label(label.Name) == label.Value.GetString());
 
-    private static void MountClaims(KubeObject set, string pod, JsonObject spec)
+    private static void MountPvcs(KubeObject statefulSet, string pod, JsonObject spec)
     {
-        if (set.At("spec", "volumeClaimTemplates") is not { ValueKind: JsonValueKind.Array } claims)
+        if (statefulSet.At("spec", "volumeClaimTemplates") is not { ValueKind: JsonValueKind.Array } templates)
             return;
         var volumes = spec["volumes"] as JsonArray ?? [];
-        foreach (var claim in claims.EnumerateArray().Select(claim => claim.GetProperty("metadata").GetProperty("name").GetString()))
-            volumes.Add(new JsonObject { ["name"] = claim, ["persistentVolumeClaim"] = new JsonObject { ["claimName"] = $"{claim}-{pod}" } });
+        foreach (
+            var pvc in templates
+                .EnumerateArray()
+                .Select(pvc => pvc.GetProperty("metadata").GetProperty("name").GetString())
+        )
+            volumes.Add(
+                new JsonObject
+                {
+                    ["name"] = pvc,
+                    ["persistentVolumeClaim"] = new JsonObject { ["claimName"] = $"{pvc}-{pod}" },
+                }
+            );
         spec["volumes"] = volumes.Parent is null ? volumes : volumes.DeepClone();
     }
 
-    public static JsonObject OwnerReference(KubeObject set) => new()
-    {
-        ["apiVersion"] = set.Key.Type.ApiVersion,
-        ["kind"] = set.Key.Type.Kind,
-        ["name"] = set.Key.Name,
-        ["uid"] = set.Uid,
-        ["controller"] = true,
-        ["blockOwnerDeletion"] = true,
-    };
+    public static JsonObject OwnerReference(KubeObject statefulSet) =>
+        new()
+        {
+            ["apiVersion"] = statefulSet.Key.Type.ApiVersion,
+            ["kind"] = statefulSet.Key.Type.Kind,
+            ["name"] = statefulSet.Key.Name,
+            ["uid"] = statefulSet.Uid,
+            ["controller"] = true,
+            ["blockOwnerDeletion"] = true,
+        };
 }

@@ -8,140 +8,190 @@ using GitOpsKafka.Simulation.Kubernetes.Kinds;
 namespace GitOpsKafka.Simulation.Nodes;
 
 /// <summary>
-/// Makes and deletes the pods of StatefulSets as the controller of Kubernetes does.
-/// Source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/statefulset/stateful_set_control.go.
+/// Creates and deletes the pods of StatefulSets as the Kubernetes controller does. Source:
+/// https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/statefulset/stateful_set_control.go.
 /// </summary>
 internal sealed class StatefulSetController(SimulatedKubernetes api)
 {
-    private static readonly WriteRequest Asks = new("kube-controller-manager", "", SimulatedUser.Controllers);
+    private static readonly WriteRequest ControllerRequest = new(
+        "kube-controller-manager",
+        "",
+        SimulatedUser.Controllers
+    );
 
     private readonly Dictionary<(string Uid, long Generation), string> _revisions = [];
 
-    public void Pass()
+    public void Reconcile()
     {
-        foreach (var set in api.Store.List(ResourceType.StatefulSets, null).Items.Where(set => !set.IsTerminating))
+        foreach (
+            var statefulSet in api
+                .Store.List(ResourceType.StatefulSets, null)
+                .Items.Where(statefulSet => !statefulSet.IsTerminating)
+        )
         {
-            var revision = RevisionOf(set);
-            Adopt(set);
-            Scale(set, revision);
-            Update(set, revision);
-            Report(set, revision);
+            var revision = RevisionOf(statefulSet);
+            AdoptOrphans(statefulSet);
+            Scale(statefulSet, revision);
+            RollingUpdate(statefulSet, revision);
+            ReportStatus(statefulSet, revision);
         }
     }
 
-    private string RevisionOf(KubeObject set)
+    private string RevisionOf(KubeObject statefulSet)
     {
         if (_revisions.Count > 1000)
             _revisions.Clear();
-        if (!_revisions.TryGetValue((set.Uid, set.Generation), out var revision))
-            _revisions[(set.Uid, set.Generation)] = revision = $"{set.Key.Name}-{CanonicalJson.Hash(set.At("spec", "template")!.Value)[..10]}";
+        if (!_revisions.TryGetValue((statefulSet.Uid, statefulSet.Generation), out var revision))
+            _revisions[(statefulSet.Uid, statefulSet.Generation)] = revision =
+                $"{statefulSet.Key.Name}-{CanonicalJson.Hash(statefulSet.At("spec", "template")!.Value)[..10]}";
         return revision;
     }
 
-    /// <summary>Pods of its name without an owner, as another set of that name left them, become its own.</summary>
-    private void Adopt(KubeObject set)
+    /// <summary>Adopts the orphaned pods that an earlier StatefulSet with the same name left behind.</summary>
+    private void AdoptOrphans(KubeObject statefulSet)
     {
-        foreach (var pod in api.Store.List(ResourceType.Pods, set.Key.Namespace).Items.Where(pod => Pods.IsForsaken(pod, set)))
-            Vanishing.Try(() => api.Verbs.Update(pod.Key, Asks, json => json.Object("metadata")["ownerReferences"] = new JsonArray(Pods.OwnerReference(set))));
+        foreach (
+            var pod in api
+                .Store.List(ResourceType.Pods, statefulSet.Key.Namespace)
+                .Items.Where(pod => Pods.IsAdoptable(pod, statefulSet))
+        )
+            ConcurrentDeletion.Ignore(() =>
+                api.Verbs.Update(pod.Key, ControllerRequest, json =>
+                    json.GetOrAddObject("metadata")["ownerReferences"] = new JsonArray(Pods.OwnerReference(statefulSet))
+                )
+            );
     }
 
-    private void Scale(KubeObject set, string revision)
+    private void Scale(KubeObject statefulSet, string revision)
     {
-        var isOrdered = set.At("spec", "podManagementPolicy")?.GetString() == "OrderedReady";
-        var replicas = Replicas(set);
-        var pods = PodsOf(set);
+        var isOrdered = statefulSet.At("spec", "podManagementPolicy")?.GetString() == "OrderedReady";
+        var replicas = Replicas(statefulSet);
+        var pods = PodsOf(statefulSet);
         for (var ordinal = 0; ordinal < replicas; ordinal++)
         {
             if (!pods.TryGetValue(ordinal, out var pod))
-                Create(set, ordinal, RevisionFor(set, ordinal, revision));
+                CreatePod(statefulSet, ordinal, RevisionFor(statefulSet, ordinal, revision));
             if (isOrdered && (pod is null || !Pods.IsReady(pod)))
                 return;
         }
 
         foreach (var (_, pod) in pods.Where(pod => pod.Key >= replicas).OrderByDescending(pod => pod.Key))
         {
-            Delete(pod);
+            DeletePod(pod);
             if (isOrdered)
                 return;
         }
     }
 
-    /// <summary>Under RollingUpdate the highest pod of an old revision goes first, and the next only when all above it are Ready. OnDelete does nothing.</summary>
-    private void Update(KubeObject set, string revision)
+    /// <summary>
+    /// With RollingUpdate, deletes the outdated pod with the highest ordinal, provided that all pods above it are
+    /// Ready. With OnDelete, does nothing.
+    /// </summary>
+    private void RollingUpdate(KubeObject statefulSet, string revision)
     {
-        if (set.At("spec", "updateStrategy", "type")?.GetString() != "RollingUpdate")
+        if (statefulSet.At("spec", "updateStrategy", "type")?.GetString() != "RollingUpdate")
             return;
-        var partition = set.At("spec", "updateStrategy", "rollingUpdate", "partition")?.GetInt32() ?? 0;
-        var replicas = Replicas(set);
-        foreach (var (_, pod) in PodsOf(set).Where(pod => pod.Key >= partition && pod.Key < replicas).OrderByDescending(pod => pod.Key))
+        var partition = statefulSet.At("spec", "updateStrategy", "rollingUpdate", "partition")?.GetInt32() ?? 0;
+        var replicas = Replicas(statefulSet);
+        foreach (
+            var (_, pod) in PodsOf(statefulSet)
+                .Where(pod => pod.Key >= partition && pod.Key < replicas)
+                .OrderByDescending(pod => pod.Key)
+        )
         {
             if (pod.Label(Pods.RevisionLabel) != revision)
-                Delete(pod);
+                DeletePod(pod);
             if (pod.Label(Pods.RevisionLabel) != revision || !Pods.IsReady(pod))
                 return;
         }
     }
 
-    private static string RevisionFor(KubeObject set, int ordinal, string revision)
+    private static string RevisionFor(KubeObject statefulSet, int ordinal, string revision)
     {
-        var isHeldBack = set.At("spec", "updateStrategy", "type")?.GetString() == "RollingUpdate"
-            && ordinal < (set.At("spec", "updateStrategy", "rollingUpdate", "partition")?.GetInt32() ?? 0);
-        return isHeldBack && set.At("status", "currentRevision")?.GetString() is { } current ? current : revision;
+        var isHeldBack =
+            statefulSet.At("spec", "updateStrategy", "type")?.GetString() == "RollingUpdate"
+            && ordinal < (statefulSet.At("spec", "updateStrategy", "rollingUpdate", "partition")?.GetInt32() ?? 0);
+        return isHeldBack && statefulSet.At("status", "currentRevision")?.GetString() is { } current
+            ? current
+            : revision;
     }
 
-    private void Create(KubeObject set, int ordinal, string revision)
+    private void CreatePod(KubeObject statefulSet, int ordinal, string revision)
     {
-        foreach (var claim in Pods.Claims(set, ordinal).Where(claim => api.Store.Find(claim.Key) is null))
-            api.Verbs.Create(claim, SimulatedUser.Controllers, Asks.Manager);
+        foreach (var pvc in Pods.CreatePvcs(statefulSet, ordinal).Where(pvc => api.Store.Find(pvc.Key) is null))
+            api.Verbs.Create(pvc, SimulatedUser.Controllers, ControllerRequest.Manager);
         try
         {
-            api.Verbs.Create(Pods.Make(set, ordinal, revision), SimulatedUser.Controllers, Asks.Manager);
+            api.Verbs.Create(
+                Pods.Create(statefulSet, ordinal, revision),
+                SimulatedUser.Controllers,
+                ControllerRequest.Manager
+            );
         }
-        catch (KubernetesApiException exists) when (exists.Reason == "AlreadyExists")
+        catch (KubernetesApiException conflict) when (conflict.Reason == "AlreadyExists")
         {
-            // A pod of that name that is not ours, as one of a set that was just deleted and made again; tried again when it has gone.
+            // A pod with this name has another owner, such as a StatefulSet that was just deleted and recreated. The
+            // creation is retried after that pod is removed.
         }
     }
 
-    private void Delete(KubeObject pod)
+    private void DeletePod(KubeObject pod)
     {
         if (!pod.IsTerminating)
-            api.Writer.Delete(pod.Key, pod.Uid, Asks);
+            api.Writer.Delete(pod.Key, pod.Uid, ControllerRequest);
     }
 
-    private void Report(KubeObject set, string revision)
+    private void ReportStatus(KubeObject statefulSet, string revision)
     {
-        var pods = PodsOf(set).Values.ToArray();
-        var current = set.At("status", "currentRevision")?.GetString() ?? revision;
+        var pods = PodsOf(statefulSet).Values.ToArray();
+        var current = statefulSet.At("status", "currentRevision")?.GetString() ?? revision;
         var ready = pods.Count(Pods.IsReady);
-        var updated = Count(pods, revision);
-        var isRolled = set.At("spec", "updateStrategy", "type")?.GetString() == "RollingUpdate" && updated == Replicas(set) && ready == updated;
-        if (isRolled)
+        var updated = CountAtRevision(pods, revision);
+        var isRolloutComplete =
+            statefulSet.At("spec", "updateStrategy", "type")?.GetString() == "RollingUpdate"
+            && updated == Replicas(statefulSet)
+            && ready == updated;
+        if (isRolloutComplete)
             current = revision;
-        Vanishing.Try(() => api.Verbs.Update(set.Key, Asks with { Subresource = "status" }, json =>
-        {
-            var status = new JsonObject { ["observedGeneration"] = set.Generation, ["replicas"] = pods.Length, ["availableReplicas"] = ready };
-            (status["currentRevision"], status["updateRevision"], status["collisionCount"]) = (current, revision, 0);
-            PutCount(status, "readyReplicas", ready);
-            PutCount(status, "currentReplicas", Count(pods, current));
-            PutCount(status, "updatedReplicas", updated);
-            json["status"] = status;
-        }));
+        ConcurrentDeletion.Ignore(() =>
+            api.Verbs.Update(statefulSet.Key, ControllerRequest with { Subresource = "status" }, json =>
+            {
+                var status = new JsonObject
+                {
+                    ["observedGeneration"] = statefulSet.Generation,
+                    ["replicas"] = pods.Length,
+                    ["availableReplicas"] = ready,
+                };
+                (status["currentRevision"], status["updateRevision"], status["collisionCount"]) = (
+                    current,
+                    revision,
+                    0
+                );
+                PutCount(status, "readyReplicas", ready);
+                PutCount(status, "currentReplicas", CountAtRevision(pods, current));
+                PutCount(status, "updatedReplicas", updated);
+                json["status"] = status;
+            })
+        );
     }
 
-    /// <summary>The server leaves counts of zero out, all but two.</summary>
+    /// <summary>
+    /// Sets a count unless it is zero. The API server omits zero counts, except replicas and availableReplicas.
+    /// </summary>
     private static void PutCount(JsonObject status, string name, int count)
     {
         if (count > 0)
             status[name] = count;
     }
 
-    private static int Count(KubeObject[] pods, string revision) => pods.Count(pod => !pod.IsTerminating && pod.Label(Pods.RevisionLabel) == revision);
+    private static int CountAtRevision(KubeObject[] pods, string revision) =>
+        pods.Count(pod => !pod.IsTerminating && pod.Label(Pods.RevisionLabel) == revision);
 
-    private static int Replicas(KubeObject set) => set.At("spec", "replicas")?.GetInt32() ?? 1;
+    private static int Replicas(KubeObject statefulSet) => statefulSet.At("spec", "replicas")?.GetInt32() ?? 1;
 
-    private ImmutableSortedDictionary<int, KubeObject> PodsOf(KubeObject set) =>
-        api.Store.List(ResourceType.Pods, set.Key.Namespace).Items
-            .Where(pod => Owners.Of(pod).Contains(set.Uid) && Pods.OrdinalOf(pod.Key.Name) is not null)
+    private ImmutableSortedDictionary<int, KubeObject> PodsOf(KubeObject statefulSet) =>
+        api
+            .Store.List(ResourceType.Pods, statefulSet.Key.Namespace)
+            .Items.Where(pod => Owners.Of(pod).Contains(statefulSet.Uid) && Pods.OrdinalOf(pod.Key.Name) is not null)
             .ToImmutableSortedDictionary(pod => Pods.OrdinalOf(pod.Key.Name)!.Value, pod => pod);
 }

@@ -1,4 +1,6 @@
 namespace GitOpsKafka.Simulation.Time;
 
-/// <summary>A part of a simulated program ran on a thread other than the loop's. See <see cref="SimulationLoop"/> for what does that.</summary>
+/// <summary>
+/// A part of a simulated program ran outside the thread of the loop. <see cref="SimulationLoop"/> lists the causes.
+/// </summary>
 public sealed class ForeignThreadException(string message) : Exception(message);

@@ -2,11 +2,14 @@ using System.Diagnostics;
 
 namespace GitOpsKafka.Simulation.Time;
 
-/// <summary>The queue of a <see cref="SimulationLoop"/>, and its guard against other threads.</summary>
-/// <param name="patience">Null refuses work on other threads; else how long to wait, once the pool has begun with it, for it to come back.</param>
-internal sealed class LoopContext(int thread, TimeSpan? patience, Random? shuffle) : SynchronizationContext
+/// <summary>The continuation queue of a <see cref="SimulationLoop"/>. It also detects work on other threads.</summary>
+/// <param name="threadPoolTimeout">
+/// How long to wait for work to return after the thread pool has started it; null rejects work on other threads.
+/// </param>
+internal sealed class LoopContext(int loopThreadId, TimeSpan? threadPoolTimeout, Random? shuffle)
+    : SynchronizationContext
 {
-    // A monitor, not a Lock: waiting for a foreign thread needs a condition.
+    // This is a monitor and not a Lock, because waiting for another thread needs a condition variable.
     private readonly object _lock = new();
     private readonly List<(SendOrPostCallback Callback, object? State)> _ready = [];
     private readonly List<(SendOrPostCallback Callback, object? State)> _foreign = [];
@@ -16,7 +19,7 @@ internal sealed class LoopContext(int thread, TimeSpan? patience, Random? shuffl
     {
         lock (_lock)
         {
-            if (Environment.CurrentManagedThreadId == thread)
+            if (Environment.CurrentManagedThreadId == loopThreadId)
             {
                 _ready.Add((d, state));
                 return;
@@ -29,23 +32,24 @@ internal sealed class LoopContext(int thread, TimeSpan? patience, Random? shuffl
 
     public override void Send(SendOrPostCallback d, object? state)
     {
-        if (Environment.CurrentManagedThreadId != thread)
+        if (Environment.CurrentManagedThreadId != loopThreadId)
             throw new ForeignThreadException(Describe(state));
         d(state);
     }
 
     public override SynchronizationContext CreateCopy() => this;
 
-    /// <returns>False when nothing is ready.</returns>
+    /// <summary>Runs one continuation.</summary>
+    /// <returns>False if no continuation is ready.</returns>
     public bool RunOne()
     {
         (SendOrPostCallback Callback, object? State) next;
         lock (_lock)
         {
-            TakeForeign();
+            EnqueueForeign();
             if (_head == _ready.Count)
                 return false;
-            next = Take();
+            next = Dequeue();
         }
 
         next.Callback(next.State);
@@ -53,57 +57,67 @@ internal sealed class LoopContext(int thread, TimeSpan? patience, Random? shuffl
     }
 
     /// <summary>
-    /// Called after each step. What the step handed to the thread pool is refused, or awaited right here, so that it comes back at the same point
-    /// in every run.
+    /// Called after each step. If the step queued work to the thread pool, this method rejects it or waits for it, so
+    /// that the work returns at the same point in every run.
     /// </summary>
-    public void Settle()
+    public void WaitForThreadPool()
     {
-        var (count, place) = PoolWatch.Take();
+        var (count, stackTrace) = ThreadPoolMonitor.ReadAndReset();
         if (count == 0)
             return;
-        if (patience is not { } grace)
-            throw new ForeignThreadException($"work was handed to the thread pool, so two runs may differ:\n{place}");
-        // The pool takes items in order: once it has come to this one, it has come to those before, however busy the machine is.
-        var hasBegun = false;
-        ThreadPool.UnsafeQueueUserWorkItem(_ => Signal(ref hasBegun), null);
-        PoolWatch.Take();
+        if (threadPoolTimeout is not { } timeout)
+            throw new ForeignThreadException(
+                $"work was queued to the thread pool, so the run is not deterministic:\n{stackTrace}"
+            );
+        // The pool starts items in order. Once it has started this marker, it has started all earlier items, however
+        // busy the machine is.
+        var hasStarted = false;
+        ThreadPool.UnsafeQueueUserWorkItem(_ => Signal(ref hasStarted), null);
+        ThreadPoolMonitor.ReadAndReset();
         lock (_lock)
         {
-            while (_foreign.Count < count && !hasBegun)
+            while (_foreign.Count < count && !hasStarted)
                 Monitor.Wait(_lock);
-            for (var start = Stopwatch.GetTimestamp(); _foreign.Count < count && grace - Stopwatch.GetElapsedTime(start) is var left && left > TimeSpan.Zero;)
-                Monitor.Wait(_lock, left);
+            for (
+                var start = Stopwatch.GetTimestamp();
+                _foreign.Count < count
+                    && timeout - Stopwatch.GetElapsedTime(start) is var remaining
+                    && remaining > TimeSpan.Zero;
+
+            )
+                Monitor.Wait(_lock, remaining);
         }
     }
 
-    /// <summary>Waits in real time for a continuation that comes from another thread.</summary>
+    /// <summary>Waits in real time for a continuation from another thread.</summary>
     public bool WaitForForeign(TimeSpan time)
     {
         lock (_lock)
             return _foreign.Count > 0 || Monitor.Wait(_lock, time);
     }
 
-    private void Signal(ref bool hasBegun)
+    private void Signal(ref bool hasStarted)
     {
         lock (_lock)
         {
-            hasBegun = true;
+            hasStarted = true;
             Monitor.Pulse(_lock);
         }
     }
 
-    private void TakeForeign()
+    private void EnqueueForeign()
     {
         if (_foreign.Count == 0)
             return;
-        if (patience is null)
+        if (threadPoolTimeout is null)
             throw new ForeignThreadException(Describe(_foreign[0].State));
-        // Several may come at once in any order; their names bring those of different code into the same order every time.
+        // Several continuations can arrive together in any order. Sorting by name gives those of different code the
+        // same order in every run.
         _ready.AddRange(_foreign.OrderBy(post => Describe(post.State), StringComparer.Ordinal));
         _foreign.Clear();
     }
 
-    private (SendOrPostCallback Callback, object? State) Take()
+    private (SendOrPostCallback Callback, object? State) Dequeue()
     {
         var index = shuffle is null ? _head : shuffle.Next(_head, _ready.Count);
         var next = _ready[index];
@@ -119,5 +133,6 @@ internal sealed class LoopContext(int thread, TimeSpan? patience, Random? shuffl
     }
 
     private static string Describe(object? state) =>
-        $"a continuation came from another thread, so two runs may differ: {(state as Delegate)?.Target?.GetType().ToString() ?? state?.GetType().ToString() ?? "unknown"}";
+        "a continuation came from another thread, so the run is not deterministic: "
+        + $"{(state as Delegate)?.Target?.GetType().ToString() ?? state?.GetType().ToString() ?? "unknown"}";
 }

@@ -1,4 +1,4 @@
 namespace GitOpsKafka.Simulation.Time;
 
-/// <summary>A simulated program took more steps or more time than it was given.</summary>
+/// <summary>A simulated program exceeded its step limit or its time limit.</summary>
 public sealed class SimulationLimitException(string message) : Exception(message);

@@ -3,46 +3,56 @@ using System.Runtime.ExceptionServices;
 namespace GitOpsKafka.Simulation.Time;
 
 /// <summary>
-/// Runs asynchronous code on the calling thread alone: one continuation after another, and when there is none, the clock jumps to the next timer.
-/// Two runs of the same program with the same seed take the same steps. Not thread-safe; nothing of it lives on after <see cref="Run(Func{Task})"/>.
+/// Runs asynchronous code on the calling thread only, one continuation at a time. When no continuation is ready, the
+/// clock jumps to the next timer. Two runs of the same program with the same seed take the same steps. Not thread-safe.
+/// Nothing keeps running after <see cref="Run(Func{Task})"/> returns.
 /// </summary>
 /// <remarks>
-/// What stays on the loop: <c>await</c> of tasks, of channels, of <see cref="PeriodicTimer"/>, of <c>SemaphoreSlim.WaitAsync()</c>, of sources with
-/// <see cref="TaskCreationOptions.RunContinuationsAsynchronously"/>. What leaves it by way of the thread pool: <c>Task.Run</c>, <c>ChannelReader.ReadAllAsync</c> (the
-/// library awaits without the context), <c>SemaphoreSlim.WaitAsync(token)</c> when it has to wait, a wait on a channel that is cancelled, <c>AsTask()</c> of a channel's
-/// ValueTask, <c>WhenAny</c> or <c>WaitAsync</c> over a source that runs continuations asynchronously, <c>CancelAsync</c>. The loop notices each and waits for
-/// it, or refuses it with the stack of the place: see <see cref="SimulationLimits.ForeignPatience"/>.
+/// Awaiting the following stays on the loop: tasks, channels, <see cref="PeriodicTimer"/>,
+/// <c>SemaphoreSlim.WaitAsync()</c>, and sources with <see cref="TaskCreationOptions.RunContinuationsAsynchronously"/>.
+/// The following leave the loop through the thread pool: <c>Task.Run</c>, <c>ChannelReader.ReadAllAsync</c> (which
+/// awaits without the context), <c>SemaphoreSlim.WaitAsync(token)</c> if it has to wait, a canceled wait on a channel,
+/// <c>AsTask()</c> on a channel's ValueTask, <c>WhenAny</c> or <c>WaitAsync</c> over a source that runs continuations
+/// asynchronously, and <c>CancelAsync</c>. The loop detects each case, and either waits for it or rejects it with a
+/// stack trace. See <see cref="SimulationLimits.ThreadPoolTimeout"/>.
 /// </remarks>
-/// <param name="limits">When to give up; by default <see cref="SimulationLimits.Default"/>.</param>
-/// <param name="shuffle">Picks which of the ready continuations goes next, to explore interleavings; null takes the oldest.</param>
+/// <param name="limits">The limits of the run. Defaults to <see cref="SimulationLimits.Default"/>.</param>
+/// <param name="shuffle">
+/// Picks the next ready continuation at random, to explore interleavings. Null picks the oldest.
+/// </param>
 public sealed class SimulationLoop(VirtualClock clock, SimulationLimits? limits = null, Random? shuffle = null)
 {
     private readonly SimulationLimits _limits = limits ?? SimulationLimits.Default;
 
-    /// <summary>Continuations and timers run so far.</summary>
+    /// <summary>The number of continuations and timers that have run so far.</summary>
     public long Steps { get; private set; }
 
-    /// <exception cref="SimulationDeadlockException">Nothing is left to do and the task has not finished.</exception>
-    /// <exception cref="SimulationLimitException">It took too many steps or too long.</exception>
-    /// <exception cref="ForeignThreadException">Under <see cref="SimulationLimits.Strict"/>: something left the loop.</exception>
+    /// <summary>Runs a program until its task completes.</summary>
+    /// <exception cref="SimulationDeadlockException">
+    /// Nothing is left to run, and the task has not completed.
+    /// </exception>
+    /// <exception cref="SimulationLimitException">The program exceeded the step limit or the time limit.</exception>
+    /// <exception cref="ForeignThreadException">
+    /// Work left the loop under <see cref="SimulationLimits.Strict"/>.
+    /// </exception>
     public void Run(Func<Task> main)
     {
-        var before = SynchronizationContext.Current;
-        var context = new LoopContext(Environment.CurrentManagedThreadId, _limits.ForeignPatience, shuffle);
-        PoolWatch.Watch(isWatched: true);
+        var previousContext = SynchronizationContext.Current;
+        var context = new LoopContext(Environment.CurrentManagedThreadId, _limits.ThreadPoolTimeout, shuffle);
+        ThreadPoolMonitor.SetEnabled(isEnabled: true);
         SynchronizationContext.SetSynchronizationContext(context);
         try
         {
             var task = main();
-            context.Settle();
+            context.WaitForThreadPool();
             while (!task.IsCompleted)
                 Step(context);
             Rethrow(task);
         }
         finally
         {
-            SynchronizationContext.SetSynchronizationContext(before);
-            PoolWatch.Watch(isWatched: false);
+            SynchronizationContext.SetSynchronizationContext(previousContext);
+            ThreadPoolMonitor.SetEnabled(isEnabled: false);
         }
     }
 
@@ -57,20 +67,27 @@ public sealed class SimulationLoop(VirtualClock clock, SimulationLimits? limits 
     private void Step(LoopContext context)
     {
         if (++Steps > _limits.MaxSteps)
-            throw new SimulationLimitException($"the simulation took more than {_limits.MaxSteps} steps; it is at {clock.Elapsed}");
+            throw new SimulationLimitException(
+                $"the simulation exceeded {_limits.MaxSteps} steps at virtual time {clock.Elapsed}"
+            );
         if (clock.Elapsed > _limits.MaxTime)
-            throw new SimulationLimitException($"the simulation ran past {_limits.MaxTime} of its own time, in {Steps} steps");
+            throw new SimulationLimitException(
+                $"the simulation exceeded {_limits.MaxTime} of virtual time after {Steps} steps"
+            );
         if (!context.RunOne() && !clock.FireNext())
-            Deadlock(context);
-        context.Settle();
+            ThrowIfDeadlocked(context);
+        context.WaitForThreadPool();
     }
 
-    private static void Deadlock(LoopContext context)
+    private static void ThrowIfDeadlocked(LoopContext context)
     {
-        // Real time, spent only on the way to an error: it lets the true cause show when a continuation is still on its way from another thread.
+        // This real-time wait happens only before an error. It reveals the true cause if a continuation from another
+        // thread is still in flight.
         if (context.WaitForForeign(TimeSpan.FromMilliseconds(200)))
             return;
-        throw new SimulationDeadlockException("nothing is left to do: no continuation is ready, no timer is set, and the program has not finished");
+        throw new SimulationDeadlockException(
+            "deadlock: no continuation is ready, no timer is set, and the program has not finished"
+        );
     }
 
     private static void Rethrow(Task task)

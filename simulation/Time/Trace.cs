@@ -1,9 +1,10 @@
 namespace GitOpsKafka.Simulation.Time;
 
 /// <summary>
-/// What happened in a simulation, one line each with the time since its beginning, in order. Keeps the newest lines. Thread-safe.
+/// An ordered log of what happened in a simulation. Each line starts with the time since the simulation began. Only the
+/// newest lines are kept. Thread-safe.
 /// </summary>
-/// <param name="capacity">Lines kept; older ones go.</param>
+/// <param name="capacity">The number of lines to keep.</param>
 public sealed class Trace(TimeProvider clock, int capacity = 200_000)
 {
     private readonly Lock _lock = new();

@@ -1,8 +1,8 @@
 namespace GitOpsKafka.Simulation.Time;
 
 /// <summary>
-/// A clock that moves only when it is told to. Timers fire in order of due time, then in the order in which they were set.
-/// Thread-safe; callbacks run on the thread that moves the clock, outside the lock.
+/// A clock that moves only when it is advanced. Timers fire in order of their due time, and then in the order in which
+/// they were set. Thread-safe. Callbacks run on the thread that advances the clock, outside the lock.
 /// </summary>
 public sealed class VirtualClock(DateTimeOffset start) : TimeProvider
 {
@@ -11,11 +11,9 @@ public sealed class VirtualClock(DateTimeOffset start) : TimeProvider
     private long _elapsed;
     private long _order;
 
-    /// <summary>Begins on 1 January 2026, so that times in traces are the same in every run.</summary>
+    /// <summary>Starts on January 1, 2026, so that the times in traces are the same in every run.</summary>
     public VirtualClock()
-        : this(new DateTimeOffset(2026, 1, 1, 0, 0, 0, TimeSpan.Zero))
-    {
-    }
+        : this(new DateTimeOffset(2026, 1, 1, 0, 0, 0, TimeSpan.Zero)) { }
 
     public TimeSpan Elapsed => TimeSpan.FromTicks(Interlocked.Read(ref _elapsed));
 
@@ -34,23 +32,21 @@ public sealed class VirtualClock(DateTimeOffset start) : TimeProvider
         return timer;
     }
 
-    /// <summary>Moves the clock on and fires what falls due on the way, each timer at its own time.</summary>
-    public void Advance(TimeSpan by)
+    /// <summary>Advances the clock, and fires each timer that becomes due at its own due time.</summary>
+    public void Advance(TimeSpan duration)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(by, TimeSpan.Zero);
-        var until = Interlocked.Read(ref _elapsed) + by.Ticks;
-        while (FireNext(until))
-        {
-        }
+        ArgumentOutOfRangeException.ThrowIfLessThan(duration, TimeSpan.Zero);
+        var until = Interlocked.Read(ref _elapsed) + duration.Ticks;
+        while (FireNext(until)) { }
 
         Interlocked.Exchange(ref _elapsed, until);
     }
 
-    /// <summary>Moves the clock to the next timer and fires it.</summary>
-    /// <returns>False when no timer is set; the clock has not moved.</returns>
+    /// <summary>Advances the clock to the next timer and fires it.</summary>
+    /// <returns>False if no timer is set, in which case the clock does not move.</returns>
     internal bool FireNext() => FireNext(long.MaxValue);
 
-    internal void Set(VirtualTimer timer, long version, TimeSpan due)
+    internal void Schedule(VirtualTimer timer, long version, TimeSpan due)
     {
         lock (_lock)
             _alarms.Enqueue(new Alarm(timer, version), (_elapsed + due.Ticks, _order++));
@@ -62,17 +58,19 @@ public sealed class VirtualClock(DateTimeOffset start) : TimeProvider
         lock (_lock)
         {
             DropStale();
-            if (!_alarms.TryPeek(out alarm, out var at) || at.Due > until)
+            if (!_alarms.TryPeek(out alarm, out var priority) || priority.Due > until)
                 return false;
             _alarms.Dequeue();
-            _elapsed = Math.Max(_elapsed, at.Due);
+            _elapsed = Math.Max(_elapsed, priority.Due);
         }
 
         alarm.Timer.Fire(alarm.Version);
         return true;
     }
 
-    /// <summary>A timer that was changed or disposed leaves its old alarm behind; it must not move the clock.</summary>
+    /// <summary>
+    /// Drops the alarms of timers that were changed or disposed, so that they do not advance the clock.
+    /// </summary>
     private void DropStale()
     {
         while (_alarms.TryPeek(out var alarm, out _) && !alarm.Timer.IsCurrent(alarm.Version))

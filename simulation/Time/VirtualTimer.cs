@@ -1,6 +1,9 @@
 namespace GitOpsKafka.Simulation.Time;
 
-/// <summary>A timer of a <see cref="VirtualClock"/>. Each change makes a new version; alarms of older versions do nothing. Thread-safe.</summary>
+/// <summary>
+/// A timer of a <see cref="VirtualClock"/>. Each change increments its version, and alarms of older versions are
+/// ignored. Thread-safe.
+/// </summary>
 internal sealed class VirtualTimer(VirtualClock clock, TimerCallback callback, object? state) : ITimer
 {
     private readonly Lock _lock = new();
@@ -18,7 +21,7 @@ internal sealed class VirtualTimer(VirtualClock clock, TimerCallback callback, o
             _period = period;
             _version++;
             if (dueTime != Timeout.InfiniteTimeSpan)
-                clock.Set(this, _version, dueTime);
+                clock.Schedule(this, _version, dueTime);
             return true;
         }
     }
@@ -47,7 +50,7 @@ internal sealed class VirtualTimer(VirtualClock clock, TimerCallback callback, o
             if (_version != version)
                 return;
             if (_period > TimeSpan.Zero)
-                clock.Set(this, version, _period);
+                clock.Schedule(this, version, _period);
         }
 
         if (_context is null)

@@ -1,27 +1,28 @@
 namespace GitOpsKafka.Simulation.Time;
 
 /// <summary>
-/// Wakes one waiter; a wake before the wait is kept, several are one. Unlike a channel it stays on the simulation's thread when the wait is
-/// cancelled (channels cancel by way of the thread pool). Thread-safe; setting it runs no code of the waiter.
+/// An auto-reset event for one waiter. A signal before the wait is remembered, and several signals coalesce. Unlike a
+/// channel, which cancels through the thread pool, it stays on the simulation's thread when the wait is canceled.
+/// Thread-safe. Setting it never runs the waiter's code synchronously.
 /// </summary>
 internal sealed class WakeSignal
 {
     private readonly Lock _lock = new();
-    private TaskCompletionSource? _waiting;
+    private TaskCompletionSource? _waiter;
     private bool _isSet;
 
     public void Set()
     {
         lock (_lock)
         {
-            _isSet = _waiting is null || !_waiting.TrySetResult();
-            _waiting = null;
+            _isSet = _waiter is null || !_waiter.TrySetResult();
+            _waiter = null;
         }
     }
 
     public async Task WaitAsync(CancellationToken cancellationToken)
     {
-        var waiting = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var waiter = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_lock)
         {
             if (_isSet)
@@ -30,10 +31,10 @@ internal sealed class WakeSignal
                 return;
             }
 
-            _waiting = waiting;
+            _waiter = waiter;
         }
 
-        using var registration = cancellationToken.Register(() => waiting.TrySetCanceled(cancellationToken));
-        await waiting.Task;
+        using var registration = cancellationToken.Register(() => waiter.TrySetCanceled(cancellationToken));
+        await waiter.Task;
     }
 }

@@ -5,119 +5,230 @@ using GitOpsKafka.TestCluster;
 namespace GitOpsKafka.Benchmarks;
 
 /// <summary>
-/// Updates of a KafkaCluster of 20 KiB through all rules, beside the objects of a busy namespace, over TLS; next to an endpoint that reads the same body and answers
-/// a constant. Under load the server has one processor, the clients the rest. First the usual write: a worker applies a commit that changes the spec. Others are measured
-/// apart: a creation is read whole, for nothing of it is known from the watch, and who changes the spec by hand waits for a plan as well.
+/// Measures admission requests over TLS for a KafkaCluster of 20 KiB in a busy namespace, with all rules. The baseline
+/// is an endpoint that reads the same body and returns a constant. Under load, the server has one CPU and the clients
+/// have the others.
 /// </summary>
+/// <remarks>
+/// The main scenario is the usual write, in which a worker applies a commit that changes the spec. Other writes are
+/// measured separately: a new object is parsed in full because the watch has not seen it, and a manual spec change also
+/// waits for a plan.
+/// </remarks>
 internal sealed class AdmissionBenchmark : Benchmark
 {
-    private const int Connections = 16;
-    private const int Largest = 20;
-    private const int TurnsOfRun = 10;
+    private const int ConnectionCount = 16;
+    private const int LargestRequestSamples = 20;
+    private const int RoundsPerRun = 10;
 
-    private const string Setting = "log.retention.hours";
-    private const long Hours = 168;
+    private const string ConfigKey = "log.retention.hours";
+    private const long RetentionHours = 168;
 
-    private const string IsAllowed = "\"allowed\":true";
+    private const string AllowedMarker = "\"allowed\":true";
 
-    /// <summary>Only told of what is allowed.</summary>
-    private const string IsForetold = "this change will restart";
+    /// <summary>The start of the restart preview, which only an allowed response contains.</summary>
+    private const string RestartPreviewMarker = "this change will restart";
 
     public override string Name => "admission";
 
-    public override string Purpose => "reviews of a large KafkaCluster over TLS, against an endpoint that does nothing";
+    public override string Purpose =>
+        "admission requests for a large KafkaCluster over TLS, compared with an empty endpoint";
 
     public override async Task RunAsync(BenchmarkOptions options, Report report, CancellationToken cancellationToken)
     {
         using var folder = new TempFolder("bench-admission");
-        using var authority = new CertificateAuthority("admission");
-        await using var platform = await StoredPlatform.StartAsync(cancellationToken);
-        await using var bare = await AdmissionServer.StartBareAsync(folder, authority, cancellationToken);
-        await using var webhook = await AdmissionServer.StartWebhookAsync(folder, authority, platform.Address, cancellationToken);
-        await ReportLoadAsync(options, report, platform, webhook, bare, cancellationToken);
-        await ReportLargestAsync(report, webhook, LargeCluster.Fill(platform.Cluster));
+        using var ca = new CertificateAuthority("admission");
+        await using var platform = await PopulatedNamespace.StartAsync(cancellationToken);
+        await using var baseline = await AdmissionServer.StartBaselineAsync(folder, ca, cancellationToken);
+        await using var webhook = await AdmissionServer.StartWebhookAsync(
+            folder,
+            ca,
+            platform.Address,
+            cancellationToken
+        );
+        await ReportLoadAsync(options, report, platform, webhook, baseline, cancellationToken);
+        await ReportLargestRequestAsync(report, webhook, LargeCluster.PadToMaxSize(platform.Cluster));
     }
 
-    private static async Task ReportLoadAsync(BenchmarkOptions options, Report report, StoredPlatform platform, AdmissionServer webhook, AdmissionServer bare, CancellationToken cancellationToken)
+    private static async Task ReportLoadAsync(
+        BenchmarkOptions options,
+        Report report,
+        PopulatedNamespace platform,
+        AdmissionServer webhook,
+        AdmissionServer baseline,
+        CancellationToken cancellationToken
+    )
     {
-        var review = Review.OfCommit(platform.ClusterFromGit, Setting, Hours);
-        report.Add("review", review.Length / 1024.0, "KiB", "old and new object of 20 KiB; a commit changes a setting");
-        await using var processors = await Processors.DivideAsync([bare.ProcessId, webhook.ProcessId], cancellationToken);
-        report.Add("processors of a server", processors.OfServer, "", $"of {Environment.ProcessorCount}, which {(processors.StayAwake ? "stay awake" : "may sleep")}");
-        using var toBare = ConnectionSet.Open(bare, review, Connections);
-        using var toWebhook = ConnectionSet.Open(webhook, review, Connections);
-        Check(toWebhook.All[0], IsAllowed);
-        await WarmUpAsync(toBare, cancellationToken);
-        await WarmUpAsync(toWebhook, cancellationToken);
-        var (bareTurns, webhookTurns) = await Alternation.MeasureAsync(options.Runs * TurnsOfRun, toBare, toWebhook, each => Turn.TakeAsync(each, cancellationToken));
-        var least = ReportServer(report, bare, bareTurns);
-        report.AddRatio("throughput, webhook to bare", ReportServer(report, webhook, webhookTurns), least);
-        Write[] others =
+        var review = ReviewBodies.ForCommit(platform.ClusterFromGit, ConfigKey, RetentionHours);
+        report.Add(
+            "review",
+            review.Length / 1024.0,
+            "KiB",
+            "old and new object of 20 KiB each; a commit changes one setting"
+        );
+        await using var cpus = await CpuPartition.CreateAsync(
+            [baseline.ProcessId, webhook.ProcessId],
+            cancellationToken
+        );
+        report.Add(
+            "CPUs per server",
+            cpus.ServerCpuCount,
+            "",
+            $"of {Environment.ProcessorCount}; CPU sleep states are "
+                + $"{(cpus.AreSleepStatesDisabled ? "disabled" : "enabled")}"
+        );
+        using var baselineConnections = ConnectionSet.Open(baseline, review, ConnectionCount);
+        using var webhookConnections = ConnectionSet.Open(webhook, review, ConnectionCount);
+        CheckResponse(webhookConnections.All[0], AllowedMarker);
+        await WarmUpAsync(baselineConnections, cancellationToken);
+        await WarmUpAsync(webhookConnections, cancellationToken);
+        var (baselineRounds, webhookRounds) = await InterleavedMeasurement.MeasureAsync(
+            options.Runs * RoundsPerRun,
+            baselineConnections,
+            webhookConnections,
+            connections => LoadRound.RunAsync(connections, cancellationToken)
+        );
+        var baselineRow = ReportServer(report, baseline, baselineRounds);
+        report.AddRatio(
+            "throughput ratio, webhook to baseline",
+            ReportServer(report, webhook, webhookRounds),
+            baselineRow
+        );
+        WriteScenario[] otherWrites =
         [
-            new("label", "by hand; the spec stays", Review.OfLabel(platform.Cluster), IsAllowed),
-            new("creation", "all of the object is read", Review.OfCreation(platform.Cluster), IsAllowed),
-            new("setting", "by hand; nodes restart for it, and the answer names them", Review.OfSetting(platform.Cluster, Setting, Hours), IsForetold),
-            // Rules for topics look at all others of the cluster.
-            new("topic", $"one of {StoredPlatform.Topics}", Review.OfSetting(platform.Topic, "retention.ms", 1_209_600_000), IsAllowed),
+            new(
+                "label",
+                "applied with kubectl; the spec is unchanged",
+                ReviewBodies.ForLabelChange(platform.Cluster),
+                AllowedMarker
+            ),
+            new("creation", "the whole object is parsed", ReviewBodies.ForCreate(platform.Cluster), AllowedMarker),
+            new(
+                "setting",
+                "applied with kubectl; the response lists the pods that will restart",
+                ReviewBodies.ForSettingChange(platform.Cluster, ConfigKey, RetentionHours),
+                RestartPreviewMarker
+            ),
+            // The topic rules check all other topics of the same cluster.
+            new(
+                "topic",
+                $"one of {PopulatedNamespace.TopicCount}",
+                ReviewBodies.ForSettingChange(platform.Topic, "retention.ms", 1_209_600_000),
+                AllowedMarker
+            ),
         ];
-        foreach (var write in others)
-            await ReportWriteAsync(report, webhook, bare, write, cancellationToken);
+        foreach (var write in otherWrites)
+            await ReportWriteAsync(report, webhook, baseline, write, cancellationToken);
     }
 
-    /// <summary>Other writes, at saturation.</summary>
-    private static async Task ReportWriteAsync(Report report, AdmissionServer webhook, AdmissionServer bare, Write write, CancellationToken cancellationToken)
+    /// <summary>Measures the throughput of one additional kind of write at saturation.</summary>
+    private static async Task ReportWriteAsync(
+        Report report,
+        AdmissionServer webhook,
+        AdmissionServer baseline,
+        WriteScenario write,
+        CancellationToken cancellationToken
+    )
     {
-        using var toWebhook = ConnectionSet.Open(webhook, write.Body, Connections);
-        using var toBare = ConnectionSet.Open(bare, write.Body, Connections);
-        Check(toWebhook.All[0], write.Expected);
-        await WarmUpAsync(toWebhook, cancellationToken);
-        var (bareTurns, webhookTurns) = await Alternation.MeasureAsync(TurnsOfRun, toBare, toWebhook, each => Throughput.MeasureAsync(each, Turn.SaturatedTime, cancellationToken));
-        var (turn, least) = (Throughput.Median(webhookTurns), Throughput.Median(bareTurns));
-        var row = report.Add($"{write.Name}: reviews at saturation", turn.PerSecond, "1/s", write.Note);
-        report.Add($"{write.Name}: processor for a review", turn.ProcessorMs, "ms", "of the server alone");
-        report.AddRatio($"{write.Name}: throughput, webhook to bare", row, report.Add($"{write.Name}: bare", least.PerSecond, "1/s", "the same body"));
+        using var webhookConnections = ConnectionSet.Open(webhook, write.Body, ConnectionCount);
+        using var baselineConnections = ConnectionSet.Open(baseline, write.Body, ConnectionCount);
+        CheckResponse(webhookConnections.All[0], write.Expected);
+        await WarmUpAsync(webhookConnections, cancellationToken);
+        var (baselineRounds, webhookRounds) = await InterleavedMeasurement.MeasureAsync(
+            RoundsPerRun,
+            baselineConnections,
+            webhookConnections,
+            connections => Throughput.MeasureAsync(connections, LoadRound.SaturatedDuration, cancellationToken)
+        );
+        var (webhookMedian, baselineMedian) = (Throughput.Median(webhookRounds), Throughput.Median(baselineRounds));
+        var row = report.Add($"{write.Name}: requests at saturation", webhookMedian.PerSecond, "1/s", write.Note);
+        report.Add($"{write.Name}: CPU time per request", webhookMedian.CpuMs, "ms", "server only");
+        report.AddRatio(
+            $"{write.Name}: throughput ratio, webhook to baseline",
+            row,
+            report.Add($"{write.Name}: baseline", baselineMedian.PerSecond, "1/s", "same request body")
+        );
     }
 
-    /// <summary>Until the runtime has compiled well what runs often. Saturation alone would not do: it leaves the compiler no time on the server's one processor.</summary>
+    /// <summary>
+    /// Sends load until the JIT compiler has optimized the hot paths. Saturation alone is not enough, because it leaves
+    /// the compiler no time on the server's only CPU.
+    /// </summary>
     private static async Task WarmUpAsync(ConnectionSet connections, CancellationToken cancellationToken)
     {
-        for (var turn = 0; turn < TurnsOfRun; turn++)
-            await Turn.TakeAsync(connections, cancellationToken);
+        for (var round = 0; round < RoundsPerRun; round++)
+            await LoadRound.RunAsync(connections, cancellationToken);
     }
 
-    /// <summary>One after the other, with all processors: an API server sends such a review once in a while.</summary>
-    private static async Task ReportLargestAsync(Report report, AdmissionServer webhook, KubeObject cluster)
+    /// <summary>
+    /// Measures the largest possible request. An API server rarely sends one, so the requests are sequential and the
+    /// server may use all CPUs.
+    /// </summary>
+    private static async Task ReportLargestRequestAsync(Report report, AdmissionServer webhook, KubeObject cluster)
     {
-        var review = Review.OfSetting(cluster, Setting, Hours);
+        var review = ReviewBodies.ForSettingChange(cluster, ConfigKey, RetentionHours);
         using var connection = webhook.Connect(review);
-        Check(connection, IsAllowed);
-        var samples = await Samples.TakeAsync(Largest, () => { connection.Ask(); });
-        report.Add("largest review: answer, median", samples.MedianMs, "ms", $"{review.Length / (double)(1 << 20):0.0} MiB, the most that API servers send");
-        report.Add("largest review: answer, longest", samples.P99Ms, "ms", $"of {Largest}");
+        CheckResponse(connection, AllowedMarker);
+        var samples = await Samples.MeasureAsync(LargestRequestSamples, () =>
+        {
+            connection.Send();
+        });
+        report.Add(
+            "largest request: median latency",
+            samples.MedianMs,
+            "ms",
+            $"{review.Length / (double)(1 << 20):0.0} MiB, the maximum that an API server sends"
+        );
+        report.Add("largest request: maximum latency", samples.P99Ms, "ms", $"of {LargestRequestSamples} requests");
     }
 
-    /// <summary>A review that is answered otherwise would measure something else.</summary>
-    private static void Check(ReviewConnection connection, string expected)
+    /// <summary>
+    /// Throws if the response lacks the expected text, because the benchmark would then measure a different code path.
+    /// </summary>
+    private static void CheckResponse(ReviewConnection connection, string expected)
     {
-        var answer = Encoding.UTF8.GetString(connection.Ask().Span);
-        if (!answer.Contains(expected, StringComparison.Ordinal))
-            throw new InvalidOperationException(answer);
+        var response = Encoding.UTF8.GetString(connection.Send().Span);
+        if (!response.Contains(expected, StringComparison.Ordinal))
+            throw new InvalidOperationException(response);
     }
 
-    /// <returns>The row of the throughput.</returns>
-    private static Row ReportServer(Report report, AdmissionServer server, List<Turn> turns)
+    /// <summary>Adds the throughput, latency and memory of one server to the report.</summary>
+    /// <returns>The throughput row.</returns>
+    private static Row ReportServer(Report report, AdmissionServer server, List<LoadRound> rounds)
     {
-        var median = Throughput.Median(turns.ConvertAll(turn => turn.Saturated));
-        var row = report.Add($"{server.Name}: reviews at saturation", median.PerSecond, "1/s", $"{Connections} connections, median of {turns.Count}");
-        report.Add($"{server.Name}: processor for a review", median.ProcessorMs, "ms", "of the server alone");
-        var paced = Samples.Of(turns.SelectMany(turn => turn.Answers.Times));
-        report.Add($"{server.Name}: answer at half of that, median", paced.MedianMs, "ms", $"{paced.Times.Length} reviews");
-        report.Add($"{server.Name}: answer at half of that, 99 %", paced.P99Ms, "ms", "of all; API servers count up to 5 ms in their first bucket");
-        report.Add($"{server.Name}: stolen by the host meanwhile", turns.Sum(turn => turn.Stolen.TotalMilliseconds), "ms", $"in {turns.Count} turns of a second; answers wait for that too");
+        var median = Throughput.Median(rounds.ConvertAll(round => round.Saturated));
+        var row = report.Add(
+            $"{server.Name}: requests at saturation",
+            median.PerSecond,
+            "1/s",
+            $"{ConnectionCount} connections, median of {rounds.Count} rounds"
+        );
+        report.Add($"{server.Name}: CPU time per request", median.CpuMs, "ms", "server only");
+        var latencies = Samples.FromTimes(rounds.SelectMany(round => round.Latencies.Times));
+        report.Add(
+            $"{server.Name}: median latency at half load",
+            latencies.MedianMs,
+            "ms",
+            $"{latencies.Times.Length} requests"
+        );
+        report.Add(
+            $"{server.Name}: p99 latency at half load",
+            latencies.P99Ms,
+            "ms",
+            "over all rounds; the API server's first histogram bucket ends at 5 ms"
+        );
+        report.Add(
+            $"{server.Name}: steal time at half load",
+            rounds.Sum(round => round.Steal.TotalMilliseconds),
+            "ms",
+            $"in {rounds.Count} rounds of 1 s; the latencies include it"
+        );
         report.Add($"{server.Name}: resident memory", server.ResidentMiB, "MiB", "after the load");
         return row;
     }
 
-    /// <param name="Expected">What every answer holds: also that the webhook still hears of Kubernetes.</param>
-    private sealed record Write(string Name, string Note, byte[] Body, string Expected);
+    /// <summary>One kind of write to measure.</summary>
+    /// <param name="Expected">
+    /// Text that every response must contain. It also shows that the webhook's watches are still working.
+    /// </param>
+    private sealed record WriteScenario(string Name, string Note, byte[] Body, string Expected);
 }

@@ -1,15 +1,15 @@
 namespace GitOpsKafka.Benchmarks;
 
-/// <summary>One thing that is measured.</summary>
+/// <summary>A benchmark that <c>bench.sh</c> can run by name.</summary>
 internal abstract class Benchmark
 {
     public abstract string Name { get; }
 
-    /// <summary>One line for people.</summary>
+    /// <summary>A one-line description for the list of benchmarks.</summary>
     public abstract string Purpose { get; }
 
-    /// <summary>What this machine lacks for it; null when it can run.</summary>
-    public virtual string? WhyNot(BenchmarkOptions options) => null;
+    /// <summary>Returns what this machine lacks to run the benchmark, or null if the benchmark can run.</summary>
+    public virtual string? GetSkipReason(BenchmarkOptions options) => null;
 
     public abstract Task RunAsync(BenchmarkOptions options, Report report, CancellationToken cancellationToken);
 }

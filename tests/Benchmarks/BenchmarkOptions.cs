@@ -1,14 +1,22 @@
 namespace GitOpsKafka.Benchmarks;
 
-/// <summary>How large and how often. Immutable.</summary>
-/// <param name="Count">KafkaTopics, 1 or more. Default 1,000.</param>
-/// <param name="Runs">Repetitions of what takes seconds, 1 or more; the median counts. Default 3.</param>
-/// <param name="IsModern">Custom resources on the modern server instead of the old one.</param>
+/// <summary>The size and the number of repetitions of a benchmark. Immutable.</summary>
+/// <param name="Count">The number of KafkaTopics, at least 1. The default is 1,000.</param>
+/// <param name="Runs">
+/// How often to repeat a measurement that takes seconds, at least 1. The report shows the median. The default is 3.
+/// </param>
+/// <param name="IsModern">Whether the modern API server serves the custom resources instead of the old one.</param>
 internal sealed record BenchmarkOptions(int Count, int Runs, bool IsModern)
 {
-    public const string Usage = "--count N, --runs N, --modern";
+    public const string Usage = "--count N, --runs N, --only STAGE, --modern";
 
-    /// <returns>Null when an argument is not known.</returns>
+    /// <summary>The only stage to run, for a benchmark that has stages. Null runs all of them.</summary>
+    public string? Stage { get; init; }
+
+    public bool Includes(string stage) => Stage is null || Stage == stage;
+
+    /// <summary>Parses the command-line arguments.</summary>
+    /// <returns>The options, or null if an argument is unknown or invalid.</returns>
     public static BenchmarkOptions? Parse(IReadOnlyList<string> args)
     {
         var options = new BenchmarkOptions(1_000, 3, IsModern: false);
@@ -16,9 +24,10 @@ internal sealed record BenchmarkOptions(int Count, int Runs, bool IsModern)
         {
             BenchmarkOptions? next = args[i] switch
             {
+                "--only" => ++i < args.Count ? options with { Stage = args[i] } : null,
                 "--modern" => options with { IsModern = true },
-                "--count" => Number(args, ++i) is { } count ? options with { Count = count } : null,
-                "--runs" => Number(args, ++i) is { } runs ? options with { Runs = runs } : null,
+                "--count" => ParsePositive(args, ++i) is { } count ? options with { Count = count } : null,
+                "--runs" => ParsePositive(args, ++i) is { } runs ? options with { Runs = runs } : null,
                 _ => null,
             };
             if (next is null)
@@ -29,6 +38,6 @@ internal sealed record BenchmarkOptions(int Count, int Runs, bool IsModern)
         return options;
     }
 
-    private static int? Number(IReadOnlyList<string> args, int index) =>
+    private static int? ParsePositive(IReadOnlyList<string> args, int index) =>
         index < args.Count && int.TryParse(args[index], out var number) && number > 0 ? number : null;
 }

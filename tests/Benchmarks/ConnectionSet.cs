@@ -1,6 +1,6 @@
 namespace GitOpsKafka.Benchmarks;
 
-/// <summary>Connections to one server, closed together.</summary>
+/// <summary>A set of connections to one server that are opened and closed together.</summary>
 internal sealed class ConnectionSet : IDisposable
 {
     private readonly List<ReviewConnection> _all = [];

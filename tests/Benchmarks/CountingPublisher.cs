@@ -3,7 +3,7 @@ using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Benchmarks;
 
-/// <summary>Counts what a pass publishes and keeps nothing.</summary>
+/// <summary>Counts the published events and discards them.</summary>
 internal sealed class CountingPublisher : IEventPublisher
 {
     public int Count { get; private set; }

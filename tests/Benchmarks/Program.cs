@@ -1,28 +1,45 @@
+using GitOpsKafka.Benchmarks.Commits;
+
 namespace GitOpsKafka.Benchmarks;
 
-/// <summary>Runs one benchmark by its name.</summary>
+/// <summary>Runs the benchmark that the first argument names.</summary>
 internal static class Program
 {
-    private static readonly Benchmark[] All = [new NoOpBenchmark(), new PlanBenchmark(), new ApplyBenchmark(), new BalanceBenchmark(), new RollBenchmark(), new AdmissionBenchmark()];
+    private static readonly Benchmark[] All =
+    [
+        new NoOpBenchmark(),
+        new PlanBenchmark(),
+        new ApplyBenchmark(),
+        new CommitBenchmark(),
+        new BalanceBenchmark(),
+        new RollingRestartBenchmark(),
+        new AdmissionBenchmark(),
+    ];
 
     internal static async Task<int> Main(string[] args)
     {
-        if (args is [BareEndpoint.Switch, var certificate, var key, var port])
+        if (args is [BaselineEndpoint.Switch, var certificate, var key, var port])
         {
-            await BareEndpoint.RunAsync(certificate, key, int.Parse(port));
+            await BaselineEndpoint.RunAsync(certificate, key, int.Parse(port));
             return 0;
         }
 
         if (args is ["--list"])
         {
             foreach (var known in All)
-                Console.WriteLine($"  {known.Name,-9} {known.Purpose}");
+                Console.WriteLine($"  {known.Name, -9} {known.Purpose}");
             return 0;
         }
 
-        if (All.FirstOrDefault(benchmark => benchmark.Name == args.FirstOrDefault()) is not { } benchmark || BenchmarkOptions.Parse(args[1..]) is not { } options)
+        if (
+            All.FirstOrDefault(benchmark => benchmark.Name == args.FirstOrDefault()) is not { } benchmark
+            || BenchmarkOptions.Parse(args[1..]) is not { } options
+        )
         {
-            Console.Error.WriteLine($"usage: bench.sh NAME [{BenchmarkOptions.Usage}]; names: {string.Join(", ", All.Select(known => known.Name))}");
+            Console.Error.WriteLine(
+                $"usage: bench.sh NAME [{BenchmarkOptions.Usage}]; names: "
+                    + $"{string.Join(", ", All.Select(known => known.Name))}"
+            );
             return 2;
         }
 
@@ -31,22 +48,22 @@ internal static class Program
 
     private static async Task<int> RunAsync(Benchmark benchmark, BenchmarkOptions options)
     {
-        if (benchmark.WhyNot(options) is { } lacking)
+        if (benchmark.GetSkipReason(options) is { } skipReason)
         {
-            Console.Error.WriteLine($"{benchmark.Name} cannot run here: {lacking}");
+            Console.Error.WriteLine($"{benchmark.Name} cannot run here: {skipReason}");
             return 3;
         }
 
         using var stop = new CancellationTokenSource();
-        Console.CancelKeyPress += (_, pressed) =>
+        Console.CancelKeyPress += (_, keyPress) =>
         {
-            pressed.Cancel = true;
+            keyPress.Cancel = true;
             stop.Cancel();
         };
         var report = new Report(benchmark.Name, options);
         await benchmark.RunAsync(options, report, stop.Token);
         report.Print();
-        Console.WriteLine($"\nwritten to {report.Write()}");
+        Console.WriteLine($"\nWrote the report to {report.Write()}");
         return 0;
     }
 }

@@ -2,57 +2,89 @@ using System.Diagnostics;
 
 namespace GitOpsKafka.Benchmarks;
 
-/// <summary>Reviews over all of some connections at once, each with a thread of its own.</summary>
+/// <summary>Sends admission requests over several connections concurrently, with one thread per connection.</summary>
 internal static class ReviewLoad
 {
-    /// <summary>Each connection asks as soon as it was answered.</summary>
-    /// <returns>How many were answered.</returns>
-    public static async Task<int> SaturateAsync(IReadOnlyList<ReviewConnection> connections, TimeSpan time, CancellationToken cancellationToken)
+    /// <summary>Sends the next request on each connection as soon as the previous response arrives.</summary>
+    /// <returns>The number of responses.</returns>
+    public static async Task<int> SaturateAsync(
+        IReadOnlyList<ReviewConnection> connections,
+        TimeSpan duration,
+        CancellationToken cancellationToken
+    )
     {
         var started = Stopwatch.GetTimestamp();
-        return (await OnEachAsync(connections, (connection, _) =>
-        {
-            var count = 0;
-            for (; Stopwatch.GetElapsedTime(started) < time; count++)
+        return (await RunOnEachAsync(connections, (connection, _) =>
             {
-                cancellationToken.ThrowIfCancellationRequested();
-                connection.Ask();
-            }
+                var count = 0;
+                for (; Stopwatch.GetElapsedTime(started) < duration; count++)
+                {
+                    cancellationToken.ThrowIfCancellationRequested();
+                    connection.Send();
+                }
 
-            return count;
-        })).Sum();
+                return count;
+            })).Sum();
     }
 
-    /// <summary>As many in a second as are asked for, however long the answers take.</summary>
-    public static async Task<Samples> PaceAsync(IReadOnlyList<ReviewConnection> connections, double rate, TimeSpan time, CancellationToken cancellationToken)
+    /// <summary>Sends requests at a fixed rate per second, regardless of how long the responses take.</summary>
+    public static async Task<Samples> SendAtRateAsync(
+        IReadOnlyList<ReviewConnection> connections,
+        double rate,
+        TimeSpan duration,
+        CancellationToken cancellationToken
+    )
     {
         var interval = TimeSpan.FromSeconds(connections.Count / rate);
-        var times = await OnEachAsync(connections, (connection, number) => Pace(connection, interval * number / connections.Count, interval, time, cancellationToken));
-        return Samples.Of(times.SelectMany(each => each));
+        var latencies = await RunOnEachAsync(connections, (connection, number) =>
+            SendAtInterval(connection, interval * number / connections.Count, interval, duration, cancellationToken)
+        );
+        return Samples.FromTimes(latencies.SelectMany(connectionLatencies => connectionLatencies));
     }
 
+    /// <summary>Sends requests on one connection at a fixed interval.</summary>
     /// <returns>
-    /// From when each was due to its answer, for a client whose timer is exact. To wait for the answer before counts, for others would have waited as well; to have
-    /// overslept does not, for no server causes that.
+    /// For each request, the time from when it was due to its response, as a client with an exact timer would see it.
+    /// Waiting for the previous response counts, because other clients would have waited too. Waking up late does not
+    /// count, because the server does not cause it.
     /// </returns>
-    private static List<TimeSpan> Pace(ReviewConnection connection, TimeSpan first, TimeSpan interval, TimeSpan time, CancellationToken cancellationToken)
+    private static List<TimeSpan> SendAtInterval(
+        ReviewConnection connection,
+        TimeSpan firstDue,
+        TimeSpan interval,
+        TimeSpan duration,
+        CancellationToken cancellationToken
+    )
     {
-        var (started, answered, times) = (Stopwatch.GetTimestamp(), TimeSpan.Zero, new List<TimeSpan>());
-        for (var due = first; due < time; due += interval)
+        var (started, completed, latencies) = (Stopwatch.GetTimestamp(), TimeSpan.Zero, new List<TimeSpan>());
+        for (var due = firstDue; due < duration; due += interval)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var early = due - Stopwatch.GetElapsedTime(started);
-            if (early > TimeSpan.Zero)
-                Thread.Sleep(early);
-            var asked = Stopwatch.GetTimestamp();
-            connection.Ask();
-            answered = (answered > due ? answered : due) + Stopwatch.GetElapsedTime(asked);
-            times.Add(answered - due);
+            var delay = due - Stopwatch.GetElapsedTime(started);
+            if (delay > TimeSpan.Zero)
+                Thread.Sleep(delay);
+            var sent = Stopwatch.GetTimestamp();
+            connection.Send();
+            completed = (completed > due ? completed : due) + Stopwatch.GetElapsedTime(sent);
+            latencies.Add(completed - due);
         }
 
-        return times;
+        return latencies;
     }
 
-    private static Task<T[]> OnEachAsync<T>(IReadOnlyList<ReviewConnection> connections, Func<ReviewConnection, int, T> run) => Task.WhenAll(connections.Select((connection, number) =>
-        Task.Factory.StartNew(() => run(connection, number), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
+    private static Task<T[]> RunOnEachAsync<T>(
+        IReadOnlyList<ReviewConnection> connections,
+        Func<ReviewConnection, int, T> run
+    ) =>
+        Task.WhenAll(
+            connections.Select(
+                (connection, number) =>
+                    Task.Factory.StartNew(
+                        () => run(connection, number),
+                        CancellationToken.None,
+                        TaskCreationOptions.LongRunning,
+                        TaskScheduler.Default
+                    )
+            )
+        );
 }

@@ -2,45 +2,50 @@ using System.Diagnostics;
 
 namespace GitOpsKafka.Benchmarks;
 
-/// <summary>Times of one thing done again and again, shortest first; never empty. Immutable.</summary>
-/// <param name="AllocatedBytes">By the whole process, for one time on average.</param>
-/// <param name="ProcessorMs">Used by the whole process, for one time on average. Unlike the times, not inflated when others use the machine.</param>
-internal sealed record Samples(TimeSpan[] Times, double AllocatedBytes, double ProcessorMs)
+/// <summary>The durations of a repeated operation in ascending order. Never empty. Immutable.</summary>
+/// <param name="AllocatedBytes">The mean number of bytes that the whole process allocated per run.</param>
+/// <param name="CpuMs">
+/// The mean CPU time of the whole process per run. Unlike the durations, it does not grow when the machine is busy.
+/// </param>
+internal sealed record Samples(TimeSpan[] Times, double AllocatedBytes, double CpuMs)
 {
     public double MedianMs => Percentile(0.50);
 
     public double P99Ms => Percentile(0.99);
 
-    /// <summary>Times that were taken elsewhere, in any order; memory and processor count as 0.</summary>
-    public static Samples Of(IEnumerable<TimeSpan> times) => new([.. times.Order()], 0, 0);
+    /// <summary>
+    /// Wraps durations that were measured elsewhere, in any order. The allocated bytes and the CPU time are 0.
+    /// </summary>
+    public static Samples FromTimes(IEnumerable<TimeSpan> times) => new([.. times.Order()], 0, 0);
 
-    /// <summary>Each time begins when the one before has ended.</summary>
-    public static async Task<Samples> TakeAsync(int count, Func<Task> once)
+    /// <summary>Runs the operation <paramref name="count"/> times in sequence and measures each run.</summary>
+    public static async Task<Samples> MeasureAsync(int count, Func<Task> action)
     {
         var times = new TimeSpan[count];
-        // What was made before is not collected on the clock; what the measured thing makes, is.
+        // Collect earlier garbage now, so that the measurement includes only the collections that the operation causes.
         GC.Collect();
-        var allocated = GC.GetTotalAllocatedBytes(precise: true);
-        var used = Environment.CpuUsage.TotalTime;
+        var allocatedBefore = GC.GetTotalAllocatedBytes(precise: true);
+        var cpuTimeBefore = Environment.CpuUsage.TotalTime;
         for (var i = 0; i < count; i++)
         {
             var started = Stopwatch.GetTimestamp();
-            await once();
+            await action();
             times[i] = Stopwatch.GetElapsedTime(started);
         }
 
-        var bytes = (GC.GetTotalAllocatedBytes(precise: true) - allocated) / (double)count;
-        var processor = (Environment.CpuUsage.TotalTime - used).TotalMilliseconds / count;
+        var bytes = (GC.GetTotalAllocatedBytes(precise: true) - allocatedBefore) / (double)count;
+        var cpuMs = (Environment.CpuUsage.TotalTime - cpuTimeBefore).TotalMilliseconds / count;
         Array.Sort(times);
-        return new Samples(times, bytes, processor);
+        return new Samples(times, bytes, cpuMs);
     }
 
-    public static Task<Samples> TakeAsync(int count, Action once) => TakeAsync(count, () =>
-    {
-        once();
-        return Task.CompletedTask;
-    });
+    public static Task<Samples> MeasureAsync(int count, Action action) => MeasureAsync(count, () =>
+        {
+            action();
+            return Task.CompletedTask;
+        });
 
-    /// <summary>The nearest rank.</summary>
-    private double Percentile(double share) => Times[Math.Max(0, (int)Math.Ceiling(share * Times.Length) - 1)].TotalMilliseconds;
+    /// <summary>Returns a percentile in milliseconds, using the nearest-rank method.</summary>
+    private double Percentile(double quantile) =>
+        Times[Math.Max(0, (int)Math.Ceiling(quantile * Times.Length) - 1)].TotalMilliseconds;
 }

@@ -1,15 +1,23 @@
 namespace GitOpsKafka.Benchmarks;
 
-/// <summary>What a server does at saturation. Immutable.</summary>
-/// <param name="ProcessorMs">For one review, of the server alone.</param>
-internal sealed record Throughput(double PerSecond, double ProcessorMs)
+/// <summary>The throughput of a server at saturation. Immutable.</summary>
+/// <param name="CpuMs">The server's CPU time per request.</param>
+internal sealed record Throughput(double PerSecond, double CpuMs)
 {
-    public static async Task<Throughput> MeasureAsync(ConnectionSet connections, TimeSpan time, CancellationToken cancellationToken)
+    public static async Task<Throughput> MeasureAsync(
+        ConnectionSet connections,
+        TimeSpan duration,
+        CancellationToken cancellationToken
+    )
     {
-        var used = connections.Server.ProcessorTime;
-        var count = await ReviewLoad.SaturateAsync(connections.All, time, cancellationToken);
-        return new Throughput(count / time.TotalSeconds, (connections.Server.ProcessorTime - used).TotalMilliseconds / count);
+        var cpuTimeBefore = connections.Server.CpuTime;
+        var count = await ReviewLoad.SaturateAsync(connections.All, duration, cancellationToken);
+        return new Throughput(
+            count / duration.TotalSeconds,
+            (connections.Server.CpuTime - cpuTimeBefore).TotalMilliseconds / count
+        );
     }
 
-    public static Throughput Median(IReadOnlyList<Throughput> turns) => turns.OrderBy(turn => turn.PerSecond).ElementAt(turns.Count / 2);
+    public static Throughput Median(IReadOnlyList<Throughput> rounds) =>
+        rounds.OrderBy(round => round.PerSecond).ElementAt(rounds.Count / 2);
 }

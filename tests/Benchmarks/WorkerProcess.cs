@@ -2,7 +2,7 @@ using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Benchmarks;
 
-/// <summary>The worker as built, in a process of its own.</summary>
+/// <summary>Runs the built worker in its own process.</summary>
 internal sealed class WorkerProcess : IAsyncDisposable
 {
     private readonly TempFolder _folder = new("bench-worker");
@@ -16,25 +16,40 @@ internal sealed class WorkerProcess : IAsyncDisposable
             "worker",
             "dotnet",
             [
-                Checkout.Program("worker"), "--kubeconfig", kubeconfig, "--bootstrap-servers", bootstrapServers, "--spool-directory", _folder.Folder("spool"),
-                "--Kafka:Bootstrap:KafkaCluster/streaming/orders", bootstrapServers, "--urls", $"http://{_port.Address}",
-                // Two lines for each topic are part of the work; writing them is not what is measured.
-                "--Logging:LogLevel:Default", "Warning",
+                Checkout.GetProgramPath("worker"),
+                "--kubeconfig",
+                kubeconfig,
+                "--bootstrap-servers",
+                bootstrapServers,
+                "--spool-directory",
+                _folder.CreateFolder("spool"),
+                "--Kafka:Bootstrap:KafkaCluster/streaming/orders",
+                bootstrapServers,
+                "--urls",
+                $"http://{_port.Address}",
+                // The worker logs two lines per topic, but the benchmark should not measure writing them.
+                "--Logging:LogLevel:Default",
+                "Warning",
             ],
-            _folder.File("worker.log"));
+            _folder.File("worker.log")
+        );
     }
 
     public string Folder => _folder.Path;
 
-    public static async Task<WorkerProcess> StartAsync(string kubeconfig, string bootstrapServers, CancellationToken cancellationToken)
+    public static async Task<WorkerProcess> StartAsync(
+        string kubeconfig,
+        string bootstrapServers,
+        CancellationToken cancellationToken
+    )
     {
         var worker = new WorkerProcess(kubeconfig, bootstrapServers);
-        await worker._process.UntilAsync(worker.IsReadyAsync, TimeSpan.FromSeconds(60), cancellationToken);
+        await worker._process.WaitUntilAsync(worker.IsReadyAsync, TimeSpan.FromSeconds(60), cancellationToken);
         return worker;
     }
 
-    /// <summary>Since its start.</summary>
-    public TimeSpan ProcessorTime
+    /// <summary>The CPU time that the process has used since it started.</summary>
+    public TimeSpan CpuTime
     {
         get
         {
@@ -43,9 +58,10 @@ internal sealed class WorkerProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>Requests to the API server since its start, as its metrics say.</summary>
-    public async Task<double> RequestsAsync(CancellationToken cancellationToken) =>
-        (await _http.GetStringAsync(new Uri($"http://{_port.Address}/metrics"), cancellationToken)).Split('\n')
+    /// <summary>Returns the number of API server requests since the worker started, according to its metrics.</summary>
+    public async Task<double> CountApiRequestsAsync(CancellationToken cancellationToken) =>
+        (await _http.GetStringAsync(new Uri($"http://{_port.Address}/metrics"), cancellationToken))
+            .Split('\n')
             .Where(line => line.StartsWith("gitopskafka_kubernetes_requests", StringComparison.Ordinal))
             .Sum(line => double.Parse(line.Split(' ')[1]));
 
@@ -61,8 +77,8 @@ internal sealed class WorkerProcess : IAsyncDisposable
     {
         try
         {
-            using var answer = await _http.GetAsync(new Uri($"http://{_port.Address}/readyz"), cancellationToken);
-            return answer.IsSuccessStatusCode;
+            using var response = await _http.GetAsync(new Uri($"http://{_port.Address}/readyz"), cancellationToken);
+            return response.IsSuccessStatusCode;
         }
         catch (HttpRequestException)
         {

@@ -5,90 +5,153 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 
-/// <summary>A commit that changes settings of running brokers.</summary>
+/// <summary>Tests commits that change the configuration of running brokers.</summary>
 [Collection(RealPlatformCollection.Name)]
 public sealed class ConfigurationTests(RealPlatform platform, ITestOutputHelper output)
 {
     private static readonly CancellationToken None = CancellationToken.None;
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(4);
 
-    /// <summary>What the tests of this class have set so far, in any order: to take a setting of the other away would be a change of its own.</summary>
-    private static readonly List<string> Settings = [];
+    /// <summary>
+    /// The settings that the tests of this class have applied so far, in any order. Each test keeps the other's
+    /// setting, because removing it would be an additional change.
+    /// </summary>
+    private static readonly List<string> AppliedSettings = [];
 
     [SkippableFact]
-    public async Task Setting_that_brokers_take_on_while_they_run_restarts_no_pod()
+    public async Task Dynamic_setting_is_applied_without_a_restart()
     {
-        var before = await ReadyAsync();
-        var restarts = await RestartsAsync(before.Keys);
+        var before = await WaitForReadyPodsAsync();
+        var restarts = await GetRestartCountsAsync(before.Keys);
         var commit = await PreviewAsync("message.max.bytes: 2000000");
-        var begun = Stopwatch.GetTimestamp();
+        var started = Stopwatch.GetTimestamp();
 
         await commit.PushAsync();
 
-        await Eventually.TrueAsync(async () => await BrokersWithAsync("message.max.bytes=2000000") == 3, "three brokers with the setting", Patience);
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"three brokers tell the new setting {Stopwatch.GetElapsedTime(begun).TotalSeconds:0.0} s after the push"));
-        await platform.UntilConditionAsync("kafkacluster/orders", "True");
-        Assert.Equal(before, await platform.Nodes.UidsAsync());
-        Assert.Equal(restarts, await RestartsAsync(before.Keys));
-        await commit.AssertCameTrueAsync(output);
+        await Eventually.TrueAsync(
+            async () => await CountBrokersWithAsync("message.max.bytes=2000000") == 3,
+            "all three brokers to report the setting",
+            WaitTimeout
+        );
+        output.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"All three brokers reported the new setting "
+                    + $"{Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s after the push"
+            )
+        );
+        await platform.WaitForConditionAsync("kafkacluster/orders", "True");
+        Assert.Equal(before, await platform.Pods.GetUidsAsync());
+        Assert.Equal(restarts, await GetRestartCountsAsync(before.Keys));
+        await commit.AssertPreviewWasAccurateAsync(output);
     }
 
     [SkippableFact]
-    public async Task Setting_that_needs_a_restart_restarts_each_broker_once_and_loses_no_record()
+    public async Task Static_setting_restarts_each_broker_once_and_loses_no_records()
     {
-        var before = await ReadyAsync();
-        var records = await Records.ProduceAsync(platform, "restarted.v1");
+        var before = await WaitForReadyPodsAsync();
+        var records = await TrackedRecords.ProduceAsync(platform, "restarted.v1");
         var commit = await PreviewAsync("queued.max.requests: 600");
-        var generation = await GenerationAsync();
-        var watch = new RollWatch(platform, before, generation);
+        var generation = await GetGenerationAsync();
+        var monitor = new RollingRestartMonitor(platform, before, generation);
         using var stop = new CancellationTokenSource();
-        var watching = watch.RunAsync(stop.Token);
-        var begun = Stopwatch.GetTimestamp();
+        var monitoring = monitor.RunAsync(stop.Token);
+        var started = Stopwatch.GetTimestamp();
 
         await records.ProduceWhileAsync(async () =>
         {
             await commit.PushAsync();
-            await Eventually.TrueAsync(async () => await GenerationAsync() > generation, "the commit to be stored");
-            (await platform.Cluster.Kubectl.RunAsync(None, "wait", "kafkacluster/orders", "--namespace", "streaming", "--for=condition=Ready", "--timeout=600s")).MustSucceed();
+            await Eventually.TrueAsync(
+                async () => await GetGenerationAsync() > generation,
+                "the commit to be applied to the KafkaCluster"
+            );
+            (
+                await platform.Cluster.Kubectl.RunAsync(
+                    None,
+                    "wait",
+                    "kafkacluster/orders",
+                    "--namespace",
+                    "streaming",
+                    "--for=condition=Ready",
+                    "--timeout=600s"
+                )
+            ).EnsureSuccess();
         });
 
-        var after = await platform.Nodes.UidsAsync();
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"kubectl wait returned {Stopwatch.GetElapsedTime(begun).TotalSeconds:0.0} s after the push"));
-        output.WriteLine(string.Join('\n', watch.Told));
-        Assert.DoesNotContain(after, pod => RollWatch.IsBroker(pod.Key) && pod.Value == before[pod.Key]);
-        await platform.Nodes.UntilReadyAsync(6, begun);
+        var after = await platform.Pods.GetUidsAsync();
+        output.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"kubectl wait returned {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s after the push"
+            )
+        );
+        output.WriteLine(string.Join('\n', monitor.StatusMessages));
+        Assert.DoesNotContain(after, pod => RollingRestartMonitor.IsBroker(pod.Key) && pod.Value == before[pod.Key]);
+        await platform.Pods.WaitForReadyAsync(6, started);
         await stop.CancelAsync();
-        await watching;
-        Assert.Empty(watch.TooEarly);
-        Assert.All(watch.Uids, pod => Assert.InRange(pod.Value.Count, RollWatch.IsBroker(pod.Key) ? 2 : 1, 2));
-        output.WriteLine($"kstatus never said Current too early in {watch.Looks} looks; pods made anew: {string.Join(", ", watch.Uids.Where(pod => pod.Value.Count > 1).Select(pod => pod.Key).Order(StringComparer.Ordinal))}");
-        await records.AssertAllAreThereAsync();
-        await commit.AssertCameTrueAsync(output);
+        await monitoring;
+        Assert.Empty(monitor.NotRestartedWhenReady);
+        Assert.All(monitor.Uids, pod =>
+            Assert.InRange(pod.Value.Count, RollingRestartMonitor.IsBroker(pod.Key) ? 2 : 1, 2)
+        );
+        output.WriteLine(
+            $"kstatus never reported Current too early in {monitor.PollCount} polls; recreated pods: "
+                + $"{string.Join(", ", monitor.Uids.Where(pod => pod.Value.Count > 1).Select(pod => pod.Key).Order(StringComparer.Ordinal))}"
+        );
+        await records.AssertAllPresentAsync();
+        await commit.AssertPreviewWasAccurateAsync(output);
     }
 
     private Task<PreviewedCommit> PreviewAsync(string setting)
     {
-        Settings.Add(setting);
-        return PreviewedCommit.MakeAsync(platform, "KafkaCluster/streaming/orders", "orders.yaml", OrdersManifests.ClusterWith(string.Join(", ", Settings)));
+        AppliedSettings.Add(setting);
+        return PreviewedCommit.PlanAsync(
+            platform,
+            "KafkaCluster/streaming/orders",
+            "orders.yaml",
+            OrdersManifests.ClusterWith(string.Join(", ", AppliedSettings))
+        );
     }
 
-    /// <summary>The uids of six pods that are ready.</summary>
-    private async Task<IReadOnlyDictionary<string, string>> ReadyAsync()
+    /// <summary>Waits until the cluster and its six pods are ready, and returns the pod UIDs by name.</summary>
+    private async Task<IReadOnlyDictionary<string, string>> WaitForReadyPodsAsync()
     {
-        Skip.If(platform.WhySkipped is not null, platform.WhySkipped);
-        await platform.OrdersAsync();
-        await platform.Nodes.UntilReadyAsync(6, Stopwatch.GetTimestamp());
-        await platform.UntilConditionAsync("kafkacluster/orders", "True");
-        return await platform.Nodes.UidsAsync();
+        Skip.If(platform.SkipReason is not null, platform.SkipReason);
+        await platform.EnsureOrdersClusterAsync();
+        await platform.Pods.WaitForReadyAsync(6, Stopwatch.GetTimestamp());
+        await platform.WaitForConditionAsync("kafkacluster/orders", "True");
+        return await platform.Pods.GetUidsAsync();
     }
 
-    private async Task<IReadOnlyList<int>> RestartsAsync(IEnumerable<string> pods) => await Task.WhenAll(pods.Order(StringComparer.Ordinal).Select(platform.Nodes.RestartsAsync));
+    private async Task<IReadOnlyList<int>> GetRestartCountsAsync(IEnumerable<string> pods) =>
+        await Task.WhenAll(pods.Order(StringComparer.Ordinal).Select(platform.Pods.GetRestartCountAsync));
 
-    private async Task<long> GenerationAsync() => (await RollWatch.OrdersAsync(platform)).GetProperty("metadata").GetProperty("generation").GetInt64();
+    private async Task<long> GetGenerationAsync() =>
+        (await RollingRestartMonitor.GetOrdersClusterAsync(platform))
+            .GetProperty("metadata")
+            .GetProperty("generation")
+            .GetInt64();
 
-    private async Task<int> BrokersWithAsync(string setting)
+    private async Task<int> CountBrokersWithAsync(string setting)
     {
-        var told = await platform.Nodes.ToolAsync("orders-brokers-0", null, "kafka-configs.sh", ["--bootstrap-server", "orders-bootstrap.streaming.svc:9092", "--entity-type", "brokers", "--describe", "--all"]);
-        return told.Split("All configs for broker ").Skip(1).Count(broker => broker.Split('\n').Any(line => line.TrimStart().StartsWith($"{setting} ", StringComparison.Ordinal)));
+        var description = await platform.Pods.RunKafkaToolAsync(
+            "orders-brokers-0",
+            null,
+            "kafka-configs.sh",
+            [
+                "--bootstrap-server",
+                "orders-bootstrap.streaming.svc:9092",
+                "--entity-type",
+                "brokers",
+                "--describe",
+                "--all",
+            ]
+        );
+        return description
+            .Split("All configs for broker ")
+            .Skip(1)
+            .Count(broker =>
+                broker.Split('\n').Any(line => line.TrimStart().StartsWith($"{setting} ", StringComparison.Ordinal))
+            );
     }
 }

@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 
-/// <summary><c>gitopskafka demo --cluster</c>, as a person runs it who looks at the product for the first time.</summary>
+/// <summary>Tests <c>gitopskafka demo --cluster</c> as a first-time user runs it.</summary>
 [Collection(RealPlatformCollection.Name)]
 public sealed class DemoTests(RealPlatform platform, ITestOutputHelper output)
 {
@@ -14,24 +14,40 @@ public sealed class DemoTests(RealPlatform platform, ITestOutputHelper output)
 
     [SkippableFact]
     [Trait("Category", "Soak")]
-    public async Task Demo_plays_on_a_real_cluster_and_leaves_nothing_behind()
+    public async Task Demo_runs_on_a_real_cluster_and_cleans_up()
     {
-        Skip.If(platform.WhySkipped is not null, platform.WhySkipped);
-        Skip.If(Parts.WithNodes.WhyNoKafkaVersion("4.2.1") is not null, Parts.WithNodes.WhyNoKafkaVersion("4.2.1"));
-        await platform.Cluster.AddKafkaAsync(Parts.WithNodes.Kafka("4.2.1"), None);
-        var volumes = await VolumesAsync();
+        Skip.If(platform.SkipReason is not null, platform.SkipReason);
+        Skip.If(
+            TestDependencies.WithNodes.KafkaVersionSkipReason("4.2.1") is not null,
+            TestDependencies.WithNodes.KafkaVersionSkipReason("4.2.1")
+        );
+        await platform.Cluster.LoadKafkaImageAsync(TestDependencies.WithNodes.Kafka("4.2.1"), None);
+        var volumes = await ListVolumesAsync();
 
-        await platform.WithoutProductAsync(async () =>
+        await platform.RunWithoutProductAsync(async () =>
         {
-            var commandLine = platform.Cluster.Inside(["dotnet", Checkout.Program("cli"), "demo", "--cluster", "--kubeconfig", platform.Cluster.KubeconfigPath, "--namespace", Namespace]);
-            var run = await ToolRun.StartAsync(commandLine[0], commandLine.Skip(1), None);
+            var commandLine = platform.Cluster.WithClusterDns([
+                "dotnet",
+                Checkout.GetProgramPath("cli"),
+                "demo",
+                "--cluster",
+                "--kubeconfig",
+                platform.Cluster.KubeconfigPath,
+                "--namespace",
+                Namespace,
+            ]);
+            var run = await ToolRun.RunAsync(commandLine[0], commandLine.Skip(1), None);
             output.WriteLine(run.Output);
-            run.MustSucceed();
+            run.EnsureSuccess();
         });
 
-        Assert.Equal("", await platform.Cluster.Kubectl.GetAsync(None, "get", "namespace", Namespace, "--ignore-not-found"));
-        await Eventually.TrueAsync(async () => await VolumesAsync() == volumes, "the volumes of the demo to go");
+        Assert.Equal(
+            "",
+            await platform.Cluster.Kubectl.GetAsync(None, "get", "namespace", Namespace, "--ignore-not-found")
+        );
+        await Eventually.TrueAsync(async () => await ListVolumesAsync() == volumes, "the demo's volumes to be deleted");
     }
 
-    private Task<string> VolumesAsync() => platform.Cluster.Kubectl.GetAsync(None, "get", "persistentvolumes", "--output", "name");
+    private Task<string> ListVolumesAsync() =>
+        platform.Cluster.Kubectl.GetAsync(None, "get", "persistentvolumes", "--output", "name");
 }

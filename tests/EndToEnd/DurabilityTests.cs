@@ -5,93 +5,128 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 
-/// <summary>Records that were acknowledged by all in-sync replicas survive whatever happens to the nodes.</summary>
+/// <summary>Tests that records that all in-sync replicas acknowledged survive pod and node failures.</summary>
 [Collection(RealPlatformCollection.Name)]
 public sealed class DurabilityTests(RealPlatform platform, ITestOutputHelper output)
 {
     private static readonly CancellationToken None = CancellationToken.None;
 
     [SkippableFact]
-    public Task Records_survive_a_pod_that_is_deleted() => OnOrdersAsync("deleted.v1", async () =>
-    {
-        var before = await platform.Nodes.UidsAsync();
-
-        await KubectlAsync("delete", "pod", "orders-brokers-0", "--namespace", "streaming", "--wait=false");
-
-        await Eventually.TrueAsync(async () => (await platform.Nodes.UidsAsync()).TryGetValue("orders-brokers-0", out var uid) && uid != before["orders-brokers-0"], "a new pod");
-    });
-
-    [SkippableFact]
-    public Task Records_survive_a_process_that_is_killed() => OnOrdersAsync("killed.v1", async () =>
-    {
-        var before = await platform.Nodes.RestartsAsync("orders-brokers-1");
-
-        await platform.Cluster.KillAsync("orders-brokers-1", None);
-
-        await Eventually.TrueAsync(async () => await platform.Nodes.RestartsAsync("orders-brokers-1") > before, "the container to start again");
-    }, needsOwnNodes: true);
-
-    [SkippableFact]
-    public Task Records_survive_the_deletion_of_all_pods_at_once() => OnOrdersAsync("all-deleted.v1", async () =>
-    {
-        var before = await platform.Nodes.UidsAsync();
-
-        await KubectlAsync("delete", "pods", "--all", "--namespace", "streaming", "--wait=false");
-
-        await Eventually.TrueAsync(async () => !(await platform.Nodes.UidsAsync()).Values.Intersect(before.Values).Any(), "all pods to be new", TimeSpan.FromMinutes(4));
-    });
-
-    [SkippableFact]
-    public Task Records_survive_a_drained_node() => OnOrdersAsync("drained.v1", async () =>
-    {
-        var node = await platform.Nodes.NodeOfAsync("orders-brokers-2");
-
-        await KubectlAsync("drain", node, "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=120s");
-
-        await KubectlAsync("uncordon", node);
-    });
-
-    [SkippableFact]
-    public Task Records_survive_the_loss_of_a_node() => OnRecordsAsync("lost.v1", async records =>
-    {
-        var node = int.Parse((await platform.Nodes.NodeOfAsync("orders-brokers-0"))["node".Length..], CultureInfo.InvariantCulture);
-        try
+    public Task Records_survive_a_deleted_pod() => AssertRecordsSurviveAsync("deleted.v1", async () =>
         {
-            await records.ProduceWhileAsync(async () =>
+            var before = await platform.Pods.GetUidsAsync();
+
+            await KubectlAsync("delete", "pod", "orders-brokers-0", "--namespace", "streaming", "--wait=false");
+
+            await Eventually.TrueAsync(
+                async () =>
+                    (await platform.Pods.GetUidsAsync()).TryGetValue("orders-brokers-0", out var uid)
+                    && uid != before["orders-brokers-0"],
+                "the pod to be recreated"
+            );
+        });
+
+    [SkippableFact]
+    public Task Records_survive_a_killed_broker_process() =>
+        AssertRecordsSurviveAsync(
+            "killed.v1",
+            async () =>
             {
-                await platform.Cluster.LoseAsync(node, None);
-                await platform.UntilConditionAsync("kafkacluster/orders", "Unknown");
-                await platform.UntilConditionAsync("kafkacluster/orders", "False", type: "PartitionsHealthy");
-            });
-            await records.ProduceAsync(1000);
-            await records.AssertAllAreThereAsync();
-        }
-        finally
+                var before = await platform.Pods.GetRestartCountAsync("orders-brokers-1");
+
+                await platform.Cluster.KillPodAsync("orders-brokers-1", None);
+
+                await Eventually.TrueAsync(
+                    async () => await platform.Pods.GetRestartCountAsync("orders-brokers-1") > before,
+                    "the container to restart"
+                );
+            },
+            needsOwnNodes: true
+        );
+
+    [SkippableFact]
+    public Task Records_survive_the_deletion_of_all_pods() => AssertRecordsSurviveAsync("all-deleted.v1", async () =>
         {
-            await platform.Cluster.ReturnAsync(node, None);
-        }
+            var before = await platform.Pods.GetUidsAsync();
 
-        await platform.UntilConditionAsync("kafkacluster/orders", "True", type: "PartitionsHealthy");
-    }, needsOwnNodes: true);
+            await KubectlAsync("delete", "pods", "--all", "--namespace", "streaming", "--wait=false");
 
-    private Task OnOrdersAsync(string topic, Func<Task> harm, bool needsOwnNodes = false) => OnRecordsAsync(topic, _ => harm(), needsOwnNodes);
+            await Eventually.TrueAsync(
+                async () => !(await platform.Pods.GetUidsAsync()).Values.Intersect(before.Values).Any(),
+                "all pods to be recreated",
+                TimeSpan.FromMinutes(4)
+            );
+        });
 
-    private async Task OnRecordsAsync(string topic, Func<Records, Task> harm, bool needsOwnNodes)
+    [SkippableFact]
+    public Task Records_survive_a_drained_node() => AssertRecordsSurviveAsync("drained.v1", async () =>
+        {
+            var node = await platform.Pods.GetNodeNameAsync("orders-brokers-2");
+
+            await KubectlAsync("drain", node, "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=120s");
+
+            await KubectlAsync("uncordon", node);
+        });
+
+    [SkippableFact]
+    public Task Records_survive_the_loss_of_a_node() =>
+        RunDisruptionAsync(
+            "lost.v1",
+            async records =>
+            {
+                var node = int.Parse(
+                    (await platform.Pods.GetNodeNameAsync("orders-brokers-0"))["node".Length..],
+                    CultureInfo.InvariantCulture
+                );
+                try
+                {
+                    await records.ProduceWhileAsync(async () =>
+                    {
+                        await platform.Cluster.PowerOffNodeAsync(node, None);
+                        await platform.WaitForConditionAsync("kafkacluster/orders", "Unknown");
+                        await platform.WaitForConditionAsync("kafkacluster/orders", "False", type: "PartitionsHealthy");
+                    });
+                    await records.ProduceAsync(1000);
+                    await records.AssertAllPresentAsync();
+                }
+                finally
+                {
+                    await platform.Cluster.PowerOnNodeAsync(node, None);
+                }
+
+                await platform.WaitForConditionAsync("kafkacluster/orders", "True", type: "PartitionsHealthy");
+            },
+            needsOwnNodes: true
+        );
+
+    private Task AssertRecordsSurviveAsync(string topic, Func<Task> disrupt, bool needsOwnNodes = false) =>
+        RunDisruptionAsync(topic, _ => disrupt(), needsOwnNodes);
+
+    private async Task RunDisruptionAsync(string topic, Func<TrackedRecords, Task> disrupt, bool needsOwnNodes)
     {
-        Skip.If(platform.WhySkipped is not null, platform.WhySkipped);
-        Skip.If(needsOwnNodes && !platform.Cluster.IsOwn, "needs nodes that can be harmed");
-        await platform.OrdersAsync();
-        await platform.Nodes.UntilReadyAsync(6, Stopwatch.GetTimestamp());
-        var records = await Records.ProduceAsync(platform, topic);
+        Skip.If(platform.SkipReason is not null, platform.SkipReason);
+        Skip.If(
+            needsOwnNodes && !platform.Cluster.IsLocal,
+            "This test disrupts nodes, so it runs only on the harness's own cluster."
+        );
+        await platform.EnsureOrdersClusterAsync();
+        await platform.Pods.WaitForReadyAsync(6, Stopwatch.GetTimestamp());
+        var records = await TrackedRecords.ProduceAsync(platform, topic);
 
-        var begun = Stopwatch.GetTimestamp();
-        await harm(records);
-        var back = await platform.Nodes.UntilReadyAsync(6, begun);
-        await platform.UntilConditionAsync("kafkacluster/orders", "True");
+        var started = Stopwatch.GetTimestamp();
+        await disrupt(records);
+        var recoveryTime = await platform.Pods.WaitForReadyAsync(6, started);
+        await platform.WaitForConditionAsync("kafkacluster/orders", "True");
 
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"all nodes were ready again after {back.TotalSeconds:0.0} s"));
-        await records.AssertAllAreThereAsync();
+        output.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"All pods were ready again after {recoveryTime.TotalSeconds:0.0} s"
+            )
+        );
+        await records.AssertAllPresentAsync();
     }
 
-    private async Task KubectlAsync(params string[] arguments) => (await platform.Cluster.Kubectl.RunAsync(None, arguments)).MustSucceed();
+    private async Task KubectlAsync(params string[] arguments) =>
+        (await platform.Cluster.Kubectl.RunAsync(None, arguments)).EnsureSuccess();
 }

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.Integration.Certificates;
 using k8s;
@@ -10,151 +9,229 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 
-/// <summary>Clients on every kind of listener, from inside and from outside.</summary>
+/// <summary>Tests internal and external clients on every type of listener.</summary>
 [Collection(RealPlatformCollection.Name)]
-public sealed class ListenerTests(Bakery bakery, ITestOutputHelper output) : IClassFixture<Bakery>
+public sealed class ListenerTests(BakeryCluster bakery, ITestOutputHelper output) : IClassFixture<BakeryCluster>
 {
-    private const int Count = 10_000;
+    private const int RecordCount = 10_000;
 
     [SkippableFact]
-    public async Task Clients_outside_write_and_read_through_every_listener()
+    public async Task External_clients_produce_and_consume_through_every_listener()
     {
-        Skip.If(bakery.Platform.WhySkipped is not null, bakery.Platform.WhySkipped);
-        var status = await bakery.StatusAsync();
-        output.WriteLine(string.Join('\n', status.GetProperty("listeners").EnumerateArray().Select(listener => listener.GetRawText())));
-        var zones = (await bakery.Platform.Kubernetes.CoreV1.ListNodeAsync()).Items.ToDictionary(node => node.Name(), node => node.GetLabel("topology.kubernetes.io/zone"), StringComparer.Ordinal);
-        Assert.All(status.GetProperty("nodes").EnumerateArray(), node => Assert.Equal(zones[node.GetProperty("node").GetString()!], node.GetProperty("rack").GetString()));
-        Assert.Equal(3, status.GetProperty("nodes").EnumerateArray().Select(node => node.GetProperty("rack").GetString()).Distinct().Count());
+        Skip.If(bakery.Platform.SkipReason is not null, bakery.Platform.SkipReason);
+        var status = await bakery.GetStatusAsync();
+        output.WriteLine(
+            string.Join(
+                '\n',
+                status.GetProperty("listeners").EnumerateArray().Select(listener => listener.GetRawText())
+            )
+        );
+        var zones = (await bakery.Platform.Kubernetes.CoreV1.ListNodeAsync()).Items.ToDictionary(
+            node => node.Name(),
+            node => node.GetLabel("topology.kubernetes.io/zone"),
+            StringComparer.Ordinal
+        );
+        Assert.All(status.GetProperty("nodes").EnumerateArray(), node =>
+            Assert.Equal(zones[node.GetProperty("node").GetString()!], node.GetProperty("rack").GetString())
+        );
+        Assert.Equal(
+            3,
+            status
+                .GetProperty("nodes")
+                .EnumerateArray()
+                .Select(node => node.GetProperty("rack").GetString())
+                .Distinct()
+                .Count()
+        );
 
-        await Parallel.ForEachAsync(await bakery.ClientsAsync(), async (each, _) =>
+        await Parallel.ForEachAsync(await bakery.GetExternalClientConfigsAsync(), async (entry, _) =>
         {
-            var (listener, client) = each;
+            var (listener, client) = entry;
             await bakery.CreateTopicAsync($"bread-{listener}");
-            await Traffic.ThroughAsync(client, $"bread-{listener}", Count);
-            output.WriteLine($"{listener}: {Count} records written with acks=all and read back");
+            await Traffic.AssertRoundTripAsync(client, $"bread-{listener}", RecordCount);
+            output.WriteLine($"{listener}: {RecordCount} records written with acks=all and read back");
         });
     }
 
     /// <summary>
-    /// Over SCRAM that is the Java client: Debian 12's kcat is of a librdkafka before 2.6.1, whose nonce Kafka 4 refuses
-    /// (https://github.com/confluentinc/librdkafka/pull/4895).
+    /// The second client is kcat, except for SCRAM, which uses the Java client. The kcat of Debian 12 has a librdkafka
+    /// older than 2.6.1, whose nonce Kafka 4 rejects (https://github.com/confluentinc/librdkafka/pull/4895).
     /// </summary>
     [SkippableFact]
-    public async Task Second_client_writes_and_reads_through_every_listener()
+    public async Task Second_client_produces_and_consumes_through_every_listener()
     {
-        Skip.If(bakery.Platform.WhySkipped is not null, bakery.Platform.WhySkipped);
-        await Parallel.ForEachAsync(await bakery.ClientsAsync(), async (each, _) =>
+        Skip.If(bakery.Platform.SkipReason is not null, bakery.Platform.SkipReason);
+        await Parallel.ForEachAsync(await bakery.GetExternalClientConfigsAsync(), async (entry, _) =>
         {
-            var (listener, client) = each;
+            var (listener, client) = entry;
             var topic = $"cake-{listener}";
             await bakery.CreateTopicAsync(topic);
-            await (listener == "scram" ? new JavaClient(client, topic).ThroughAsync(Count) : new Kcat(client, topic).ThroughAsync(Count));
-            output.WriteLine($"{(listener == "scram" ? "Java client" : "kcat")}, {listener}: {Count} records written with acks=all and read back");
+            await (
+                listener == "scram"
+                    ? new JavaClient(client, topic).AssertRoundTripAsync(RecordCount)
+                    : new Kcat(client, topic).AssertRoundTripAsync(RecordCount)
+            );
+            output.WriteLine(
+                $"{(listener == "scram" ? "Java client" : "kcat")}, {listener}: "
+                    + $"{RecordCount} records written with acks=all and read back"
+            );
         });
     }
 
-    /// <summary>Its hosts are found by name: the client outside asks the cluster's DNS, as those in pods do.</summary>
+    /// <summary>
+    /// An ingress routes by host name, so the external client uses the cluster's DNS, as the clients in pods do.
+    /// </summary>
     [SkippableFact]
-    public async Task Clients_write_and_read_through_an_ingress()
+    public async Task Clients_produce_and_consume_through_an_ingress()
     {
-        Skip.If(bakery.Platform.WhySkipped is not null, bakery.Platform.WhySkipped);
-        Skip.IfNot(bakery.Platform.Cluster.IsOwn, "nothing is known of this cluster's ingress controller; the nodes of the tests have one");
-        var client = await bakery.TlsClientAsync("routed");
+        Skip.If(bakery.Platform.SkipReason is not null, bakery.Platform.SkipReason);
+        Skip.IfNot(
+            bakery.Platform.Cluster.IsLocal,
+            "This test needs the ingress controller of the harness's own nodes."
+        );
+        var client = await bakery.GetTlsConfigAsync("routed");
         await bakery.CreateTopicAsync("tarts");
         await bakery.CreateTopicAsync("pies");
 
-        await Task.WhenAll(new Kcat(client, "tarts", bakery.Platform.Cluster).ThroughAsync(Count), new JavaClient(client, "pies", bakery.Nodes).ThroughAsync(Count));
+        await Task.WhenAll(
+            new Kcat(client, "tarts", bakery.Platform.Cluster).AssertRoundTripAsync(RecordCount),
+            new JavaClient(client, "pies", bakery.Pods).AssertRoundTripAsync(RecordCount)
+        );
 
-        output.WriteLine($"{client.BootstrapServers}: {Count} records each from outside and from a pod written with acks=all and read back");
+        output.WriteLine(
+            $"{client.BootstrapServers}: an external client and a pod each wrote {RecordCount} records with "
+                + "acks=all and read them back"
+        );
     }
 
     [SkippableFact]
-    public async Task Clients_in_a_pod_write_and_read_over_plain_TLS_mTLS_and_SCRAM()
+    public async Task Clients_in_a_pod_produce_and_consume_over_plaintext_TLS_mTLS_and_SCRAM()
     {
-        Skip.If(bakery.Platform.WhySkipped is not null, bakery.Platform.WhySkipped);
+        Skip.If(bakery.Platform.SkipReason is not null, bakery.Platform.SkipReason);
         (string Name, int Port, ClientConfig Client)[] clients =
         [
             ("plain", 9092, new ClientConfig { SecurityProtocol = SecurityProtocol.Plaintext }),
-            ("tls", 9100, await bakery.TlsClientAsync("sealed")),
-            ("mtls", 9093, await bakery.KnownClientAsync("known", "baker")),
-            ("scram", 9101, await bakery.UserAsync("scram", Bakery.User, Bakery.Password)),
+            ("tls", 9100, await bakery.GetTlsConfigAsync("sealed")),
+            ("mtls", 9093, await bakery.GetMtlsConfigAsync("known", "baker")),
+            ("scram", 9101, await bakery.GetScramConfigAsync("scram", BakeryCluster.User, BakeryCluster.Password)),
         ];
-        await Parallel.ForEachAsync(clients, async (each, _) =>
+        await Parallel.ForEachAsync(clients, async (entry, _) =>
         {
-            var (name, port, client) = each;
-            client.BootstrapServers = string.Create(CultureInfo.InvariantCulture, $"{Bakery.InnerHost}:{port}");
+            var (name, port, client) = entry;
+            client.BootstrapServers = string.Create(
+                CultureInfo.InvariantCulture,
+                $"{BakeryCluster.InternalHost}:{port}"
+            );
             await bakery.CreateTopicAsync($"rolls-{name}");
-            await new JavaClient(client, $"rolls-{name}", bakery.Nodes).ThroughAsync(Count);
-            output.WriteLine($"Java client in a pod, {name}: {Count} records written with acks=all and read back");
-            if (!bakery.Platform.Cluster.IsOwn)
+            await new JavaClient(client, $"rolls-{name}", bakery.Pods).AssertRoundTripAsync(RecordCount);
+            output.WriteLine(
+                $"Java client in a pod, {name}: {RecordCount} records written with acks=all and read back"
+            );
+            if (!bakery.Platform.Cluster.IsLocal)
                 return;
             await bakery.CreateTopicAsync($"buns-{name}");
-            await Traffic.ThroughAsync(bakery.Platform.Cluster, "bakery-brokers-0", client, $"buns-{name}", Count);
-            output.WriteLine($"Confluent.Kafka in a pod, {name}: {Count} records written with acks=all and read back");
+            await Traffic.AssertRoundTripAsync(
+                bakery.Platform.Cluster,
+                "bakery-brokers-0",
+                client,
+                $"buns-{name}",
+                RecordCount
+            );
+            output.WriteLine(
+                $"Confluent.Kafka in a pod, {name}: {RecordCount} records written with acks=all and read back"
+            );
         });
     }
 
     [SkippableFact]
-    public async Task Clients_that_nobody_knows_are_refused()
+    public async Task Clients_without_valid_credentials_are_rejected()
     {
-        Skip.If(bakery.Platform.WhySkipped is not null, bakery.Platform.WhySkipped);
-        var (anonymous, impostor) = (await bakery.TlsClientAsync("known"), await bakery.UserAsync("scram", Bakery.User, "wrong"));
+        Skip.If(bakery.Platform.SkipReason is not null, bakery.Platform.SkipReason);
+        var (anonymous, impostor) = (
+            await bakery.GetTlsConfigAsync("known"),
+            await bakery.GetScramConfigAsync("scram", BakeryCluster.User, "wrong")
+        );
 
-        // Each tries for ten seconds.
-        var refusals = await Task.WhenAll(Task.Run(() => Traffic.Refusal(anonymous)), Task.Run(() => Traffic.Refusal(impostor)));
+        // Each client retries for ten seconds, so run them concurrently.
+        var errors = await Task.WhenAll(
+            Task.Run(() => Traffic.GetConnectionErrors(anonymous)),
+            Task.Run(() => Traffic.GetConnectionErrors(impostor))
+        );
 
-        Assert.NotEqual("", refusals[0]);
-        Assert.Contains("uthentication failed", refusals[1], StringComparison.Ordinal);
+        Assert.NotEqual("", errors[0]);
+        Assert.Contains("uthentication failed", errors[1], StringComparison.Ordinal);
     }
 
     [SkippableFact]
-    public async Task Certificate_of_another_authority_is_renewed_under_running_clients()
+    public async Task User_provided_certificate_is_renewed_without_restarts_or_client_errors()
     {
-        Skip.If(bakery.Platform.WhySkipped is not null, bakery.Platform.WhySkipped);
+        Skip.If(bakery.Platform.SkipReason is not null, bakery.Platform.SkipReason);
         await bakery.CreateTopicAsync("scones");
-        var before = await bakery.Nodes.UidsAsync("bakery");
-        // It shows who it is, though nobody asks.
-        var (guest, identity) = (await bakery.GuestAsync(), await bakery.IssueAsync("baker"));
-        var clients = new TlsClients(guest.BootstrapServers, "scones");
+        var before = await bakery.Pods.GetUidsAsync("bakery");
+        // The client presents a certificate, although this listener does not request one.
+        var (config, identity) = (
+            await bakery.GetPublicListenerConfigAsync(),
+            await bakery.IssueClientCertificateAsync("baker")
+        );
+        var clients = new TlsClients(config.BootstrapServers, "scones");
         using var stop = new CancellationTokenSource();
-        var steady = clients.SendUntilAsync("steady", identity, guest.SslCaPem, stop.Token);
+        var steady = clients.SendUntilAsync("steady", identity, config.SslCaPem, stop.Token);
 
-        var renewal = bakery.RenewAsync();
+        var renewal = bakery.RenewPublicCertificateAsync();
         while (!renewal.IsCompleted)
-            await clients.SendOnceAsync("anew", identity, guest.SslCaPem);
+            await clients.SendOnceAsync("new connection", identity, config.SslCaPem);
 
         await stop.CancelAsync();
         await steady;
-        var took = await renewal;
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"a certificate that was brought replaced in {took.TotalSeconds:0.0} s, {clients.Sent} records and {clients.Connected} connections"));
+        var duration = await renewal;
+        output.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"The user-provided certificate was replaced in {duration.TotalSeconds:0.0} s, with "
+                    + $"{clients.Sent} records and {clients.Connected} connections"
+            )
+        );
         Assert.True(clients.Errors.IsEmpty, string.Join('\n', clients.Errors));
-        Assert.Equal(before, await bakery.Nodes.UidsAsync("bakery"));
+        Assert.Equal(before, await bakery.Pods.GetUidsAsync("bakery"));
     }
 
     [SkippableFact]
-    public async Task Certificates_and_authorities_are_replaced_under_running_clients()
+    public async Task CAs_and_certificates_are_rotated_without_restarts_or_client_errors()
     {
-        Skip.If(bakery.Platform.WhySkipped is not null, bakery.Platform.WhySkipped);
+        Skip.If(bakery.Platform.SkipReason is not null, bakery.Platform.SkipReason);
         await bakery.CreateTopicAsync("pretzels");
-        var before = await bakery.Nodes.UidsAsync("bakery");
-        var clients = new TlsClients((await bakery.TlsClientAsync("known")).BootstrapServers, "pretzels");
-        var (oldClient, oldTrust) = (await bakery.IssueAsync("baker"), await bakery.TrustAsync());
+        var before = await bakery.Pods.GetUidsAsync("bakery");
+        var clients = new TlsClients((await bakery.GetTlsConfigAsync("known")).BootstrapServers, "pretzels");
+        var (oldCertificate, oldCaBundle) = (
+            await bakery.IssueClientCertificateAsync("baker"),
+            await bakery.GetCaBundleAsync()
+        );
         using var stop = new CancellationTokenSource();
-        var steady = clients.SendUntilAsync("steady", oldClient, oldTrust, stop.Token);
+        var steady = clients.SendUntilAsync("steady", oldCertificate, oldCaBundle, stop.Token);
 
-        var rotation = bakery.RotateAsync();
-        while (!rotation.IsCompleted)
+        var caRotation = bakery.RotateCasAsync();
+        while (!caRotation.IsCompleted)
         {
-            await clients.SendOnceAsync("old certificate, old trust", oldClient, oldTrust);
-            await clients.SendOnceAsync("new certificate, new trust", await bakery.IssueAsync("baker"), await bakery.TrustAsync());
+            await clients.SendOnceAsync("old certificate, old trust", oldCertificate, oldCaBundle);
+            await clients.SendOnceAsync(
+                "new certificate, new trust",
+                await bakery.IssueClientCertificateAsync("baker"),
+                await bakery.GetCaBundleAsync()
+            );
         }
 
         await stop.CancelAsync();
         await steady;
-        var took = await rotation;
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"both authorities and all certificates replaced in {took.TotalSeconds:0.0} s, {clients.Sent} records and {clients.Connected} connections"));
+        var duration = await caRotation;
+        output.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"Both CAs and all certificates were replaced in {duration.TotalSeconds:0.0} s, with "
+                    + $"{clients.Sent} records and {clients.Connected} connections"
+            )
+        );
         Assert.True(clients.Errors.IsEmpty, string.Join('\n', clients.Errors));
-        Assert.NotEqual(oldTrust, await bakery.TrustAsync());
-        Assert.Equal(before, await bakery.Nodes.UidsAsync("bakery"));
+        Assert.NotEqual(oldCaBundle, await bakery.GetCaBundleAsync());
+        Assert.Equal(before, await bakery.Pods.GetUidsAsync("bakery"));
     }
 }

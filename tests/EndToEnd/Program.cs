@@ -5,14 +5,21 @@ using GitOpsKafka.Tests.EndToEnd.Fixtures;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 
-/// <summary>One client by itself, for tests that run it somewhere else. The tests are run by <c>dotnet test</c>.</summary>
+/// <summary>
+/// Runs a single Kafka client, for tests that need one in another network namespace. The tests themselves run with
+/// <c>dotnet test</c>.
+/// </summary>
 internal static class Program
 {
-    /// <summary>Settings of the client come as JSON on standard input.</summary>
-    /// <param name="arguments">Topic, and how many records go through it.</param>
+    /// <summary>Reads the client configuration as JSON from standard input and runs a round trip.</summary>
+    /// <param name="arguments">The topic and the number of records.</param>
     private static async Task Main(string[] arguments)
     {
         var settings = JsonSerializer.Deserialize<Dictionary<string, string>>(await Console.In.ReadToEndAsync())!;
-        await Traffic.ThroughAsync(new ClientConfig(settings), arguments[0], int.Parse(arguments[1], CultureInfo.InvariantCulture));
+        await Traffic.AssertRoundTripAsync(
+            new ClientConfig(settings),
+            arguments[0],
+            int.Parse(arguments[1], CultureInfo.InvariantCulture)
+        );
     }
 }

@@ -8,7 +8,10 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 
-/// <summary>The main job on real input: the repository in <c>Storefront/</c>, a real Gitea, and real pods.</summary>
+/// <summary>
+/// Tests the main workflow with realistic input: the repository in <c>Storefront/</c>, a real Gitea server and real
+/// pods.
+/// </summary>
 [Collection(RealPlatformCollection.Name)]
 public sealed class RealRepositoryTests(RealPlatform platform, ITestOutputHelper output)
 {
@@ -18,33 +21,40 @@ public sealed class RealRepositoryTests(RealPlatform platform, ITestOutputHelper
     private static readonly CancellationToken None = CancellationToken.None;
 
     private static readonly string[] Resources =
-        [$"kafkacluster/{Name}", "kafkatopic/shop.carts", "kafkatopic/shop.orders", "kafkauser/checkout"];
+    [
+        $"kafkacluster/{Name}",
+        "kafkatopic/shop.carts",
+        "kafkatopic/shop.orders",
+        "kafkauser/checkout",
+    ];
 
-    private Pods Nodes => new(platform.Kubernetes, platform.Cluster.Kubectl, Name);
+    private NamespacePods Pods => new(platform.Kubernetes, platform.Cluster.Kubectl, Name);
 
     [SkippableFact]
     public async Task Push_to_Gitea_provisions_a_cluster_that_a_client_can_use()
     {
-        var reason = platform.WhySkipped ?? Parts.WithNodes.WhyNoGitea ?? Parts.WithNodes.WhyNoRenderTools;
+        var reason = platform.SkipReason
+            ?? TestDependencies.WithNodes.GiteaSkipReason
+            ?? TestDependencies.WithNodes.RenderToolsSkipReason;
         Skip.If(reason is not null, reason);
         var started = Stopwatch.GetTimestamp();
         // GitOpsKafka skips the Namespace and the SealedSecret of the repository. Another tool applies those.
-        await platform.Namespaces.MakeAsync(Name);
-        await using var gitea = await GiteaServer.StartAsync(Parts.WithNodes, None);
-        var work = await gitea.CreateRepositoryAsync(Name, None);
+        await platform.Namespaces.CreateAsync(Name);
+        await using var gitea = await GiteaServer.StartAsync(TestDependencies.WithNodes, None);
+        var workingCopy = await gitea.CreateRepositoryAsync(Name, None);
         try
         {
-            (await platform.Cluster.Kubectl.ApplyAsync(Source(gitea.CloneUrl(Name)), None)).MustSucceed();
-            await WaitForHeadAsync(await work.GitAsync(None, "rev-parse", "HEAD"));
+            (await platform.Cluster.Kubectl.ApplyAsync(Source(gitea.CloneUrl(Name)), None)).EnsureSuccess();
+            await WaitForHeadAsync(await workingCopy.GitAsync(None, "rev-parse", "HEAD"));
             var hook = new Uri(platform.Reconciler.Url, "hooks/generic");
             await gitea.AddWebhookAsync(Name, hook, platform.HookSecret, None);
             Report("Gitea started and its empty repository read");
 
-            var commit = await work.CommitAndPushAsync(RepositoryFiles(), "Add the storefront platform", None);
+            var commit = await workingCopy.CommitAndPushAsync(RepositoryFiles(), "Add the storefront platform", None);
             await WaitForHeadAsync(commit);
             Report("commit rendered after Gitea's webhook");
             foreach (var resource in Resources)
-                await platform.UntilConditionAsync(resource, "True", TimeSpan.FromMinutes(6), Name);
+                await platform.WaitForConditionAsync(resource, "True", TimeSpan.FromMinutes(6), Name);
             Report("cluster, topics and user Ready");
 
             await AssertRenderedValuesAsync();
@@ -56,55 +66,61 @@ public sealed class RealRepositoryTests(RealPlatform platform, ITestOutputHelper
         }
         finally
         {
-            // The two CPUs cannot carry these brokers through the other tests.
+            // Two CPUs cannot keep these brokers running during the other tests.
             await DeleteAsync("gitsources");
             await DeleteAsync("kafkausers,kafkatopics");
             await DeleteAsync("kafkaclusters");
         }
 
         void Report(string step) =>
-            output.WriteLine($"{Stopwatch.GetElapsedTime(started).TotalSeconds,6:0.0} s  {step}");
+            output.WriteLine($"{Stopwatch.GetElapsedTime(started).TotalSeconds, 6:0.0} s  {step}");
     }
 
     /// <summary>The source polls once a day, so only the webhook can announce the second commit.</summary>
-    private static string Source(string url) => $"""
-        apiVersion: gitopskafka.io/v1alpha1
-        kind: GitSource
-        metadata:
-          name: {Name}
-          namespace: {Name}
-        spec:
-          url: {url}
-          interval: 24h
-          defaultNamespace: {Name}
-          helm:
-            releaseName: shop
-            valuesFiles: [charts/topics/values-prod.yaml]
-            values:
-              cluster: {Name}
+    private static string Source(string url) =>
+        $"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: GitSource
+            metadata:
+              name: {Name}
+              namespace: {Name}
+            spec:
+              url: {url}
+              interval: 24h
+              defaultNamespace: {Name}
+              helm:
+                releaseName: shop
+                valuesFiles: [charts/topics/values-prod.yaml]
+                values:
+                  cluster: {Name}
 
-        """;
+            """;
 
     private static Dictionary<string, string?> RepositoryFiles()
     {
         var folder = Path.Combine(Checkout.Root, "tests", "EndToEnd", "Storefront");
-        return Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)
+        return Directory
+            .EnumerateFiles(folder, "*", SearchOption.AllDirectories)
             .ToDictionary(file => Path.GetRelativePath(folder, file), string? (file) => File.ReadAllText(file));
     }
 
     private async Task WaitForHeadAsync(string commit)
     {
         var source = await Eventually.GetAsync(
-            async () => (await platform.FindAsync($"gitsource/{Name}", Name))?.GetRawText() is { } text
-                && text.Contains($"\"head\":\"{commit}\"", StringComparison.Ordinal) ? text : null,
-            $"the GitSource to read commit {commit}");
+            async () =>
+                (await platform.FindAsync($"gitsource/{Name}", Name))?.GetRawText() is { } text
+                && text.Contains($"\"head\":\"{commit}\"", StringComparison.Ordinal)
+                    ? text
+                    : null,
+            $"the GitSource to read commit {commit}"
+        );
         Assert.DoesNotMatch("GIT-2[0-3]", source);
     }
 
     /// <summary>Checks one value from each of the overlay's patch, the chart's defaults and the values file.</summary>
     private async Task AssertRenderedValuesAsync()
     {
-        var pods = await Nodes.ReadyAsync();
+        var pods = await Pods.ListReadyAsync();
         Assert.Equal([$"{Name}-brokers-0", $"{Name}-brokers-1", $"{Name}-controllers-0"], pods);
         var topic = (await platform.FindAsync("kafkatopic/shop.orders", Name))!.Value.GetProperty("spec");
         Assert.Equal("604800000", topic.GetProperty("config").GetProperty("retention.ms").ToString());
@@ -118,28 +134,40 @@ public sealed class RealRepositoryTests(RealPlatform platform, ITestOutputHelper
         const string Properties = "/tmp/checkout.properties";
         var secret = await platform.Kubernetes.CoreV1.ReadNamespacedSecretAsync("checkout", Name);
         var text = Encoding.UTF8.GetString(secret.Data["apps.properties"]);
-        await Nodes.ExecAsync(Pod, text, "sh", "-c", $"umask 077; cat > {Properties}");
+        await Pods.ExecAsync(Pod, text, "sh", "-c", $"umask 077; cat > {Properties}");
         var bootstrap = text.Split('\n')
             .Single(line => line.StartsWith("bootstrap.servers=", StringComparison.Ordinal));
         string[] connection =
         [
-            "--bootstrap-server", bootstrap.Split('=')[1].Replace("\\", "", StringComparison.Ordinal),
-            "--command-config", Properties, "--topic", "shop.orders",
+            "--bootstrap-server",
+            bootstrap.Split('=')[1].Replace("\\", "", StringComparison.Ordinal),
+            "--command-config",
+            Properties,
+            "--topic",
+            "shop.orders",
         ];
         var sent = Enumerable.Range(0, 100).Select(number => $"order {number:000}").ToList();
 
-        await Nodes.ToolAsync(Pod, string.Join('\n', sent) + "\n", "kafka-console-producer.sh", connection);
-        var received = await Nodes.ToolAsync(Pod, null, "kafka-console-consumer.sh",
-            [.. connection, "--group", "checkout", "--from-beginning", "--max-messages", "100", "--timeout-ms",
-                "90000"]);
+        await Pods.RunKafkaToolAsync(Pod, string.Join('\n', sent) + "\n", "kafka-console-producer.sh", connection);
+        var received = await Pods.RunKafkaToolAsync(
+            Pod,
+            null,
+            "kafka-console-consumer.sh",
+            [.. connection, "--group", "checkout", "--from-beginning", "--max-messages", "100", "--timeout-ms", "90000"]
+        );
 
         Assert.Equal(sent, received.Split('\n', StringSplitOptions.RemoveEmptyEntries).Order(StringComparer.Ordinal));
     }
 
     private async Task AssertAuditLogAsync(string commit)
     {
-        var changes =
-            await platform.AuditAsync("list", "--resource", $"KafkaTopic/{Name}/shop.orders", "--output", "json");
+        var changes = await platform.AuditAsync(
+            "list",
+            "--resource",
+            $"KafkaTopic/{Name}/shop.orders",
+            "--output",
+            "json"
+        );
         Assert.Contains(commit, changes, StringComparison.Ordinal);
         // AuditAsync fails unless the command exits with 0, which means that every chain is intact.
         var report = JsonElement.Parse(await platform.AuditAsync("verify", "--output", "json"));
@@ -147,6 +175,15 @@ public sealed class RealRepositoryTests(RealPlatform platform, ITestOutputHelper
     }
 
     private async Task DeleteAsync(string kinds) =>
-        (await platform.Cluster.Kubectl.RunAsync(None, "delete", kinds, "--all", "--namespace", Name, "--timeout=180s"))
-        .MustSucceed();
+        (
+            await platform.Cluster.Kubectl.RunAsync(
+                None,
+                "delete",
+                kinds,
+                "--all",
+                "--namespace",
+                Name,
+                "--timeout=180s"
+            )
+        ).EnsureSuccess();
 }

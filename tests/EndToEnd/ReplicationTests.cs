@@ -1,4 +1,4 @@
-using GitOpsKafka.Cluster.Kafka;
+using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.EndToEnd.Fixtures.Load;
@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 
-/// <summary>A commit that changes how many replicas a topic has while it is in use.</summary>
+/// <summary>Tests a commit that changes the replication factor of a topic that is in use.</summary>
 [Collection(RealPlatformCollection.Name)]
 [Trait("Category", "Soak")]
 public sealed class ReplicationTests(RealPlatform platform, ITestOutputHelper output)
@@ -17,42 +17,55 @@ public sealed class ReplicationTests(RealPlatform platform, ITestOutputHelper ou
 
     private const string Topic = "parcels";
 
-    /// <summary>15 MB.</summary>
-    private const int Records = 1500;
+    /// <summary>The records total 15 MB.</summary>
+    private const int RecordCount = 1500;
 
-    /// <summary>Each broker sends and receives 10 MB: that takes half a minute, long enough to see what clients meet meanwhile.</summary>
-    private const string Slow = "rebalance: {throttleBytesPerSecond: 256Ki}\n  config: {";
+    /// <summary>
+    /// Each broker sends and receives 10 MB. With this throttle, that takes half a minute, which is long enough to
+    /// observe the effect on clients.
+    /// </summary>
+    private const string ThrottledConfig = "rebalance: {throttleBytesPerSecond: 256Ki}\n  config: {";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(4);
 
     private static readonly CancellationToken None = CancellationToken.None;
 
-    /// <summary>The brokers ask for two replicas in sync, and Kafka counts those that are still copied: a topic with one would refuse what is written to it.</summary>
+    /// <summary>
+    /// The brokers require two in-sync replicas, and Kafka counts the replicas that are still being copied. A topic
+    /// with only one replica in sync would therefore reject writes.
+    /// </summary>
     [SkippableFact]
-    public async Task Topic_is_written_to_while_it_gets_more_replicas()
+    public async Task Topic_accepts_writes_while_its_replication_factor_increases()
     {
-        Skip.If(platform.WhySkipped is not null, platform.WhySkipped);
-        await using var express = new Express(platform, Slow);
+        Skip.If(platform.SkipReason is not null, platform.SkipReason);
+        await using var express = new ExpressCluster(platform, ThrottledConfig);
         await express.StartAsync(Version);
-        using var admin = express.Connect();
-        await express.PushWithAsync(Version, "replicationFactor: 3", "replicationFactor: 1");
-        await Eventually.TrueAsync(async () => (await ReadAsync(admin)).Partitions.All(partition => partition.Replicas.Length == 1), "one replica of each partition");
-        await Letters.WriteAsync(express.Bootstrap, Topic, Writers.Partitions, Records);
+        using var admin = express.CreateAdmin();
+        await express.PushModifiedAsync(Version, "replicationFactor: 3", "replicationFactor: 1");
+        await Eventually.TrueAsync(
+            async () => (await DescribeTopicAsync(admin)).Partitions.All(partition => partition.Replicas.Length == 1),
+            "each partition to have one replica"
+        );
+        await BulkRecords.WriteAsync(express.Bootstrap, Topic, LoadProducers.Partitions, RecordCount);
 
         await express.PushAsync(Version);
 
-        output.WriteLine(await express.UntilToldAsync($"copying {Topic}-", Resource));
-        await express.Load.UntilFlowingAsync();
+        output.WriteLine(await express.WaitForReadyMessageAsync($"copying {Topic}-", Resource));
+        await express.Load.WaitForProgressAsync();
         Assert.NotEmpty(await admin.ListReassignmentsAsync(None));
-        await platform.UntilConditionAsync(Resource, "True", Patience, Express.Namespace);
-        var topic = await ReadAsync(admin);
+        await platform.WaitForConditionAsync(Resource, "True", WaitTimeout, ExpressCluster.Namespace);
+        var topic = await DescribeTopicAsync(admin);
         Assert.All(topic.Partitions, partition => Assert.Equal(3, partition.InSyncReplicas.Length));
         Assert.Empty(topic.Config);
-        Assert.DoesNotContain((await admin.DescribeSettingsAsync(None)).Brokers.Values.SelectMany(broker => broker.Keys), name => name.Contains("throttled", StringComparison.Ordinal));
-        var report = await express.Load.EndAsync();
+        Assert.DoesNotContain(
+            (await admin.DescribeBrokerConfigsAsync(None)).Brokers.Values.SelectMany(broker => broker.Keys),
+            name => name.Contains("throttled", StringComparison.Ordinal)
+        );
+        var report = await express.Load.StopAsync();
         output.WriteLine($"{report}");
-        report.AssertSound();
+        report.AssertIntactWithoutErrors();
     }
 
-    private static async Task<TopicView> ReadAsync(KafkaAdmin admin) => (await admin.DescribeTopicsAsync([Topic], None))[Topic];
+    private static async Task<TopicView> DescribeTopicAsync(KafkaAdmin admin) =>
+        (await admin.DescribeTopicsAsync([Topic], None))[Topic];
 }

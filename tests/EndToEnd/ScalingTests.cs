@@ -2,15 +2,15 @@ using System.Diagnostics;
 using System.Globalization;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Cluster.Kafka;
+using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 
 /// <summary>
-/// A commit that changes how many nodes a cluster has while it is in use. Fewer brokers than a KafkaTopic has replicas are refused earlier, by the rules KC-009
-/// and KC-010 (tests/Unit/Platform/Rules/ClusterCases.cs).
+/// Tests commits that change the number of nodes of a cluster that is in use. Rules KC-009 and KC-010 already reject a
+/// broker count below the replication factor of a KafkaTopic, which the unit tests cover.
 /// </summary>
 [Collection(RealPlatformCollection.Name)]
 [Trait("Category", "Soak")]
@@ -22,131 +22,226 @@ public sealed class ScalingTests(RealPlatform platform, ITestOutputHelper output
 
     private const int Partitions = 200;
 
-    private const int Records = 40 * Partitions;
+    private const int RecordCount = 40 * Partitions;
 
     /// <summary>
-    /// Bytes per second. Kafka holds each broker to it twice: in what it sends as a leader, and in what it receives as a follower. Here three send to two, so
-    /// the two that receive are the narrow side, and together they get twice the rate.
+    /// Kafka applies the throttle to each broker twice: to what it sends as a leader and to what it receives as a
+    /// follower. Here three brokers send to two, so the receivers are the bottleneck, and together they receive twice
+    /// this rate.
     /// </summary>
-    private const int Throttle = 1 << 20;
+    private const int ThrottleBytesPerSecond = 1 << 20;
 
     /// <summary>
-    /// Each node of the harness is a rack. An answer counts against the throttle only once it is there, so answers are small: else a few would be most of the copy.
+    /// Makes each node of the harness a rack. Fetch responses are kept small because a response counts against the
+    /// throttle only after it arrives, and a few large responses would make up most of the copy.
     /// </summary>
-    private const string Racked = "rack: {topologyKey: topology.kubernetes.io/zone}\n  rebalance: {throttleBytesPerSecond: 1Mi}\n  config: {replica.fetch.response.max.bytes: 1000000, ";
+    private const string RackAwareConfig =
+        "rack: {topologyKey: topology.kubernetes.io/zone}\n  rebalance: {throttleBytesPerSecond: 1Mi}\n"
+        + "  config: {replica.fetch.response.max.bytes: 1000000, ";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(8);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(8);
 
-    /// <summary>Kafka itself gives a broker up after so long without word of it (broker.session.timeout.ms): another leader of the quorum is there sooner.</summary>
-    private static readonly TimeSpan LongestDoubt = TimeSpan.FromSeconds(9);
+    /// <summary>
+    /// Kafka fences a broker after this long without a heartbeat (broker.session.timeout.ms), so the quorum must have a
+    /// new leader sooner.
+    /// </summary>
+    private static readonly TimeSpan MaxQuorumGap = TimeSpan.FromSeconds(9);
 
     private static readonly CancellationToken None = CancellationToken.None;
 
     [SkippableFact]
-    public Task ScaleOut_gives_new_brokers_their_share() => OnExpressAsync(brokers: 3, async express =>
-    {
-        using var admin = express.Connect();
-        var disks = new DiskWatch(admin, Topic, 3, 4);
+    public Task Scale_out_moves_a_fair_share_to_the_new_brokers() =>
+        RunOnExpressAsync(
+            brokers: 3,
+            async express =>
+            {
+                using var admin = express.CreateAdmin();
+                var disks = new DiskMonitor(admin, Topic, 3, 4);
 
-        await disks.WatchAsync(ChangeAsync(express, "3 → 5 brokers", controllers: 3, brokers: 5, "move partitions onto brokers 3, 4"));
+                await disks.WatchAsync(
+                    ScaleAsync(
+                        express,
+                        "3 → 5 brokers",
+                        controllers: 3,
+                        brokers: 5,
+                        "move partitions onto brokers 3, 4"
+                    )
+                );
 
-        var copied = (await SettledAsync(admin, brokers: 5, leaders: 1)).CopiedToLeast(3, 4);
-        var speed = disks.BytesPerSecond / (2 * Throttle);
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"bytes copied to the least: {copied:0.000}; speed to the throttle: {speed:0.00}"));
-        Assert.InRange(copied, 0, 1.05);
-        Assert.InRange(speed, 0.8, 1.2);
-    }, Racked);
-
-    [SkippableFact]
-    public Task ScaleIn_moves_everything_away_first() => OnExpressAsync(brokers: 5, async express =>
-    {
-        using var admin = express.Connect();
-        var disks = new DiskWatch(admin, Topic, 3, 4);
-
-        await disks.WatchAsync(ChangeAsync(express, "5 → 3 brokers", controllers: 3, brokers: 3, "move partitions off brokers 3, 4"));
-
-        Assert.Equal([(3, 0), (4, 0)], disks.Last);
-        // Brokers go as soon as they are empty: moves that would only change who leads are not waited for.
-        await SettledAsync(admin, brokers: 3, leaders: 10);
-        // False: Kafka knows no such broker.
-        Assert.False(await admin.UnregisterBrokerAsync(3, None));
-        Assert.False(await admin.UnregisterBrokerAsync(4, None));
-    });
-
-    /// <summary>A commit for three brokers is refused while a topic has five replicas, one that no manifest tells of.</summary>
-    [SkippableFact]
-    public Task ScaleIn_is_refused_while_a_topic_needs_the_brokers() => OnExpressAsync(brokers: 5, async express =>
-    {
-        await CreateAsync(express, "seals", partitions: 1, replicas: 5);
-        var before = await express.Nodes.UidsAsync();
-
-        await express.PushAsync(Version, brokers: 3);
-
-        output.WriteLine(await Eventually.GetAsync(
-            async () => (await platform.FindAsync(Express.Resource, Express.Namespace))!.Value.GetProperty("status").GetProperty("conditions").EnumerateArray()
-                .Select(condition => condition.GetProperty("message").GetString()!)
-                .FirstOrDefault(message => message.Contains("seals: replication factor 5 does not fit the 3 brokers that remain", StringComparison.Ordinal)),
-            "the status to name the topic"));
-        Assert.Equal(before, await express.Nodes.UidsAsync());
-    });
+                var copiedRatio = (await AssertBalancedAsync(admin, brokers: 5, leaderTolerance: 1)).CopiedBytesRatio(
+                    3,
+                    4
+                );
+                var speedRatio = disks.BytesPerSecond / (2 * ThrottleBytesPerSecond);
+                output.WriteLine(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"Ratio of copied bytes to the minimum: {copiedRatio:0.000}; "
+                            + $"ratio of the copy rate to the throttle: {speedRatio:0.00}"
+                    )
+                );
+                Assert.InRange(copiedRatio, 0, 1.05);
+                Assert.InRange(speedRatio, 0.8, 1.2);
+            },
+            RackAwareConfig
+        );
 
     [SkippableFact]
-    public Task Controllers_join_and_leave_a_quorum_that_goes_on() => OnExpressAsync(brokers: 3, async express =>
-    {
-        using var admin = express.Connect(LongestDoubt / 2);
-        var quorum = new QuorumWatch(admin);
-        await quorum.WatchAsync(ChangeAsync(express, "3 → 5 controllers", controllers: 5, brokers: 3));
-        Assert.Equal("1000,1001,1002,1003,1004", string.Join(',', (await express.VotersAsync()).Keys));
-        await quorum.WatchAsync(ChangeAsync(express, "5 → 3 controllers", controllers: 3, brokers: 3));
-        Assert.Equal("1000,1001,1002", string.Join(',', (await express.VotersAsync()).Keys));
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"a majority of voters followed a leader, by answers at most {quorum.LongestDoubt.TotalSeconds:0.0} s apart"));
-        Assert.InRange(quorum.LongestDoubt, TimeSpan.Zero, LongestDoubt);
-    });
+    public Task Scale_in_drains_brokers_before_removing_them() => RunOnExpressAsync(brokers: 5, async express =>
+        {
+            using var admin = express.CreateAdmin();
+            var disks = new DiskMonitor(admin, Topic, 3, 4);
 
-    private async Task OnExpressAsync(int brokers, Func<Express, Task> change, string config = Express.Config)
+            await disks.WatchAsync(
+                ScaleAsync(express, "5 → 3 brokers", controllers: 3, brokers: 3, "move partitions off brokers 3, 4")
+            );
+
+            Assert.Equal([(3, 0), (4, 0)], disks.ReplicaCounts);
+            // Brokers are removed as soon as they are empty. The worker does not wait for moves that would only change
+            // the leader.
+            await AssertBalancedAsync(admin, brokers: 3, leaderTolerance: 10);
+            // False means that the broker is already unregistered.
+            Assert.False(await admin.UnregisterBrokerAsync(3, None));
+            Assert.False(await admin.UnregisterBrokerAsync(4, None));
+        });
+
+    /// <summary>
+    /// The topic has five replicas and no manifest, so only the live state shows that three brokers are too few.
+    /// </summary>
+    [SkippableFact]
+    public Task Scale_in_is_blocked_while_a_topic_needs_the_brokers() => RunOnExpressAsync(brokers: 5, async express =>
+        {
+            await CreateTopicAsync(express, "seals", partitions: 1, replicas: 5);
+            var before = await express.Pods.GetUidsAsync();
+
+            await express.PushAsync(Version, brokers: 3);
+
+            output.WriteLine(
+                await Eventually.GetAsync(
+                    async () =>
+                        (await platform.FindAsync(ExpressCluster.Resource, ExpressCluster.Namespace))!
+                            .Value.GetProperty("status")
+                            .GetProperty("conditions")
+                            .EnumerateArray()
+                            .Select(condition => condition.GetProperty("message").GetString()!)
+                            .FirstOrDefault(message =>
+                                message.Contains(
+                                    "seals: replication factor 5 exceeds the 3 brokers that remain",
+                                    StringComparison.Ordinal
+                                )
+                            ),
+                    "the status to name the topic"
+                )
+            );
+            Assert.Equal(before, await express.Pods.GetUidsAsync());
+        });
+
+    [SkippableFact]
+    public Task Quorum_stays_available_while_controllers_are_added_and_removed() =>
+        RunOnExpressAsync(brokers: 3, async express =>
+        {
+            using var admin = express.CreateAdmin(MaxQuorumGap / 2);
+            var quorum = new QuorumMonitor(admin);
+            await quorum.WatchAsync(ScaleAsync(express, "3 → 5 controllers", controllers: 5, brokers: 3));
+            Assert.Equal("1000,1001,1002,1003,1004", string.Join(',', (await express.GetVotersAsync()).Keys));
+            await quorum.WatchAsync(ScaleAsync(express, "5 → 3 controllers", controllers: 3, brokers: 3));
+            Assert.Equal("1000,1001,1002", string.Join(',', (await express.GetVotersAsync()).Keys));
+            output.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"The longest gap between two responses that showed a healthy quorum was "
+                        + $"{quorum.LongestGap.TotalSeconds:0.0} s"
+                )
+            );
+            Assert.InRange(quorum.LongestGap, TimeSpan.Zero, MaxQuorumGap);
+        });
+
+    private async Task RunOnExpressAsync(
+        int brokers,
+        Func<ExpressCluster, Task> scenario,
+        string config = ExpressCluster.ConfigStart
+    )
     {
-        Skip.If(platform.WhySkipped is not null, platform.WhySkipped);
-        await using var express = new Express(platform, config);
+        Skip.If(platform.SkipReason is not null, platform.SkipReason);
+        await using var express = new ExpressCluster(platform, config);
         await express.StartAsync(Version, brokers: brokers);
-        await CreateAsync(express, Topic, Partitions, replicas: 3);
-        await Letters.WriteAsync(express.Bootstrap, Topic, Partitions, Records);
-        await change(express);
-        var report = await express.Load.EndAsync();
+        await CreateTopicAsync(express, Topic, Partitions, replicas: 3);
+        await BulkRecords.WriteAsync(express.Bootstrap, Topic, Partitions, RecordCount);
+        await scenario(express);
+        var report = await express.Load.StopAsync();
         output.WriteLine($"{report}");
-        report.AssertSound();
-        await Letters.AssertKeptAsync(express.Bootstrap, Topic, Partitions, Records);
+        report.AssertIntactWithoutErrors();
+        await BulkRecords.AssertAllPresentAsync(express.Bootstrap, Topic, Partitions, RecordCount);
     }
 
-    /// <param name="move">What the trail must tell of data; null where none moves.</param>
-    private async Task ChangeAsync(Express express, string what, int controllers, int brokers, string? move = null)
+    /// <summary>
+    /// Pushes the new node counts, waits until the cluster is ready, and checks the audit log and the preview.
+    /// </summary>
+    /// <param name="expectedMove">The move step that the audit log must contain, or null if no data moves.</param>
+    private async Task ScaleAsync(
+        ExpressCluster express,
+        string label,
+        int controllers,
+        int brokers,
+        string? expectedMove = null
+    )
     {
         var commit = await express.PreviewAsync(Version, controllers, brokers);
         var audited = await AuditedRun.BeginAsync(platform, express);
-        var begun = Stopwatch.GetTimestamp();
+        var started = Stopwatch.GetTimestamp();
         await commit.PushAsync();
-        await Eventually.TrueAsync(async () => (await express.Nodes.ReadyAsync()).Count == controllers + brokers, $"{controllers + brokers} nodes", Patience);
-        await platform.UntilConditionAsync(Express.Resource, "True", Patience, Express.Namespace);
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{what}: done {Stopwatch.GetElapsedTime(begun).TotalSeconds:0.0} s after the push"));
-        Assert.Equal(move, (await audited.AssertToldAsync()).Where(step => step.StartsWith("move ", StringComparison.Ordinal)).Distinct().SingleOrDefault());
-        await commit.AssertCameTrueAsync(output);
+        await Eventually.TrueAsync(
+            async () => (await express.Pods.ListReadyAsync()).Count == controllers + brokers,
+            $"{controllers + brokers} ready pods",
+            WaitTimeout
+        );
+        await platform.WaitForConditionAsync(ExpressCluster.Resource, "True", WaitTimeout, ExpressCluster.Namespace);
+        output.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{label}: done {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s after the push"
+            )
+        );
+        Assert.Equal(
+            expectedMove,
+            (await audited.AssertAuditLogMatchesAsync())
+                .Where(step => step.StartsWith("move ", StringComparison.Ordinal))
+                .Distinct()
+                .SingleOrDefault()
+        );
+        await commit.AssertPreviewWasAccurateAsync(output);
     }
 
-    /// <summary>Data is even over these brokers, there are no others, and nothing is left of the throttle.</summary>
+    /// <summary>
+    /// Asserts that exactly these brokers exist, that the data is balanced across them, and that the throttle was
+    /// removed.
+    /// </summary>
     /// <inheritdoc cref="BrokerShares.AssertEven"/>
-    private async Task<BrokerShares> SettledAsync(KafkaAdmin admin, int brokers, int leaders)
+    private async Task<BrokerShares> AssertBalancedAsync(KafkaAdmin admin, int brokers, int leaderTolerance)
     {
         var shares = await BrokerShares.ReadAsync(admin);
         output.WriteLine($"{shares}");
         Assert.Equal(Enumerable.Range(0, brokers), shares.Loads.Select(load => load.Broker.Id));
-        shares.AssertEven(leaders);
-        var settings = (await admin.DescribeSettingsAsync(None)).Brokers.Values.SelectMany(broker => broker.Keys).Concat(shares.Topics.SelectMany(topic => topic.Config.Keys));
+        shares.AssertEven(leaderTolerance);
+        var settings = (await admin.DescribeBrokerConfigsAsync(None))
+            .Brokers.Values.SelectMany(broker => broker.Keys)
+            .Concat(shares.Topics.SelectMany(topic => topic.Config.Keys));
         Assert.DoesNotContain(settings, name => name.Contains("throttled", StringComparison.Ordinal));
         return shares;
     }
 
-    private static async Task CreateAsync(Express express, string topic, int partitions, short replicas)
+    private static async Task CreateTopicAsync(ExpressCluster express, string topic, int partitions, short replicas)
     {
-        using var client = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = express.Bootstrap }).Build();
-        await client.CreateTopicsAsync([new TopicSpecification { Name = topic, NumPartitions = partitions, ReplicationFactor = replicas }]);
+        using var client = new AdminClientBuilder(
+            new AdminClientConfig { BootstrapServers = express.Bootstrap }
+        ).Build();
+        await client.CreateTopicsAsync([
+            new TopicSpecification
+            {
+                Name = topic,
+                NumPartitions = partitions,
+                ReplicationFactor = replicas,
+            },
+        ]);
     }
 }

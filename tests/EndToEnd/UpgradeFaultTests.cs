@@ -7,32 +7,38 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 
-/// <summary>A commit that changes the version of a cluster that is in use, while one part after the other fails. About ten minutes.</summary>
+/// <summary>
+/// Tests a Kafka upgrade of a cluster that is in use while one component after another fails. It takes about ten
+/// minutes.
+/// </summary>
 [Collection(RealPlatformCollection.Name)]
 [Trait("Category", "Soak")]
 public sealed class UpgradeFaultTests(RealPlatform platform, ITestOutputHelper output)
 {
-    private const string Old = "4.2.1";
+    private const string OldVersion = "4.2.1";
 
-    private const string New = "4.3.1";
+    private const string NewVersion = "4.3.1";
 
-    private const int Kills = 10;
+    private const int WorkerKills = 10;
 
-    /// <summary>Of a worker that is killed: long enough for some to restart a node, and ten of them for most of the roll.</summary>
-    private static readonly TimeSpan LongestLife = TimeSpan.FromSeconds(20);
+    /// <summary>
+    /// The longest time that a worker runs before it is killed. Some workers live long enough to restart a pod, and ten
+    /// lifetimes cover most of the rolling restart.
+    /// </summary>
+    private static readonly TimeSpan MaxWorkerLifetime = TimeSpan.FromSeconds(20);
 
     private readonly Campaign _campaign = new("upgrade under faults");
 
-    private readonly long _begun = Stopwatch.GetTimestamp();
+    private readonly long _started = Stopwatch.GetTimestamp();
 
     [SkippableFact]
-    public async Task Upgrade_ends_and_loses_nothing_whatever_fails_meanwhile()
+    public async Task Upgrade_completes_without_data_loss_despite_failures()
     {
-        Skip.If(platform.WhySkipped is not null, platform.WhySkipped);
-        Skip.If(!platform.Cluster.IsOwn, "needs nodes that can be harmed");
+        Skip.If(platform.SkipReason is not null, platform.SkipReason);
+        Skip.If(!platform.Cluster.IsLocal, "This test disrupts nodes, so it runs only on the harness's own cluster.");
         output.WriteLine($"{_campaign}");
-        await using var express = new Express(platform);
-        await express.StartAsync(Old, New);
+        await using var express = new ExpressCluster(platform);
+        await express.StartAsync(OldVersion, NewVersion);
 
         LoadReport report;
         try
@@ -46,62 +52,83 @@ public sealed class UpgradeFaultTests(RealPlatform platform, ITestOutputHelper o
         }
         finally
         {
-            report = await express.Load.EndAsync();
+            report = await express.Load.StopAsync();
             output.WriteLine($"{report}\n{string.Join('\n', report.Errors)}");
         }
 
-        report.AssertKept();
+        report.AssertRecordsIntact();
     }
 
-    private async Task UpgradeAsync(Express express)
+    private async Task UpgradeAsync(ExpressCluster express)
     {
-        var nodes = (await express.Nodes.ReadyAsync()).Count;
-        // Chosen before anything runs, so that the same seed chooses the same.
-        var lives = Enumerable.Range(0, Kills).Select(_ => _campaign.Random.NextDouble() * LongestLife).ToList();
+        var podCount = (await express.Pods.ListReadyAsync()).Count;
+        // Draw all random values before anything runs, so that the same seed gives the same faults.
+        var lifetimes = Enumerable
+            .Range(0, WorkerKills)
+            .Select(_ => _campaign.Random.NextDouble() * MaxWorkerLifetime)
+            .ToList();
         var (broker, node) = ($"express-brokers-{_campaign.Random.Next(3)}", _campaign.Random.Next(1, 4));
         var audited = await AuditedRun.BeginAsync(platform, express);
-        Tell($"{Old} → {New} is pushed, {nodes} nodes must restart");
-        await express.PushAsync(New);
-        await Task.WhenAll(KillWorkerAsync(lives), StrikeAsync(express, broker, node));
-        await express.UntilRunningAsync(New, nodes);
-        Tell("all nodes have restarted");
-        await express.UntilFinalizedAsync("4.3-IV0");
-        await platform.UntilConditionAsync(Express.Resource, "True", TimeSpan.FromMinutes(3), Express.Namespace);
-        Tell("the upgrade has ended");
-        output.WriteLine(string.Join('\n', await audited.UntilRestartsToldAsync()));
-        await platform.UntilConditionAsync("kafkacluster/orders", "True");
+        LogStep($"pushing {OldVersion} → {NewVersion}; {podCount} pods must restart");
+        await express.PushAsync(NewVersion);
+        await Task.WhenAll(KillWorkerAsync(lifetimes), InjectFaultsAsync(express, broker, node));
+        await express.WaitForVersionAsync(NewVersion, podCount);
+        LogStep("all pods restarted");
+        await express.WaitForMetadataVersionAsync("4.3-IV0");
+        await platform.WaitForConditionAsync(
+            ExpressCluster.Resource,
+            "True",
+            TimeSpan.FromMinutes(3),
+            ExpressCluster.Namespace
+        );
+        LogStep("upgrade complete");
+        output.WriteLine(string.Join('\n', await audited.WaitForAuditedRestartsAsync()));
+        await platform.WaitForConditionAsync("kafkacluster/orders", "True");
     }
 
-    /// <summary>Each fault waits until one more node was made anew, so that all come during the roll.</summary>
-    private async Task StrikeAsync(Express express, string broker, int node)
+    /// <summary>
+    /// Injects each fault after one more pod has been recreated, so that all faults occur during the rolling restart.
+    /// </summary>
+    private async Task InjectFaultsAsync(ExpressCluster express, string broker, int node)
     {
-        var faults = new Faults(platform);
-        // Controllers restart first, and meanwhile all brokers run. The roll waits for whatever is away but for the event topic, so that is the last.
-        (string What, Func<Task> CauseAsync)[] strikes =
+        var faults = new InfrastructureFaults(platform);
+        // The controllers restart first, so all brokers are running at the first fault. The rolling restart waits
+        // during every fault except the outage of the event topic, so that fault comes last.
+        (string What, Func<Task> CauseAsync)[] injections =
         [
-            ($"{broker} is killed", () => platform.Cluster.KillAsync(broker, CancellationToken.None)),
-            ($"node{node} is powered off and on", () => faults.LoseNodeAsync(node)),
+            ($"{broker} is killed", () => platform.Cluster.KillPodAsync(broker, CancellationToken.None)),
+            ($"node{node} is powered off and on", () => faults.PowerCycleNodeAsync(node)),
             ("the API server restarts", () => platform.Cluster.RestartApiServerAsync(CancellationToken.None)),
-            ("the event topic is away for 60 s", () => faults.LoseBusAsync(TimeSpan.FromSeconds(60))),
+            ("the event topic is unavailable for 60 s", () =>
+                faults.InterruptEventBrokerAsync(TimeSpan.FromSeconds(60))
+            ),
         ];
-        foreach (var (index, strike) in strikes.Index())
+        foreach (var (index, injection) in injections.Index())
         {
-            await express.UntilMadeAsync(New, index + 1);
-            Tell($"{index + 1} made anew: {strike.What}");
-            await strike.CauseAsync();
-            Tell($"over: {strike.What}");
+            await express.WaitForPodsCreatedAsync(NewVersion, index + 1);
+            LogStep($"recreated pods: {index + 1}; injecting fault: {injection.What}");
+            await injection.CauseAsync();
+            LogStep($"fault ended: {injection.What}");
         }
     }
 
-    private async Task KillWorkerAsync(List<TimeSpan> lives)
+    private async Task KillWorkerAsync(List<TimeSpan> lifetimes)
     {
-        foreach (var (index, life) in lives.Index())
+        foreach (var (index, lifetime) in lifetimes.Index())
         {
-            await Task.Delay(life);
-            Tell($"kill {index + 1} of {lives.Count}: the worker, {life.TotalSeconds:0.0} s after it began to answer");
-            await platform.Worker.CrashAsync();
+            await Task.Delay(lifetime);
+            LogStep(
+                $"worker kill {index + 1} of {lifetimes.Count}, {lifetime.TotalSeconds:0.0} s after the worker started"
+            );
+            await platform.Worker.KillAndRestartAsync();
         }
     }
 
-    private void Tell(string what) => output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{Stopwatch.GetElapsedTime(_begun).TotalSeconds,6:0.0} s  {what}"));
+    private void LogStep(string step) =>
+        output.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{Stopwatch.GetElapsedTime(_started).TotalSeconds, 6:0.0} s  {step}"
+            )
+        );
 }

@@ -5,47 +5,68 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 
-/// <summary>A commit that changes the version of a cluster that is in use.</summary>
+/// <summary>Tests a commit that changes the Kafka version of a cluster that is in use.</summary>
 [Collection(RealPlatformCollection.Name)]
 [Trait("Category", "Soak")]
 public sealed class UpgradeTests(RealPlatform platform, ITestOutputHelper output)
 {
-    /// <summary>How long a roll may take, next to the time that its nodes need to stop, to start and to catch up one after the other.</summary>
-    private const double MostOverFloor = 1.2;
+    /// <summary>
+    /// The maximum duration of a rolling restart, relative to the time that its pods need to stop, start and catch up
+    /// one after another.
+    /// </summary>
+    private const double MaxOverheadRatio = 1.2;
 
     [SkippableTheory]
     [InlineData("4.2.1", "4.3.1", "4.3-IV0", true)]
     [InlineData("3.9.2", "4.2.1", "4.2-IV1", false)]
-    public async Task Upgrade_under_load_loses_nothing(string from, string to, string metadataVersion, bool isCompared)
+    public async Task Upgrade_under_load_loses_no_records(
+        string from,
+        string to,
+        string metadataVersion,
+        bool compareWithKubernetes
+    )
     {
-        Skip.If(platform.WhySkipped is not null, platform.WhySkipped);
-        await using var express = new Express(platform);
+        Skip.If(platform.SkipReason is not null, platform.SkipReason);
+        await using var express = new ExpressCluster(platform);
         await express.StartAsync(from, to);
-        var names = await express.Nodes.ReadyAsync();
-        var times = new Downtimes(express.Nodes, names, express.Bootstrap);
+        var podNames = await express.Pods.ListReadyAsync();
+        var downtime = new DowntimeMonitor(express.Pods, podNames, express.Bootstrap);
         var commit = await express.PreviewAsync(to);
         var audited = await AuditedRun.BeginAsync(platform, express);
 
-        var begun = Stopwatch.GetTimestamp();
-        await times.WatchAsync(async () =>
+        var started = Stopwatch.GetTimestamp();
+        await downtime.WatchAsync(async () =>
         {
             await commit.PushAsync();
-            await express.UntilRunningAsync(to, names.Count);
+            await express.WaitForVersionAsync(to, podNames.Count);
         });
-        await express.UntilFinalizedAsync(metadataVersion);
-        var finalized = Stopwatch.GetElapsedTime(begun);
-        await platform.UntilConditionAsync(Express.Resource, "True", TimeSpan.FromMinutes(3), Express.Namespace);
-        var report = await express.Load.EndAsync();
+        await express.WaitForMetadataVersionAsync(metadataVersion);
+        var finalized = Stopwatch.GetElapsedTime(started);
+        await platform.WaitForConditionAsync(
+            ExpressCluster.Resource,
+            "True",
+            TimeSpan.FromMinutes(3),
+            ExpressCluster.Namespace
+        );
+        var report = await express.Load.StopAsync();
 
-        var ratio = times.Took / (times.Away + times.Behind);
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{from} → {to}: {names.Count} nodes restarted in {times.Took.TotalSeconds:0.0} s; together they were away for {times.Away.TotalSeconds:0.0} s and caught up for {times.Behind.TotalSeconds:0.0} s: ratio {ratio:0.00}; finalized after {finalized.TotalSeconds:0.0} s"));
+        var ratio = downtime.Duration / (downtime.UnavailableTime + downtime.CatchUpTime);
+        output.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{from} → {to}: {podNames.Count} pods restarted in {downtime.Duration.TotalSeconds:0.0} s; "
+                    + $"in total, they were unavailable for {downtime.UnavailableTime.TotalSeconds:0.0} s and "
+                    + $"caught up for {downtime.CatchUpTime.TotalSeconds:0.0} s: ratio {ratio:0.00}; "
+                    + $"finalized after {finalized.TotalSeconds:0.0} s"
+            )
+        );
         output.WriteLine($"{report}");
-        report.AssertSound();
-        Assert.Equal(1, times.MostAtOnce);
-        output.WriteLine(string.Join('\n', await audited.AssertToldAsync()));
-        await commit.AssertCameTrueAsync(output);
-        Assert.InRange(ratio, 0, MostOverFloor);
-        if (isCompared)
-            output.WriteLine(await new KubernetesRoll(platform, express).CompareAsync(times, report));
+        report.AssertIntactWithoutErrors();
+        Assert.Equal(1, downtime.MaxUnavailable);
+        output.WriteLine(string.Join('\n', await audited.AssertAuditLogMatchesAsync()));
+        await commit.AssertPreviewWasAccurateAsync(output);
+        Assert.InRange(ratio, 0, MaxOverheadRatio);
+        if (compareWithKubernetes)
+            output.WriteLine(await new StatefulSetRollingUpdate(platform, express).CompareAsync(downtime, report));
     }
 }

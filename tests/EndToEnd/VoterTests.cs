@@ -5,75 +5,122 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 
-/// <summary>Controllers that lose their volumes while the cluster is in use (docs/decisions/0017).</summary>
+/// <summary>
+/// Tests controllers that lose their volumes while the cluster is in use. See
+/// docs/decisions/0017-controller-volume-loss.md.
+/// </summary>
 [Collection(RealPlatformCollection.Name)]
 [Trait("Category", "Soak")]
 public sealed class VoterTests(RealPlatform platform, ITestOutputHelper output)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(5);
 
     [SkippableFact]
-    public Task Controller_that_lost_its_volume_votes_again_as_another() => OnExpressAsync(async express =>
-    {
-        var before = await express.VotersAsync();
+    public Task Controller_that_lost_its_volume_rejoins_with_a_new_directory_id() =>
+        RunOnExpressAsync(async express =>
+        {
+            var before = await express.GetVotersAsync();
 
-        await LoseAsync(express, "express-controllers-0");
-        await UntilVoteGivenAsync("express-controllers-0");
+            await DeleteVolumesAsync(express, "express-controllers-0");
+            await WaitForVoterAddedAsync("express-controllers-0");
 
-        var after = await express.VotersAsync();
-        Assert.Equal((before[1001], before[1002]), (after[1001], after[1002]));
-        Assert.NotEqual(before[1000], after[1000]);
-    });
+            var after = await express.GetVotersAsync();
+            Assert.Equal((before[1001], before[1002]), (after[1001], after[1002]));
+            Assert.NotEqual(before[1000], after[1000]);
+        });
 
     [SkippableFact]
-    public Task Quorum_that_lost_most_volumes_stands_still_until_a_controller_has_its_vote_back() => OnExpressAsync(async express =>
+    public Task Quorum_that_lost_most_volumes_is_down_until_a_directory_id_is_restored() =>
+        RunOnExpressAsync(async express =>
+        {
+            var before = await express.GetVotersAsync();
+            await DeleteVolumesAsync(express, "express-controllers-1", "express-controllers-2");
+            await platform.WaitForConditionAsync(
+                ExpressCluster.Resource,
+                "Unknown",
+                WaitTimeout,
+                ExpressCluster.Namespace,
+                "QuorumHealthy"
+            );
+
+            // Follow the procedure in docs/guides/controller-recovery.md.
+            await express.Pods.ExecAsync(
+                "express-controllers-1",
+                null,
+                "sh",
+                "-c",
+                """id=${FORMAT_ARGUMENTS#*1001@*:*:}; sed -i "s/^directory.id=.*/directory.id=${id%%,*}/" /var/lib/kafka/data-0/logs/meta.properties"""
+            );
+            await KubectlAsync("delete", "pod", "express-controllers-1");
+            await WaitForVoterAddedAsync("express-controllers-2");
+
+            var after = await express.GetVotersAsync();
+            Assert.Equal((before[1000], before[1001]), (after[1000], after[1001]));
+            Assert.NotEqual(before[1002], after[1002]);
+        });
+
+    private async Task RunOnExpressAsync(Func<ExpressCluster, Task> disrupt)
     {
-        var before = await express.VotersAsync();
-        await LoseAsync(express, "express-controllers-1", "express-controllers-2");
-        await platform.UntilConditionAsync(Express.Resource, "Unknown", Patience, Express.Namespace, "QuorumHealthy");
-
-        // As docs/guides/controller-recovery.md has it.
-        await express.Nodes.ExecAsync("express-controllers-1", null, "sh", "-c",
-            """id=${FORMAT_ARGUMENTS#*1001@*:*:}; sed -i "s/^directory.id=.*/directory.id=${id%%,*}/" /var/lib/kafka/data-0/logs/meta.properties""");
-        await KubectlAsync("delete", "pod", "express-controllers-1");
-        await UntilVoteGivenAsync("express-controllers-2");
-
-        var after = await express.VotersAsync();
-        Assert.Equal((before[1000], before[1001]), (after[1000], after[1001]));
-        Assert.NotEqual(before[1002], after[1002]);
-    });
-
-    private async Task OnExpressAsync(Func<Express, Task> harm)
-    {
-        Skip.If(platform.WhySkipped is not null, platform.WhySkipped);
-        await using var express = new Express(platform);
+        Skip.If(platform.SkipReason is not null, platform.SkipReason);
+        await using var express = new ExpressCluster(platform);
         await express.StartAsync("4.3.1");
         await Eventually.TrueAsync(
-            async () => (await platform.Kubernetes.CoreV1.ReadNamespacedConfigMapAsync("express-controllers-config", Express.Namespace)).Data.Keys.Any(file => file.StartsWith("formed-", StringComparison.Ordinal)),
-            "the controllers to be told that their quorum has formed");
-        await harm(express);
-        await platform.UntilConditionAsync(Express.Resource, "True", Patience, Express.Namespace, "QuorumHealthy");
-        await platform.UntilConditionAsync(Express.Resource, "True", Patience, Express.Namespace);
-        var report = await express.Load.EndAsync();
+            async () =>
+                (
+                    await platform.Kubernetes.CoreV1.ReadNamespacedConfigMapAsync(
+                        "express-controllers-config",
+                        ExpressCluster.Namespace
+                    )
+                ).Data.Keys.Any(file => file.StartsWith("formed-", StringComparison.Ordinal)),
+            "the controllers' ConfigMap to record that the quorum has formed"
+        );
+        await disrupt(express);
+        await platform.WaitForConditionAsync(
+            ExpressCluster.Resource,
+            "True",
+            WaitTimeout,
+            ExpressCluster.Namespace,
+            "QuorumHealthy"
+        );
+        await platform.WaitForConditionAsync(ExpressCluster.Resource, "True", WaitTimeout, ExpressCluster.Namespace);
+        var report = await express.Load.StopAsync();
         output.WriteLine($"{report}");
-        report.AssertSound();
+        report.AssertIntactWithoutErrors();
     }
 
-    /// <summary>Deletes the volumes of controllers and waits until these are back with new ones.</summary>
-    private async Task LoseAsync(Express express, params string[] pods)
+    /// <summary>Deletes the volumes of the controllers and waits until their pods are ready on new volumes.</summary>
+    private async Task DeleteVolumesAsync(ExpressCluster express, params string[] pods)
     {
-        var before = await express.Nodes.UidsAsync();
+        var before = await express.Pods.GetUidsAsync();
         await KubectlAsync(["delete", "persistentvolumeclaim", "--wait=false", .. pods.Select(pod => $"data-0-{pod}")]);
         await KubectlAsync(["delete", "pod", .. pods]);
         await Eventually.TrueAsync(
-            async () => await express.Nodes.UidsAsync() is var now && pods.All(pod => now.TryGetValue(pod, out var uid) && uid != before[pod]), "the pods to be new", Patience);
-        await express.Nodes.UntilReadyAsync(6, Stopwatch.GetTimestamp());
+            async () =>
+                await express.Pods.GetUidsAsync() is var current
+                && pods.All(pod => current.TryGetValue(pod, out var uid) && uid != before[pod]),
+            "the pods to be recreated",
+            WaitTimeout
+        );
+        await express.Pods.WaitForReadyAsync(6, Stopwatch.GetTimestamp());
     }
 
-    private Task UntilVoteGivenAsync(string pod) => Eventually.TrueAsync(
-        async () => (await platform.Kubernetes.CoreV1.ListNamespacedEventAsync(Express.Namespace)).Items.Any(told => told.Reason == "VoteGiven" && told.Message.Contains(pod, StringComparison.Ordinal)),
-        $"{pod} to get a vote", Patience);
+    private Task WaitForVoterAddedAsync(string pod) =>
+        Eventually.TrueAsync(
+            async () =>
+                (await platform.Kubernetes.CoreV1.ListNamespacedEventAsync(ExpressCluster.Namespace)).Items.Any(
+                    kubernetesEvent =>
+                        kubernetesEvent.Reason == "VoteGiven"
+                        && kubernetesEvent.Message.Contains(pod, StringComparison.Ordinal)
+                ),
+            $"{pod} to be added as a voter",
+            WaitTimeout
+        );
 
     private async Task KubectlAsync(params string[] arguments) =>
-        (await platform.Cluster.Kubectl.RunAsync(CancellationToken.None, ["--namespace", Express.Namespace, .. arguments])).MustSucceed();
+        (
+            await platform.Cluster.Kubectl.RunAsync(
+                CancellationToken.None,
+                ["--namespace", ExpressCluster.Namespace, .. arguments]
+            )
+        ).EnsureSuccess();
 }

@@ -6,142 +6,388 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary>What kubectl says of bad configuration: every way in which an object can be written leads past the webhook.</summary>
+/// <summary>
+/// Tests what kubectl reports for invalid configuration. Every method of writing an object must go through the webhook.
+/// </summary>
 public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
-    private const string Policy = "spec.config[cleanup.policy]: Unsupported value: \"sometimes\": supported values";
+    private const string CleanupPolicyError =
+        "spec.config[cleanup.policy]: Unsupported value: \"sometimes\": supported values";
 
-    private readonly List<string> _wrong = [];
-
-    [SkippableFact]
-    public Task Bad_objects_are_refused_with_field_and_rule() => OnPlatformAsync(async () =>
-    {
-        await ApplyAsync(Topic("invoices.v1", "partitions: 6"), mustPass: true);
-        await ApplyAsync(Topic("ledger.v1", "partitions: 6, deletionProtection: true"), mustPass: true);
-        await ApplyAsync(Cluster("billing", "3"), mustPass: true);
-        await ApplyAsync(Cluster("archive", "3", "deletionProtection: true, config: {default.replication.factor: 3}, "), mustPass: true);
-
-        foreach (var attempt in Attempts)
-            await CheckAsync(attempt);
-
-        Assert.Empty(_wrong);
-        Assert.Equal("6", await GetAsync("kafkatopic", "invoices.v1", "{.spec.partitions}"));
-        Assert.Equal("3", await GetAsync("kafkacluster", "billing", "{.spec.brokers.replicas}"));
-        Assert.NotEqual(0, (await Platform.Kubectl.RunAsync(default, "-n", "streaming", "get", "kafkatopic", "drafts.v1")).ExitCode);
-    });
+    private readonly List<string> _mismatches = [];
 
     [SkippableFact]
-    public Task Good_objects_pass_by_every_way() => OnPlatformAsync(async () =>
-    {
-        await ApplyAsync(Topic("receipts.v1", "partitions: 3"), mustPass: true);
-        foreach (var attempt in (Attempt[])[
-            new("create", "", Topic("refunds.v1", "partitions: 3"), "create", "-f", "-"),
-            new("apply", "", Topic("refunds.v1", "partitions: 4"), "apply", "-f", "-"),
-            new("server-side apply", "", Topic("chargebacks.v1", "partitions: 4"), "apply", "--server-side", "-f", "-"),
-            new("dry run", "", Topic("drafts.v1", "partitions: 4"), "apply", "--dry-run=server", "-f", "-"),
-            new("patch", "", null, "patch", "kafkatopic", "receipts.v1", "--type=merge", "-p", """{"spec":{"partitions":6}}"""),
-            new("edit", "", null, "edit", "kafkatopic", "receipts.v1") { Editor = "sed -i s/partitions:.6/partitions:\\ 7/" },
-            new("label", "", null, "label", "kafkatopic", "receipts.v1", "team=payments"),
-            new("delete", "", null, "delete", "kafkatopic", "refunds.v1", "--wait=false"),
-            new("create a cluster", "", Cluster("rebates", "3"), "create", "-f", "-"),
-            new("scale", "", null, "scale", "kafkacluster", "rebates", "--replicas=5"),
-            new("delete a cluster", "", null, "delete", "kafkacluster", "rebates", "--wait=false")])
+    public Task Invalid_objects_are_rejected_with_the_field_and_rule_id() =>
+        RunOnPlatformAsync(async () =>
         {
-            await CheckAsync(attempt);
-        }
+            await ApplyAsync(Topic("invoices.v1", "partitions: 6"), mustPass: true);
+            await ApplyAsync(Topic("ledger.v1", "partitions: 6, deletionProtection: true"), mustPass: true);
+            await ApplyAsync(Cluster("billing", "3"), mustPass: true);
+            await ApplyAsync(
+                Cluster("archive", "3", "deletionProtection: true, config: {default.replication.factor: 3}, "),
+                mustPass: true
+            );
 
-        Assert.Empty(_wrong);
-    });
+            foreach (var attempt in InvalidAttempts)
+                await CheckAsync(attempt);
 
-    [SkippableFact]
-    public Task Update_of_a_cluster_is_warned_of_what_restarts_and_moves() => OnPlatformAsync(async () =>
-    {
-        const string Restarts = "Warning: this change will restart fees-controllers-0, fees-controllers-1, fees-controllers-2, fees-brokers-0, fees-brokers-1, fees-brokers-2, fees-brokers-3 because of spec.config[log.retention.hours] <default> → 72";
-        const string Config = "default.replication.factor: 3, min.insync.replicas: 2";
-        var longer = Manifests.Cluster("fees", brokers: 4, config: $"{Config}, log.retention.hours: 72");
-        Assert.DoesNotContain("this change will", await SaidAsync(Manifests.Cluster("fees", brokers: 4), "apply", "-f", "-"), StringComparison.Ordinal);
-        // Nodes that are not ready restart first.
-        await Eventually.TrueAsync(async () => (await Platform.Api.ListAsync(ResourceType.Pods, "streaming", $"{Marks.Cluster}=fees", default)).Items.Count(pod => pod.IsConditionTrue("Ready")) == 7, "the nodes of fees to be ready");
-        await Eventually.TrueAsync(async () => (await SaidAsync(longer, "apply", "--dry-run=server", "-f", "-")).Contains(Restarts, StringComparison.Ordinal), "all nodes to be known to the webhook");
-
-        Assert.DoesNotContain("this change will", await SaidAsync(Manifests.Cluster("fees", brokers: 4, config: $"{Config}, num.io.threads: 16"), "apply", "--dry-run=server", "-f", "-"), StringComparison.Ordinal);
-        var moves = await SaidAsync(null, "scale", "kafkacluster", "fees", "--replicas=3", "--dry-run=server");
-        Assert.Contains("Warning: this change will scale brokers 4 → 3\nWarning: then move what broker 3 may hold to the others\nWarning: then end broker 3 once it holds nothing", moves, StringComparison.Ordinal);
-        Assert.Contains(Restarts, await SaidAsync(longer, "apply", "-f", "-"), StringComparison.Ordinal);
-        await SaidAsync(null, "delete", "kafkacluster", "fees", "--wait=false");
-    });
+            Assert.Empty(_mismatches);
+            Assert.Equal("6", await GetAsync("kafkatopic", "invoices.v1", "{.spec.partitions}"));
+            Assert.Equal("3", await GetAsync("kafkacluster", "billing", "{.spec.brokers.replicas}"));
+            Assert.NotEqual(
+                0,
+                (await Platform.Kubectl.RunAsync(default, "-n", "streaming", "get", "kafkatopic", "drafts.v1")).ExitCode
+            );
+        });
 
     [SkippableFact]
-    public Task Cluster_that_a_hand_creates_keeps_copies() => OnPlatformAsync(async () =>
-    {
-        await ApplyAsync(Platform.Webhook.Defaulting, mustPass: true);
-        try
+    public Task Valid_objects_are_allowed_with_every_write_method() =>
+        RunOnPlatformAsync(async () =>
         {
-            // API servers hear of a registration by a watch.
-            await Eventually.TrueAsync(async () => await TriedAsync() == """{"default.replication.factor":3,"min.insync.replicas":2}""", "defaults to be added");
-        }
-        finally
+            await ApplyAsync(Topic("receipts.v1", "partitions: 3"), mustPass: true);
+            foreach (
+                var attempt in (Attempt[])
+                    [
+                        new("create", "", Topic("refunds.v1", "partitions: 3"), "create", "-f", "-"),
+                        new("apply", "", Topic("refunds.v1", "partitions: 4"), "apply", "-f", "-"),
+                        new(
+                            "server-side apply",
+                            "",
+                            Topic("chargebacks.v1", "partitions: 4"),
+                            "apply",
+                            "--server-side",
+                            "-f",
+                            "-"
+                        ),
+                        new("dry run", "", Topic("drafts.v1", "partitions: 4"), "apply", "--dry-run=server", "-f", "-"),
+                        new(
+                            "patch",
+                            "",
+                            null,
+                            "patch",
+                            "kafkatopic",
+                            "receipts.v1",
+                            "--type=merge",
+                            "-p",
+                            """{"spec":{"partitions":6}}"""
+                        ),
+                        new("edit", "", null, "edit", "kafkatopic", "receipts.v1")
+                        {
+                            Editor = "sed -i s/partitions:.6/partitions:\\ 7/",
+                        },
+                        new("label", "", null, "label", "kafkatopic", "receipts.v1", "team=payments"),
+                        new("delete", "", null, "delete", "kafkatopic", "refunds.v1", "--wait=false"),
+                        new("create a cluster", "", Cluster("rebates", "3"), "create", "-f", "-"),
+                        new("scale", "", null, "scale", "kafkacluster", "rebates", "--replicas=5"),
+                        new("delete a cluster", "", null, "delete", "kafkacluster", "rebates", "--wait=false"),
+                    ]
+            )
+            {
+                await CheckAsync(attempt);
+            }
+
+            Assert.Empty(_mismatches);
+        });
+
+    [SkippableFact]
+    public Task Cluster_update_warns_about_restarts_and_moves() =>
+        RunOnPlatformAsync(async () =>
         {
-            (await Platform.Kubectl.RunAsync(default, "delete", "mutatingwebhookconfiguration", "gitopskafka")).MustSucceed();
-        }
+            const string RestartWarning =
+                "Warning: this change will restart fees-controllers-0, fees-controllers-1, "
+                + "fees-controllers-2, fees-brokers-0, fees-brokers-1, fees-brokers-2, fees-brokers-3 because "
+                + "of spec.config[log.retention.hours] <default> → 72";
+            const string Config = "default.replication.factor: 3, min.insync.replicas: 2";
+            var longerRetention = Manifests.Cluster("fees", brokers: 4, config: $"{Config}, log.retention.hours: 72");
+            Assert.DoesNotContain(
+                "this change will",
+                await GetWarningsAsync(Manifests.Cluster("fees", brokers: 4), "apply", "-f", "-"),
+                StringComparison.Ordinal
+            );
+            // Wait for all pods, because pods that are not ready would restart first and change the order.
+            await Eventually.TrueAsync(
+                async () =>
+                    (
+                        await Platform.Api.ListAsync(
+                            ResourceType.Pods,
+                            "streaming",
+                            $"{MetadataKeys.Cluster}=fees",
+                            default
+                        )
+                    ).Items.Count(pod => pod.IsConditionTrue("Ready")) == 7,
+                "the pods of fees to be ready"
+            );
+            await Eventually.TrueAsync(
+                async () =>
+                    (await GetWarningsAsync(longerRetention, "apply", "--dry-run=server", "-f", "-")).Contains(
+                        RestartWarning,
+                        StringComparison.Ordinal
+                    ),
+                "the webhook to see all pods"
+            );
 
-        async Task<string> TriedAsync() =>
-            (await Platform.Kubectl.RunAsync(Cluster("refunds", "3"), default, "create", "--dry-run=server", "-f", "-", "-o", "jsonpath={.spec.config}")).Output;
-    });
+            Assert.DoesNotContain(
+                "this change will",
+                await GetWarningsAsync(
+                    Manifests.Cluster("fees", brokers: 4, config: $"{Config}, num.io.threads: 16"),
+                    "apply",
+                    "--dry-run=server",
+                    "-f",
+                    "-"
+                ),
+                StringComparison.Ordinal
+            );
+            var moves = await GetWarningsAsync(
+                null,
+                "scale",
+                "kafkacluster",
+                "fees",
+                "--replicas=3",
+                "--dry-run=server"
+            );
+            Assert.Contains(
+                "Warning: this change will scale brokers 4 → 3\nWarning: "
+                    + "then move any replicas on broker 3 to the other brokers\nWarning: "
+                    + "then remove broker 3 once it is drained",
+                moves,
+                StringComparison.Ordinal
+            );
+            Assert.Contains(
+                RestartWarning,
+                await GetWarningsAsync(longerRetention, "apply", "-f", "-"),
+                StringComparison.Ordinal
+            );
+            await GetWarningsAsync(null, "delete", "kafkacluster", "fees", "--wait=false");
+        });
 
-    private static Attempt[] Attempts { get; } =
+    [SkippableFact]
+    public Task Cluster_created_with_kubectl_gets_replication_defaults() =>
+        RunOnPlatformAsync(async () =>
+        {
+            await ApplyAsync(Platform.Webhook.MutatingConfiguration, mustPass: true);
+            try
+            {
+                // The API server picks up a webhook configuration through a watch, with a delay.
+                await Eventually.TrueAsync(
+                    async () =>
+                        await DryRunConfigAsync() == """{"default.replication.factor":3,"min.insync.replicas":2}""",
+                    "defaults to be added"
+                );
+            }
+            finally
+            {
+                (
+                    await Platform.Kubectl.RunAsync(default, "delete", "mutatingwebhookconfiguration", "gitopskafka")
+                ).EnsureSuccess();
+            }
+
+            async Task<string> DryRunConfigAsync() =>
+                (
+                    await Platform.Kubectl.RunAsync(
+                        Cluster("refunds", "3"),
+                        default,
+                        "create",
+                        "--dry-run=server",
+                        "-f",
+                        "-",
+                        "-o",
+                        "jsonpath={.spec.config}"
+                    )
+                ).Output;
+        });
+
+    private static Attempt[] InvalidAttempts { get; } =
     [
-        new("create", $"{Policy}|[KT-15]", Topic("drafts.v1", "partitions: 6, config: {cleanup.policy: sometimes}"), "create", "-f", "-"),
-        new("apply", $"{Policy}|[KT-15]", Topic("drafts.v1", "partitions: 6, config: {cleanup.policy: sometimes}"), "apply", "-f", "-"),
-        new("server-side apply", $"{Policy}|[KT-15]", Topic("drafts.v1", "partitions: 6, config: {cleanup.policy: sometimes}"), "apply", "--server-side", "-f", "-"),
-        new("dry run", $"{Policy}|[KT-15]", Topic("drafts.v1", "partitions: 6, config: {cleanup.policy: sometimes}"), "apply", "--dry-run=server", "-f", "-"),
-        new("three errors at once", $"{Policy}|[KT-15]|spec.config[retention.ms]: Invalid value: \"soon\"|[KT-17]|[KT-12]",
-            Topic("drafts.v1", "partitions: 6, config: {cleanup.policy: sometimes, retention.ms: soon, min.insync.replicas: 2}"), "create", "-f", "-"),
-        new("unknown setting", "spec.config[retention.sm]: Forbidden|retention.ms|[KT-21]", Topic("drafts.v1", "partitions: 6, config: {retention.sm: 1000}"), "create", "-f", "-"),
-        new("setting that is no scalar", "spec.config[retention.ms]: Invalid value: \"object\"|[KT-27]", Topic("drafts.v1", "partitions: 6, config: {retention.ms: {} }"), "create", "-f", "-"),
-        new("patch", "spec.partitions: Invalid value: 3|[KT-08]", null, "patch", "kafkatopic", "invoices.v1", "--type=merge", "-p", """{"spec":{"partitions":3}}"""),
-        new("edit", "spec.partitions: Invalid value: 2|[KT-08]", null, "edit", "kafkatopic", "invoices.v1") { Editor = "sed -i s/partitions:.6/partitions:\\ 2/" },
-        new("server-side patch of a reference", "spec.clusterRef.name: |[GEN-02]", null, "patch", "kafkatopic", "invoices.v1", "--type=merge", "-p", """{"spec":{"clusterRef":{"name":"elsewhere"}}}"""),
+        new(
+            "create",
+            $"{CleanupPolicyError}|[KT-15]",
+            Topic("drafts.v1", "partitions: 6, config: {cleanup.policy: sometimes}"),
+            "create",
+            "-f",
+            "-"
+        ),
+        new(
+            "apply",
+            $"{CleanupPolicyError}|[KT-15]",
+            Topic("drafts.v1", "partitions: 6, config: {cleanup.policy: sometimes}"),
+            "apply",
+            "-f",
+            "-"
+        ),
+        new(
+            "server-side apply",
+            $"{CleanupPolicyError}|[KT-15]",
+            Topic("drafts.v1", "partitions: 6, config: {cleanup.policy: sometimes}"),
+            "apply",
+            "--server-side",
+            "-f",
+            "-"
+        ),
+        new(
+            "dry run",
+            $"{CleanupPolicyError}|[KT-15]",
+            Topic("drafts.v1", "partitions: 6, config: {cleanup.policy: sometimes}"),
+            "apply",
+            "--dry-run=server",
+            "-f",
+            "-"
+        ),
+        new(
+            "three errors at once",
+            $"{CleanupPolicyError}|[KT-15]|spec.config[retention.ms]: Invalid value: \"soon\"|[KT-17]|[KT-12]",
+            Topic(
+                "drafts.v1",
+                "partitions: 6, config: {cleanup.policy: sometimes, retention.ms: soon, min.insync.replicas: 2}"
+            ),
+            "create",
+            "-f",
+            "-"
+        ),
+        new(
+            "unknown setting",
+            "spec.config[retention.sm]: Forbidden|retention.ms|[KT-21]",
+            Topic("drafts.v1", "partitions: 6, config: {retention.sm: 1000}"),
+            "create",
+            "-f",
+            "-"
+        ),
+        new(
+            "non-scalar setting",
+            "spec.config[retention.ms]: Invalid value: \"object\"|[KT-27]",
+            Topic("drafts.v1", "partitions: 6, config: {retention.ms: {} }"),
+            "create",
+            "-f",
+            "-"
+        ),
+        new(
+            "patch",
+            "spec.partitions: Invalid value: 3|[KT-08]",
+            null,
+            "patch",
+            "kafkatopic",
+            "invoices.v1",
+            "--type=merge",
+            "-p",
+            """{"spec":{"partitions":3}}"""
+        ),
+        new("edit", "spec.partitions: Invalid value: 2|[KT-08]", null, "edit", "kafkatopic", "invoices.v1")
+        {
+            Editor = "sed -i s/partitions:.6/partitions:\\ 2/",
+        },
+        new(
+            "server-side patch of a reference",
+            "spec.clusterRef.name: |[GEN-02]",
+            null,
+            "patch",
+            "kafkatopic",
+            "invoices.v1",
+            "--type=merge",
+            "-p",
+            """{"spec":{"clusterRef":{"name":"elsewhere"}}}"""
+        ),
         new("delete of a protected topic", "[KT-24]", null, "delete", "kafkatopic", "ledger.v1"),
-        new("delete of a collection", "\"ledger.v1\" is invalid|[KT-24]", null, "delete", "--raw", "/apis/gitopskafka.io/v1alpha1/namespaces/streaming/kafkatopics?fieldSelector=metadata.name%3Dledger.v1"),
-        new("below the schema", "spec.partitions", Topic("drafts.v1", "partitions: 0"), "create", "-f", "-"),
-        new("create a cluster", "spec.controllers.replicas: Invalid value: 2|[KC-001]", Cluster("drafts", "3").Replace("controllers: {replicas: 3", "controllers: {replicas: 2"), "create", "-f", "-"),
-        new("four errors at once", "[KC-011]|[KC-017]|[KC-050]|[KC-001]",
-            Cluster("drafts", "2", "config: {default.replication.factor: 3, node.id: 7}, ").Replace("4.2.1", "2.8.0").Replace("controllers: {replicas: 3", "controllers: {replicas: 4"), "create", "-f", "-"),
-        new("smaller volumes", "spec.brokers.storage.volumes|[KC-027]", Cluster("billing", "3").Replace("10Gi", "5Gi"), "apply", "-f", "-"),
-        new("fewer than three voters", "spec.controllers.replicas: |[KC-008]", null, "patch", "kafkacluster", "billing", "--type=merge", "-p", """{"spec":{"controllers":{"replicas":1}}}"""),
-        new("scale to nothing", "replicas", null, "scale", "kafkacluster", "billing", "--replicas=0"),
-        new("scale below the replication factor", "spec.config[default.replication.factor]: Invalid value: 3|[GEN-12/KC-011]", null, "scale", "kafkacluster", "archive", "--replicas=2"),
+        new(
+            "delete of a collection",
+            "\"ledger.v1\" is invalid|[KT-24]",
+            null,
+            "delete",
+            "--raw",
+            "/apis/gitopskafka.io/v1alpha1/namespaces/streaming/kafkatopics?fieldSelector=metadata.name%3Dledger.v1"
+        ),
+        new("below the schema's minimum", "spec.partitions", Topic("drafts.v1", "partitions: 0"), "create", "-f", "-"),
+        new(
+            "create a cluster",
+            "spec.controllers.replicas: Invalid value: 2|[KC-001]",
+            Cluster("drafts", "3").Replace("controllers: {replicas: 3", "controllers: {replicas: 2"),
+            "create",
+            "-f",
+            "-"
+        ),
+        new(
+            "four errors at once",
+            "[KC-011]|[KC-017]|[KC-050]|[KC-001]",
+            Cluster("drafts", "2", "config: {default.replication.factor: 3, node.id: 7}, ")
+                .Replace("4.2.1", "2.8.0")
+                .Replace("controllers: {replicas: 3", "controllers: {replicas: 4"),
+            "create",
+            "-f",
+            "-"
+        ),
+        new(
+            "smaller volumes",
+            "spec.brokers.storage.volumes|[KC-027]",
+            Cluster("billing", "3").Replace("10Gi", "5Gi"),
+            "apply",
+            "-f",
+            "-"
+        ),
+        new(
+            "fewer than three voters",
+            "spec.controllers.replicas: |[KC-008]",
+            null,
+            "patch",
+            "kafkacluster",
+            "billing",
+            "--type=merge",
+            "-p",
+            """{"spec":{"controllers":{"replicas":1}}}"""
+        ),
+        new("scale to zero", "replicas", null, "scale", "kafkacluster", "billing", "--replicas=0"),
+        new(
+            "scale below the replication factor",
+            "spec.config[default.replication.factor]: Invalid value: 3|[GEN-12/KC-011]",
+            null,
+            "scale",
+            "kafkacluster",
+            "archive",
+            "--replicas=2"
+        ),
         new("delete of a protected cluster", "[GEN-07]", null, "delete", "kafkacluster", "archive"),
     ];
 
     private async Task CheckAsync(Attempt attempt)
     {
-        var run = await ToolRun.StartAsync(Parts.Current.Kubectl!, [$"--kubeconfig={Platform.Kubeconfig}", "-n", "streaming", .. attempt.Arguments], default,
-            attempt.Editor is { } editor ? new Dictionary<string, string?> { ["KUBE_EDITOR"] = editor } : null, input: attempt.Input);
-        var isRefused = attempt.Expected.Length > 0;
-        var told = run.Error + await KeptAsync(run.Error);
-        Output.WriteLine($"{(run.ExitCode == 0 ? "allowed" : "refused"),-8} {attempt.What,-34} {string.Join(' ', run.Error.Split('\n').Where(line => line.Length > 0 && !line.StartsWith('#')).Take(3))}");
-        if (run.ExitCode != 0 != isRefused)
-            _wrong.Add($"{attempt.What}: exit code {run.ExitCode}: {run.Output}{run.Error}");
-        _wrong.AddRange(attempt.Expected.Split('|').Where(part => !told.Contains(part, StringComparison.Ordinal)).Select(part => $"{attempt.What}: no \"{part}\" in {told}"));
+        var run = await ToolRun.RunAsync(
+            TestDependencies.Current.Kubectl!,
+            [$"--kubeconfig={Platform.Kubeconfig}", "-n", "streaming", .. attempt.Arguments],
+            default,
+            attempt.Editor is { } editor ? new Dictionary<string, string?> { ["KUBE_EDITOR"] = editor } : null,
+            input: attempt.Input
+        );
+        var expectsRejection = attempt.Expected.Length > 0;
+        var messages = run.Error + await ReadSavedEditAsync(run.Error);
+        Output.WriteLine(
+            $"{(run.ExitCode == 0 ? "allowed" : "rejected"), -8} {attempt.Description, -34} "
+                + $"{string.Join(' ', run.Error.Split('\n').Where(line => line.Length > 0 && !line.StartsWith('#')).Take(3))}"
+        );
+        if (run.ExitCode != 0 != expectsRejection)
+            _mismatches.Add($"{attempt.Description}: exit code {run.ExitCode}: {run.Output}{run.Error}");
+        _mismatches.AddRange(
+            attempt
+                .Expected.Split('|')
+                .Where(part => !messages.Contains(part, StringComparison.Ordinal))
+                .Select(part => $"{attempt.Description}: \"{part}\" not found in {messages}")
+        );
     }
 
-    /// <summary>kubectl edit shows a refusal in the editor, and keeps the file.</summary>
-    private static async Task<string> KeptAsync(string error)
+    /// <summary>
+    /// Reads and deletes the file that <c>kubectl edit</c> saves after a rejection. kubectl shows the rejection only in
+    /// that file.
+    /// </summary>
+    private static async Task<string> ReadSavedEditAsync(string error)
     {
-        var kept = System.Text.RegularExpressions.Regex.Match(error, "stored to \"([^\"]+)\"");
-        if (!kept.Success)
+        var savedFile = System.Text.RegularExpressions.Regex.Match(error, "stored to \"([^\"]+)\"");
+        if (!savedFile.Success)
             return "";
-        var text = await File.ReadAllTextAsync(kept.Groups[1].Value);
-        File.Delete(kept.Groups[1].Value);
+        var text = await File.ReadAllTextAsync(savedFile.Groups[1].Value);
+        File.Delete(savedFile.Groups[1].Value);
         return text;
     }
 
-    /// <summary>What kubectl says beside its output.</summary>
-    private async Task<string> SaidAsync(string? input, params string[] arguments)
+    /// <summary>Runs kubectl and returns its standard error, which contains the warnings.</summary>
+    private async Task<string> GetWarningsAsync(string? input, params string[] arguments)
     {
-        var run = (await Platform.Kubectl.RunAsync(input, default, ["-n", "streaming", .. arguments])).MustSucceed();
+        var run = (await Platform.Kubectl.RunAsync(input, default, ["-n", "streaming", .. arguments])).EnsureSuccess();
         Output.WriteLine(run.Error);
         return run.Error;
     }
@@ -152,33 +398,41 @@ public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper ou
         Assert.True(run.ExitCode == 0 == mustPass, run.Error);
     }
 
-    private Task<string> GetAsync(string kind, string name, string path) => Platform.Kubectl.GetAsync(default, "-n", "streaming", "get", kind, name, "-o", $"jsonpath={path}");
+    private Task<string> GetAsync(string kind, string name, string path) =>
+        Platform.Kubectl.GetAsync(default, "-n", "streaming", "get", kind, name, "-o", $"jsonpath={path}");
 
-    private static string Topic(string name, string spec) => $$"""
-        apiVersion: gitopskafka.io/v1alpha1
-        kind: KafkaTopic
-        metadata: {name: {{name}}, namespace: streaming}
-        spec: {clusterRef: {name: billing}, replicationFactor: 1, {{spec}}}
+    private static string Topic(string name, string spec) =>
+        $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaTopic
+            metadata: {name: {{name}}, namespace: streaming}
+            spec: {clusterRef: {name: billing}, replicationFactor: 1, {{spec}}}
 
-        """;
+            """;
 
-    private static string Cluster(string name, string brokers, string more = "") => $$$"""
-        apiVersion: gitopskafka.io/v1alpha1
-        kind: KafkaCluster
-        metadata: {name: {{{name}}}, namespace: streaming}
-        spec: { {{{more}}}version: 4.2.1, controllers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}, brokers: {replicas: {{{brokers}}}, storage: {volumes: [{id: 0, size: 10Gi}]}} }
+    private static string Cluster(string name, string brokers, string extraFields = "") =>
+        $$$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaCluster
+            metadata: {name: {{{name}}}, namespace: streaming}
+            spec: { {{{extraFields}}}version: 4.2.1, controllers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}, brokers: {replicas: {{{brokers}}}, storage: {volumes: [{id: 0, size: 10Gi}]}} }
 
-        """;
+            """;
 
-    /// <param name="Expected">What the refusal must contain, separated by bars; empty when it must pass.</param>
-    private sealed record Attempt(string What, string Expected, string? Input, params string[] Arguments)
+    /// <summary>One write with kubectl.</summary>
+    /// <param name="Expected">
+    /// The fragments that the rejection must contain, separated by <c>|</c>. Empty if the write must succeed.
+    /// </param>
+    private sealed record Attempt(string Description, string Expected, string? Input, params string[] Arguments)
     {
         public string? Editor { get; init; }
     }
 }
 
 [Collection(OldServerCollection.Name)]
-public sealed class OldServerAdmissionTests(OldServerPlatform platform, ITestOutputHelper output) : AdmissionTests(platform, output);
+public sealed class OldServerAdmissionTests(OldServerPlatform platform, ITestOutputHelper output)
+    : AdmissionTests(platform, output);
 
 [Collection(ModernServerCollection.Name)]
-public sealed class ModernServerAdmissionTests(ModernServerPlatform platform, ITestOutputHelper output) : AdmissionTests(platform, output);
+public sealed class ModernServerAdmissionTests(ModernServerPlatform platform, ITestOutputHelper output)
+    : AdmissionTests(platform, output);

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -7,122 +8,236 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary>How clusters go: by commit, by hand, and not at all.</summary>
+/// <summary>Tests the deletion of clusters by commit and with kubectl, and deletion protection.</summary>
 public abstract class DeletionTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     [SkippableFact]
-    public Task Cluster_deleted_by_commit_leaves_nothing_but_retained_claims() => OnPlatformAsync(async () =>
-    {
-        await Platform.PushAsync(Files(("parcels/cluster.yaml", Cluster("parcels"))), "Create parcels");
-        await UntilReadyAsync("KafkaCluster", "parcels");
-        Assert.Contains("gitopskafka.io/teardown", (await LiveAsync(KeyOf("KafkaCluster", "parcels"))).FinalizersWithout("").Select(name => name!.GetValue<string>()));
+    public Task Cluster_deleted_by_commit_leaves_only_its_retained_pvcs() =>
+        RunOnPlatformAsync(async () =>
+        {
+            await Platform.PushAsync(Files(("parcels/cluster.yaml", Cluster("parcels"))), "Create parcels");
+            await WaitForReadyAsync("KafkaCluster", "parcels");
+            Assert.Contains(
+                "gitopskafka.io/teardown",
+                (await GetLiveAsync(KeyOf("KafkaCluster", "parcels")))
+                    .FinalizersWithout("")
+                    .Select(name => name!.GetValue<string>())
+            );
 
-        var sha = await Platform.PushAsync(Files(("parcels/cluster.yaml", null)), "Delete parcels");
-        var request = await Platform.Events.WaitForAsync<PlatformEvent.ChangeRequested>(request => request.Cause.Commit.Sha == sha && request.Resource.Name == "parcels", "the delete");
-        Assert.Equal(ChangeOperation.Delete, request.Operation);
-        var applied = await Platform.Events.WaitForAsync<PlatformEvent.ChangeApplied>(applied => applied.ChangeId == request.ChangeId, "its outcome");
+            var sha = await Platform.PushAsync(Files(("parcels/cluster.yaml", null)), "Delete parcels");
+            var request = await Platform.Events.WaitForAsync<PlatformEvent.ChangeRequested>(
+                request => request.Cause.Commit.Sha == sha && request.Resource.Name == "parcels",
+                "the delete request"
+            );
+            Assert.Equal(ChangeOperation.Delete, request.Operation);
+            var applied = await Platform.Events.WaitForAsync<PlatformEvent.ChangeApplied>(
+                applied => applied.ChangeId == request.ChangeId,
+                "the outcome of the delete request"
+            );
 
-        Output.WriteLine($"{string.Join("; ", applied.Effects)} in {applied.DurationMs} ms");
-        Assert.Null(await Platform.Api.GetAsync(KeyOf("KafkaCluster", "parcels"), default));
-        Assert.Empty(await NamesAsync(ResourceType.StatefulSets, "parcels"));
-        Assert.Empty(await NamesAsync(ResourceType.Pods, "parcels"));
-        await EventsOfAsync("parcels", "DeletingBrokers", "DeletingControllers", "DeletingVolumes", "TornDown");
-        await LeftAsync("parcels");
-    });
+            Output.WriteLine($"{string.Join("; ", applied.Effects)} in {applied.DurationMs} ms");
+            Assert.Null(await Platform.Api.GetAsync(KeyOf("KafkaCluster", "parcels"), default));
+            Assert.Empty(await ListGeneratedNamesAsync(ResourceType.StatefulSets, "parcels"));
+            Assert.Empty(await ListGeneratedNamesAsync(ResourceType.Pods, "parcels"));
+            await AssertEventReasonsAsync(
+                "parcels",
+                "DeletingBrokers",
+                "DeletingControllers",
+                "DeletingVolumes",
+                "TornDown"
+            );
+            await AssertOnlyControllerPvcsRemainAsync("parcels");
+        });
 
     [SkippableTheory]
     [InlineData("background")]
     [InlineData("foreground")]
-    public Task Cluster_deleted_by_hand_is_torn_down_told_and_made_anew(string cascade) => OnPlatformAsync(async () =>
-    {
-        var name = $"coupons-{cascade}";
-        await Platform.PushAsync(Files(($"{name}/cluster.yaml", Cluster(name))), $"Create {name}");
-        await UntilReadyAsync("KafkaCluster", name);
-        for (var time = 1; time <= 2; time++)
+    public Task Cluster_deleted_with_kubectl_is_torn_down_reported_as_drift_and_recreated(string cascade) =>
+        RunOnPlatformAsync(async () =>
         {
-            var before = (await LiveAsync(KeyOf("KafkaCluster", name))).Uid;
-            await Platform.Kubectl.GetAsync(default, "-n", "streaming", "delete", "kafkacluster", name, $"--cascade={cascade}", "--timeout=60s");
-            await Eventually.TrueAsync(async () => await Platform.Api.GetAsync(KeyOf("KafkaCluster", name), default) is { } live && live.Uid != before && IsReady(live), $"{name} to be made anew, time {time}", TimeSpan.FromSeconds(90));
-        }
+            var name = $"coupons-{cascade}";
+            await Platform.PushAsync(Files(($"{name}/cluster.yaml", Cluster(name))), $"Create {name}");
+            await WaitForReadyAsync("KafkaCluster", name);
+            for (var round = 1; round <= 2; round++)
+            {
+                var previousUid = (await GetLiveAsync(KeyOf("KafkaCluster", name))).Uid;
+                await Platform.Kubectl.GetAsync(
+                    default,
+                    "-n",
+                    "streaming",
+                    "delete",
+                    "kafkacluster",
+                    name,
+                    $"--cascade={cascade}",
+                    "--timeout=60s"
+                );
+                await Eventually.TrueAsync(
+                    async () =>
+                        await Platform.Api.GetAsync(KeyOf("KafkaCluster", name), default) is { } live
+                        && live.Uid != previousUid
+                        && IsReady(live),
+                    $"{name} to be recreated in round {round}",
+                    TimeSpan.FromSeconds(90)
+                );
+            }
 
-        var told = await Platform.Events.WaitForAsync<PlatformEvent.DriftDetected>(drift => drift.Resource.Name == name && drift.Deltas.Any(delta => delta.Path == "metadata.deletionTimestamp"), "the deletion to be told");
-        Output.WriteLine($"{told.Resource}: {string.Join("; ", told.Deltas)}");
-        await EventsOfAsync(name, "DeletingBrokers", "DeletingControllers", "TornDown");
-    });
+            var detected = await Platform.Events.WaitForAsync<PlatformEvent.DriftDetected>(
+                drift =>
+                    drift.Resource.Name == name
+                    && drift.Deltas.Any(delta => delta.Path == "metadata.deletionTimestamp"),
+                "the deletion to be reported as drift"
+            );
+            Output.WriteLine($"{detected.Resource}: {string.Join("; ", detected.Deltas)}");
+            await AssertEventReasonsAsync(name, "DeletingBrokers", "DeletingControllers", "TornDown");
+        });
 
     [SkippableFact]
-    public Task Topic_tells_that_its_cluster_is_gone_and_is_ready_again_with_it() => OnPlatformAsync(async () =>
-    {
-        var cluster = Cluster("loans").Replace("namespace: streaming}", "namespace: streaming, annotations: {gitopskafka.io/cascade: \"true\"}}", StringComparison.Ordinal);
-        var topic = Manifests.Topic("loans.v1").Replace("name: orders", "name: loans", StringComparison.Ordinal);
-        await Platform.PushAsync(Files(("loans/cluster.yaml", cluster), ("loans/topic.yaml", topic)), "Create loans");
-        await UntilReadyAsync("KafkaTopic", "loans.v1");
+    public Task Topic_reports_its_deleted_cluster_and_is_ready_once_the_cluster_is_recreated() =>
+        RunOnPlatformAsync(async () =>
+        {
+            var cluster = Cluster("loans")
+                .Replace(
+                    "namespace: streaming}",
+                    "namespace: streaming, annotations: {gitopskafka.io/cascade: \"true\"}}",
+                    StringComparison.Ordinal
+                );
+            var topic = Manifests.Topic("loans.v1").Replace("name: orders", "name: loans", StringComparison.Ordinal);
+            await Platform.PushAsync(
+                Files(("loans/cluster.yaml", cluster), ("loans/topic.yaml", topic)),
+                "Create loans"
+            );
+            await WaitForReadyAsync("KafkaTopic", "loans.v1");
 
-        await Platform.Kubectl.GetAsync(default, "-n", "streaming", "delete", "kafkacluster", "loans", "--wait=false");
+            await Platform.Kubectl.GetAsync(
+                default,
+                "-n",
+                "streaming",
+                "delete",
+                "kafkacluster",
+                "loans",
+                "--wait=false"
+            );
 
-        var told = await Eventually.GetAsync(async () => Told(await LiveAsync(KeyOf("KafkaTopic", "loans.v1"))), "the topic to tell of its cluster", TimeSpan.FromSeconds(30));
-        Output.WriteLine(told);
-        Assert.Contains("KafkaCluster/streaming/loans", told);
-        await UntilReadyAsync("KafkaCluster", "loans");
-        await UntilReadyAsync("KafkaTopic", "loans.v1");
-    });
+            var message = await Eventually.GetAsync(
+                async () => FindClusterNotFoundMessage(await GetLiveAsync(KeyOf("KafkaTopic", "loans.v1"))),
+                "the topic to report that its cluster is missing",
+                TimeSpan.FromSeconds(30)
+            );
+            Output.WriteLine(message);
+            Assert.Contains("KafkaCluster/streaming/loans", message);
+            await WaitForReadyAsync("KafkaCluster", "loans");
+            await WaitForReadyAsync("KafkaTopic", "loans.v1");
+        });
 
     [SkippableFact]
-    public Task Protected_cluster_is_refused_by_the_webhook_and_held_past_it() => OnPlatformAsync(async () =>
+    public Task Deletion_of_a_protected_cluster_is_denied_by_the_webhook_and_stalls_without_it() =>
+        RunOnPlatformAsync(async () =>
+        {
+            await Platform.PushAsync(
+                Files(("vault/cluster.yaml", Cluster("vault", "deletionProtection: true"))),
+                "Create vault"
+            );
+            await WaitForReadyAsync("KafkaCluster", "vault");
+
+            var rejected = await Platform.Kubectl.RunAsync(
+                default,
+                "-n",
+                "streaming",
+                "delete",
+                "kafkacluster",
+                "vault"
+            );
+            Output.WriteLine(rejected.Error);
+            Assert.NotEqual(0, rejected.ExitCode);
+            Assert.Contains("[GEN-07]", rejected.Error);
+            Assert.False((await GetLiveAsync(KeyOf("KafkaCluster", "vault"))).IsTerminating);
+
+            var pods = await ListGeneratedNamesAsync(ResourceType.Pods, "vault");
+            await DeleteBypassingWebhookAsync("vault");
+            await Eventually.TrueAsync(
+                async () => GetConditionStatus(await GetLiveAsync(KeyOf("KafkaCluster", "vault")), "Stalled") == "True",
+                "the deletion to stall"
+            );
+            Assert.Equal(pods, await ListGeneratedNamesAsync(ResourceType.Pods, "vault"));
+            await AssertEventReasonsAsync("vault", "DeletionProtected");
+
+            await Platform.Kubectl.GetAsync(
+                default,
+                "-n",
+                "streaming",
+                "patch",
+                "kafkacluster",
+                "vault",
+                "--type=merge",
+                "-p",
+                """{"spec":{"deletionProtection":false}}"""
+            );
+            var previousUid = (await GetLiveAsync(KeyOf("KafkaCluster", "vault"))).Uid;
+            await Eventually.TrueAsync(
+                async () =>
+                    await Platform.Api.GetAsync(KeyOf("KafkaCluster", "vault"), default) is var live
+                    && live?.Uid != previousUid,
+                "KafkaCluster vault to be deleted",
+                TimeSpan.FromSeconds(60)
+            );
+        });
+
+    /// <summary>
+    /// Returns the message of the topic's Ready condition if the topic is not ready because its cluster is missing, or
+    /// null otherwise.
+    /// </summary>
+    private static string? FindClusterNotFoundMessage(KubeObject topic) =>
+        ResourceJson
+            .Read<KafkaTopic>(topic.Json)
+            .Status?.Conditions.Where(condition =>
+                condition is { Type: "Ready", Status: "False", Reason: "ClusterNotFound" }
+            )
+            .Select(condition => condition.Message)
+            .FirstOrDefault();
+
+    /// <summary>Deletes the cluster without validation, as if the webhook were not installed.</summary>
+    private async Task DeleteBypassingWebhookAsync(string name)
     {
-        await Platform.PushAsync(Files(("vault/cluster.yaml", Cluster("vault", "deletionProtection: true"))), "Create vault");
-        await UntilReadyAsync("KafkaCluster", "vault");
-
-        var refused = await Platform.Kubectl.RunAsync(default, "-n", "streaming", "delete", "kafkacluster", "vault");
-        Output.WriteLine(refused.Error);
-        Assert.NotEqual(0, refused.ExitCode);
-        Assert.Contains("[GEN-07]", refused.Error);
-        Assert.False((await LiveAsync(KeyOf("KafkaCluster", "vault"))).IsTerminating);
-
-        var pods = await NamesAsync(ResourceType.Pods, "vault");
-        await PastTheWebhookAsync("vault");
-        await Eventually.TrueAsync(async () => Condition(await LiveAsync(KeyOf("KafkaCluster", "vault")), "Stalled") == "True", "the deletion to be held");
-        Assert.Equal(pods, await NamesAsync(ResourceType.Pods, "vault"));
-        await EventsOfAsync("vault", "DeletionProtected");
-
-        await Platform.Kubectl.GetAsync(default, "-n", "streaming", "patch", "kafkacluster", "vault", "--type=merge", "-p", """{"spec":{"deletionProtection":false}}""");
-        var before = (await LiveAsync(KeyOf("KafkaCluster", "vault"))).Uid;
-        await Eventually.TrueAsync(async () => await Platform.Api.GetAsync(KeyOf("KafkaCluster", "vault"), default) is var live && live?.Uid != before, "vault to go", TimeSpan.FromSeconds(60));
-    });
-
-    /// <summary>The message of a topic that is not ready for want of its cluster; null otherwise.</summary>
-    private static string? Told(KubeObject topic) => ResourceJson.Read<KafkaTopic>(topic.Json).Status?.Conditions
-        .Where(condition => condition is { Type: "Ready", Status: "False", Reason: "ClusterNotFound" }).Select(condition => condition.Message).FirstOrDefault();
-
-    /// <summary>A delete that no webhook judges, as when it is not installed.</summary>
-    private async Task PastTheWebhookAsync(string name)
-    {
-        await Platform.Kubectl.GetAsync(default, "-n", "streaming", "label", "kafkacluster", name, $"{WebhookAddress.PastLabel}=true");
+        await Platform.Kubectl.GetAsync(
+            default,
+            "-n",
+            "streaming",
+            "label",
+            "kafkacluster",
+            name,
+            $"{WebhookAddress.BypassLabel}=true"
+        );
         await Platform.Kubectl.GetAsync(default, "-n", "streaming", "delete", "kafkacluster", name, "--wait=false");
     }
 
-    private async Task LeftAsync(string name)
+    private async Task AssertOnlyControllerPvcsRemainAsync(string name)
     {
-        await NothingIsLeftAsync(name);
-        Assert.Equal([$"data-0-{name}-controllers-0", $"data-0-{name}-controllers-1", $"data-0-{name}-controllers-2"], await NamesAsync(ResourceType.PersistentVolumeClaims, name));
+        await WaitForGeneratedObjectsDeletedAsync(name);
+        Assert.Equal(
+            [$"data-0-{name}-controllers-0", $"data-0-{name}-controllers-1", $"data-0-{name}-controllers-2"],
+            await ListGeneratedNamesAsync(ResourceType.PersistentVolumeClaims, name)
+        );
     }
 
-    private static string Cluster(string name, string more = "rolling: {deadlinePerNode: 5m}") => $$$"""
-        apiVersion: gitopskafka.io/v1alpha1
-        kind: KafkaCluster
-        metadata: {name: {{{name}}}, namespace: streaming}
-        spec:
-          version: 4.2.1
-          controllers: {replicas: 3, storage: {volumes: [{id: 0, size: 1Gi}]}}
-          brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 1Gi}], reclaimPolicy: Delete}}
-          {{{more}}}
+    private static string Cluster(string name, string extraSpec = "rolling: {deadlinePerNode: 5m}") =>
+        $$$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaCluster
+            metadata: {name: {{{name}}}, namespace: streaming}
+            spec:
+              version: 4.2.1
+              controllers: {replicas: 3, storage: {volumes: [{id: 0, size: 1Gi}]}}
+              brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 1Gi}], reclaimPolicy: Delete}}
+              {{{extraSpec}}}
 
-        """;
+            """;
 }
 
 [Collection(OldServerCollection.Name)]
-public sealed class OldServerDeletionTests(OldServerPlatform platform, ITestOutputHelper output) : DeletionTests(platform, output);
+public sealed class OldServerDeletionTests(OldServerPlatform platform, ITestOutputHelper output)
+    : DeletionTests(platform, output);
 
 [Collection(ModernServerCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ModernServerDeletionTests(ModernServerPlatform platform, ITestOutputHelper output) : DeletionTests(platform, output);
+public sealed class ModernServerDeletionTests(ModernServerPlatform platform, ITestOutputHelper output)
+    : DeletionTests(platform, output);

@@ -1,31 +1,61 @@
 using System.Text.RegularExpressions;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary><c>gitopskafka demo</c> on embedded defaults.</summary>
+/// <summary>Tests <c>gitopskafka demo</c> with its embedded defaults.</summary>
 public sealed class DemoTests(ITestOutputHelper output)
 {
     private static readonly CancellationToken None = CancellationToken.None;
 
-    /// <summary>It comes to serving only if each step did what it says, and its exit code says the same.</summary>
+    /// <summary>
+    /// The demo starts serving only if every step had its expected result. Its exit code reports the same.
+    /// </summary>
     [Fact]
-    public async Task Demo_plays_with_nothing_installed_and_is_explored_with_the_other_commands()
+    public async Task Demo_runs_without_dependencies_and_serves_the_other_commands()
     {
         using var folder = new TempFolder("demo");
-        await using var demo = ChildProcess.Start("demo", "dotnet", [Checkout.Program("cli"), "demo", "--serve"], folder.File("demo.log"));
-        await demo.UntilAsync(_ => Task.FromResult(File.Exists(demo.LogFile) && File.ReadAllText(demo.LogFile).Contains("Commit to ", StringComparison.Ordinal)), TimeSpan.FromMinutes(3), None);
-        var told = await File.ReadAllTextAsync(demo.LogFile);
-        output.WriteLine(told);
-        var surroundings = Regex.Matches(told, @"(KUBECONFIG|GITOPSKAFKA_BOOTSTRAP)=(\S+)").ToDictionary(match => match.Groups[1].Value, string? (match) => match.Groups[2].Value, StringComparer.Ordinal);
+        await using var demo = ChildProcess.Start(
+            "demo",
+            "dotnet",
+            [Checkout.GetProgramPath("cli"), "demo", "--serve"],
+            folder.File("demo.log")
+        );
+        await demo.WaitUntilAsync(
+            _ =>
+                Task.FromResult(
+                    File.Exists(demo.LogFile)
+                        && File.ReadAllText(demo.LogFile).Contains("Commit to ", StringComparison.Ordinal)
+                ),
+            TimeSpan.FromMinutes(3),
+            None
+        );
+        var log = await File.ReadAllTextAsync(demo.LogFile);
+        output.WriteLine(log);
+        var environment = Regex
+            .Matches(log, @"(KUBECONFIG|GITOPSKAFKA_BOOTSTRAP)=(\S+)")
+            .ToDictionary(
+                match => match.Groups[1].Value,
+                string? (match) => match.Groups[2].Value,
+                StringComparer.Ordinal
+            );
 
-        var topics = await ToolRun.StartAsync("dotnet", [Checkout.Program("cli"), "get", "kafkatopics", "-A"], None, surroundings);
-        var trail = await ToolRun.StartAsync("dotnet", [Checkout.Program("cli"), "audit", "verify"], None, surroundings);
+        var topics = await ToolRun.RunAsync(
+            "dotnet",
+            [Checkout.GetProgramPath("cli"), "get", "kafkatopics", "-A"],
+            None,
+            environment
+        );
+        var verification = await ToolRun.RunAsync(
+            "dotnet",
+            [Checkout.GetProgramPath("cli"), "audit", "verify"],
+            None,
+            environment
+        );
 
-        Assert.Contains("orders.v1", topics.MustSucceed().Output, StringComparison.Ordinal);
-        output.WriteLine(trail.MustSucceed().Output);
+        Assert.Contains("orders.v1", topics.EnsureSuccess().Output, StringComparison.Ordinal);
+        output.WriteLine(verification.EnsureSuccess().Output);
         Assert.True(await demo.StopAsync(TimeSpan.FromSeconds(30), None));
         Assert.Equal(0, demo.ExitCode);
     }

@@ -5,31 +5,70 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary>What <c>kubectl apply -k manifests/install</c> sends, as real API servers take it.</summary>
+/// <summary>Tests that real API servers accept what <c>kubectl apply -k manifests/install</c> sends.</summary>
 public abstract class InstallTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
-    private static readonly string Folder = Path.Combine(Checkout.Root, "manifests", "install");
+    private static readonly string InstallFolder = Path.Combine(Checkout.Root, "manifests", "install");
 
-    /// <summary>Servers refuse to apply fields that they do not know, and items of lists without their keys; kubectl warns of deprecated ones.</summary>
+    /// <summary>
+    /// Servers reject unknown fields and list items without their keys, and kubectl warns about deprecated fields.
+    /// </summary>
     [SkippableFact]
-    public Task Every_object_is_accepted_without_a_warning() => OnPlatformAsync(() => AcceptedAsync(
-        Folder, "CustomResourceDefinition", "Namespace", "ClusterRole", "StatefulSet", "Deployment", "Service", "ConfigMap", "ValidatingWebhookConfiguration"));
+    public Task Every_object_is_accepted_without_a_warning() =>
+        RunOnPlatformAsync(() =>
+            AssertAcceptedAsync(
+                InstallFolder,
+                "CustomResourceDefinition",
+                "Namespace",
+                "ClusterRole",
+                "StatefulSet",
+                "Deployment",
+                "Service",
+                "ConfigMap",
+                "ValidatingWebhookConfiguration"
+            )
+        );
 
-    /// <summary>Servers that know no CEL leave the constraints out, and take the rest.</summary>
+    /// <summary>Servers without CEL support drop the constraints and accept the rest.</summary>
     [SkippableFact]
-    public Task Definitions_with_constraints_are_accepted_by_every_server() => OnPlatformAsync(async () =>
-    {
-        var definitions = CrdFiles.All().Where(file => file.Path.StartsWith("manifests/cel/gitopskafka.io_", StringComparison.Ordinal)).Select(file => file.Text);
+    public Task Crds_with_cel_constraints_are_accepted_by_every_server() =>
+        RunOnPlatformAsync(async () =>
+        {
+            var crds = CrdFiles
+                .All()
+                .Where(file => file.Path.StartsWith("manifests/cel/gitopskafka.io_", StringComparison.Ordinal))
+                .Select(file => file.Text);
 
-        (await Platform.Kubectl.RunAsync(string.Join("---\n", definitions), default, "replace", "--dry-run=server", "--validate=false", "-f", "-")).MustSucceed();
-    });
+            (
+                await Platform.Kubectl.RunAsync(
+                    string.Join("---\n", crds),
+                    default,
+                    "replace",
+                    "--dry-run=server",
+                    "--validate=false",
+                    "-f",
+                    "-"
+                )
+            ).EnsureSuccess();
+        });
 
-    protected async Task AcceptedAsync(string folder, params string[] kinds)
+    protected async Task AssertAcceptedAsync(string folder, params string[] kinds)
     {
-        var objects = (await Platform.Kubectl.GetAsync(default, "kustomize", folder)).Split('\n').Where(line => line.StartsWith("kind: ", StringComparison.Ordinal)).ToList();
+        var objects = (await Platform.Kubectl.GetAsync(default, "kustomize", folder))
+            .Split('\n')
+            .Where(line => line.StartsWith("kind: ", StringComparison.Ordinal))
+            .ToList();
         Assert.Superset(kinds.ToHashSet(), objects.Select(line => line["kind: ".Length..]).ToHashSet());
-        // What is in a namespace cannot be tried before that is there.
-        (await Platform.Kubectl.RunAsync(default, "apply", "--server-side", "-f", Path.Combine(Folder, "namespace.yaml"))).MustSucceed();
+        // A dry run of a namespaced object fails unless the namespace exists.
+        (
+            await Platform.Kubectl.RunAsync(
+                default,
+                "apply",
+                "--server-side",
+                "-f",
+                Path.Combine(InstallFolder, "namespace.yaml")
+            )
+        ).EnsureSuccess();
 
         var run = await Platform.Kubectl.RunAsync(default, "apply", "--server-side", "--dry-run=server", "-k", folder);
 
@@ -40,15 +79,24 @@ public abstract class InstallTests(LivePlatform platform, ITestOutputHelper outp
 }
 
 [Collection(OldServerCollection.Name)]
-public sealed class OldServerInstallTests(OldServerPlatform platform, ITestOutputHelper output) : InstallTests(platform, output);
+public sealed class OldServerInstallTests(OldServerPlatform platform, ITestOutputHelper output)
+    : InstallTests(platform, output);
 
 [Collection(ModernServerCollection.Name)]
-public sealed class ModernServerInstallTests(ModernServerPlatform platform, ITestOutputHelper output) : InstallTests(platform, output)
+public sealed class ModernServerInstallTests(ModernServerPlatform platform, ITestOutputHelper output)
+    : InstallTests(platform, output)
 {
     [SkippableFact]
-    public Task What_newer_servers_check_themselves_is_accepted_too() => OnPlatformAsync(async () =>
-    {
-        using var folder = new TempFolder("overlay");
-        await AcceptedAsync(CelOverlay.Write(folder), "CustomResourceDefinition", "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding", "ValidatingWebhookConfiguration");
-    });
+    public Task Cel_overlay_is_accepted_by_a_modern_server() =>
+        RunOnPlatformAsync(async () =>
+        {
+            using var folder = new TempFolder("overlay");
+            await AssertAcceptedAsync(
+                CelOverlay.Write(folder),
+                "CustomResourceDefinition",
+                "ValidatingAdmissionPolicy",
+                "ValidatingAdmissionPolicyBinding",
+                "ValidatingWebhookConfiguration"
+            );
+        });
 }

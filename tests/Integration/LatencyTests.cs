@@ -9,100 +9,176 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary>How long a push takes to become an event, and a changed StatefulSet.</summary>
+/// <summary>Measures the time from a push to its event and to the updated StatefulSet.</summary>
 public abstract class LatencyTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
-    private const int Clusters = 10;
+    private const int ClusterCount = 10;
     private const int Rounds = 5;
 
     [SkippableFact]
-    public Task Fifty_pushes_become_events_and_changes_soon() => OnPlatformAsync(async () =>
+    public Task Fifty_pushes_each_produce_an_event_and_scale_a_StatefulSet() =>
+        RunOnPlatformAsync(async () =>
+        {
+            await Platform.PushAsync(
+                Enumerable
+                    .Range(0, ClusterCount)
+                    .ToDictionary(Path, cluster => (string?)SmallCluster(cluster, brokers: 1)),
+                "Create small clusters"
+            );
+            foreach (var cluster in Enumerable.Range(0, ClusterCount))
+                await WaitForReadyAsync("KafkaCluster", Name(cluster));
+            using var stop = new CancellationTokenSource();
+            var scaledAt = new ConcurrentDictionary<(string, int), long>();
+            var watch = WatchAsync(
+                scaledAt,
+                await Platform.Api.ListAsync(ResourceType.StatefulSets, "streaming", null, default),
+                stop.Token
+            );
+
+            await WaitForIdleAsync();
+            await using var disk = new FsyncLatencySampler();
+            var pushes = new List<PushTimestamps>();
+            foreach (var number in Enumerable.Range(0, ClusterCount * Rounds))
+                pushes.Add(await PushAsync(number % ClusterCount, 2 + (number / ClusterCount), scaledAt));
+
+            await stop.CancelAsync();
+            await watch;
+            Report(pushes, await disk.StopAsync());
+        });
+
+    private async Task<PushTimestamps> PushAsync(
+        int cluster,
+        int brokers,
+        ConcurrentDictionary<(string, int), long> scaledAt
+    )
     {
-        await Platform.PushAsync(Enumerable.Range(0, Clusters).ToDictionary(Path, cluster => (string?)Small(cluster, brokers: 1)), "Create small clusters");
-        foreach (var cluster in Enumerable.Range(0, Clusters))
-            await UntilReadyAsync("KafkaCluster", Name(cluster));
-        using var stop = new CancellationTokenSource();
-        var scaled = new ConcurrentDictionary<(string, int), long>();
-        var watch = WatchAsync(scaled, await Platform.Api.ListAsync(ResourceType.StatefulSets, "streaming", null, default), stop.Token);
-
-        await UntilAtRestAsync();
-        await using var disk = new DiskWaits();
-        var pushes = new List<Push>();
-        foreach (var number in Enumerable.Range(0, Clusters * Rounds))
-            pushes.Add(await PushAsync(number % Clusters, 2 + (number / Clusters), scaled));
-
-        await stop.CancelAsync();
-        await watch;
-        Report(pushes, await disk.StopAsync());
-    });
-
-    private async Task<Push> PushAsync(int cluster, int brokers, ConcurrentDictionary<(string, int), long> scaled)
-    {
-        var begun = Stopwatch.GetTimestamp();
-        var sha = await Platform.Work.CommitAsync(Files((Path(cluster), Small(cluster, brokers))), $"Scale {Name(cluster)} to {brokers}", default);
-        var pushed = Stopwatch.GetTimestamp();
-        await Platform.Work.PushAsync(default);
-        var hooked = Stopwatch.GetTimestamp();
+        var started = Stopwatch.GetTimestamp();
+        var sha = await Platform.WorkingCopy.CommitAsync(
+            Files((Path(cluster), SmallCluster(cluster, brokers))),
+            $"Scale {Name(cluster)} to {brokers}",
+            default
+        );
+        var pushStarted = Stopwatch.GetTimestamp();
+        await Platform.WorkingCopy.PushAsync(default);
+        var hookSent = Stopwatch.GetTimestamp();
         await Platform.SendHookAsync();
-        var answered = Stopwatch.GetTimestamp();
+        var hookResponded = Stopwatch.GetTimestamp();
         var arrival = await Eventually.GetAsync(
-            () => Task.FromResult(Platform.Events.All.FindLast(arrival => arrival.Envelope.Data is PlatformEvent.ChangeRequested request && request.Cause.Commit.Sha == sha)), $"the request of {sha}", TimeSpan.FromSeconds(60));
-        var observed = Platform.Events.All.FindLast(arrival => arrival.Envelope.Data is PlatformEvent.RevisionObserved revision && revision.Commit.Sha == sha);
-        await Eventually.TrueAsync(() => Task.FromResult(scaled.ContainsKey((StatefulSet(cluster), brokers))), $"{StatefulSet(cluster)} with {brokers} replicas", TimeSpan.FromSeconds(60));
-        // Each push meets a platform at rest.
-        await UntilReadyAsync("KafkaCluster", Name(cluster));
-        return new Push(begun, pushed, hooked, answered, observed?.At ?? arrival.At, arrival.At, scaled[(StatefulSet(cluster), brokers)]);
+            () =>
+                Task.FromResult(
+                    Platform.Events.All.FindLast(arrival =>
+                        arrival.Envelope.Data is PlatformEvent.ChangeRequested request
+                        && request.Cause.Commit.Sha == sha
+                    )
+                ),
+            $"the request of {sha}",
+            TimeSpan.FromSeconds(60)
+        );
+        var observed = Platform.Events.All.FindLast(arrival =>
+            arrival.Envelope.Data is PlatformEvent.RevisionObserved revision && revision.Commit.Sha == sha
+        );
+        await Eventually.TrueAsync(
+            () => Task.FromResult(scaledAt.ContainsKey((StatefulSet(cluster), brokers))),
+            $"{StatefulSet(cluster)} with {brokers} replicas",
+            TimeSpan.FromSeconds(60)
+        );
+        // Wait until the platform is idle before the next push.
+        await WaitForReadyAsync("KafkaCluster", Name(cluster));
+        return new PushTimestamps(
+            started,
+            pushStarted,
+            hookSent,
+            hookResponded,
+            observed?.Timestamp ?? arrival.Timestamp,
+            arrival.Timestamp,
+            scaledAt[(StatefulSet(cluster), brokers)]
+        );
     }
 
-    /// <summary>Ten new clusters keep processes that have just started, and a small machine, busy for seconds after the last is ready.</summary>
-    private async Task UntilAtRestAsync()
+    /// <summary>
+    /// Waits until no more events arrive. On a small machine, ten new clusters keep newly started processes busy for
+    /// several seconds after the last cluster is ready.
+    /// </summary>
+    private async Task WaitForIdleAsync()
     {
-        for (var seen = -1; seen != Platform.Events.All.Count;)
+        for (var eventCount = -1; eventCount != Platform.Events.All.Count; )
         {
-            seen = Platform.Events.All.Count;
+            eventCount = Platform.Events.All.Count;
             await Task.Delay(TimeSpan.FromSeconds(6));
         }
     }
 
-    private async Task WatchAsync(ConcurrentDictionary<(string, int), long> scaled, ObjectList list, CancellationToken stop)
+    private async Task WatchAsync(
+        ConcurrentDictionary<(string, int), long> scaledAt,
+        ObjectList list,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
-            await foreach (var change in Platform.Api.WatchAsync(ResourceType.StatefulSets, "streaming", null, list.ResourceVersion, stop))
+            await foreach (
+                var change in Platform.Api.WatchAsync(
+                    ResourceType.StatefulSets,
+                    "streaming",
+                    null,
+                    list.ResourceVersion,
+                    cancellationToken
+                )
+            )
             {
-                if (change.Object is { } set)
-                    scaled.TryAdd((set.Key.Name, set.At("spec", "replicas")!.Value.GetInt32()), Stopwatch.GetTimestamp());
+                if (change.Object is { } statefulSet)
+                    scaledAt.TryAdd(
+                        (statefulSet.Key.Name, statefulSet.At("spec", "replicas")!.Value.GetInt32()),
+                        Stopwatch.GetTimestamp()
+                    );
             }
         }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            // All pushes are through.
+            // All pushes have finished.
         }
     }
 
-    private void Report(List<Push> pushes, List<double> diskWaits)
+    private void Report(List<PushTimestamps> pushes, List<double> fsyncLatencies)
     {
         Output.WriteLine($"{pushes.Count} pushes, milliseconds                     p50     p90     p99     max");
-        Line("git push, as the client sees it", push => (push.Pushed, push.Hooked));
-        Line("hook, until it is answered", push => (push.Hooked, push.Answered));
-        Line("hook → revision.observed", push => (push.Hooked, push.Observed));
-        Line("hook → change.requested", push => (push.Hooked, push.Requested));
-        Line("hook → StatefulSet changed", push => (push.Hooked, push.Scaled));
-        Line("start of push → change.requested", push => (push.Pushed, push.Requested));
-        Line("start of push → StatefulSet changed", push => (push.Pushed, push.Scaled));
-        Print("the disk meanwhile, to keep 600 bytes", diskWaits);
+        PrintInterval("git push, as the client sees it", push => (push.PushStarted, push.HookSent));
+        PrintInterval("hook, until the response", push => (push.HookSent, push.HookResponded));
+        PrintInterval("hook → revision.observed", push => (push.HookSent, push.Observed));
+        PrintInterval("hook → change.requested", push => (push.HookSent, push.Requested));
+        PrintInterval("hook → StatefulSet changed", push => (push.HookSent, push.Scaled));
+        PrintInterval("start of push → change.requested", push => (push.PushStarted, push.Requested));
+        PrintInterval("start of push → StatefulSet changed", push => (push.PushStarted, push.Scaled));
+        Print("concurrent fsync of 600 bytes", fsyncLatencies);
 
-        foreach (var push in pushes.OrderByDescending(push => push.Requested - push.Hooked).Take(5))
-            Output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"slow: push {pushes.IndexOf(push) + 1,3}   answered {Milliseconds(push.Hooked, push.Answered):0}, observed {Milliseconds(push.Hooked, push.Observed):0}, requested {Milliseconds(push.Hooked, push.Requested):0}, changed {Milliseconds(push.Hooked, push.Scaled):0}"));
+        foreach (var push in pushes.OrderByDescending(push => push.Requested - push.HookSent).Take(5))
+            Output.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"slow: push {pushes.IndexOf(push) + 1, 3}   responded "
+                        + $"{Milliseconds(push.HookSent, push.HookResponded):0}, observed "
+                        + $"{Milliseconds(push.HookSent, push.Observed):0}, requested "
+                        + $"{Milliseconds(push.HookSent, push.Requested):0}, changed "
+                        + $"{Milliseconds(push.HookSent, push.Scaled):0}"
+                )
+            );
 
-        void Line(string what, Func<Push, (long From, long To)> span) => Print(what, [.. pushes.Select(span).Select(pair => Milliseconds(pair.From, pair.To)).Order()]);
+        void PrintInterval(string label, Func<PushTimestamps, (long From, long To)> span) =>
+            Print(label, [.. pushes.Select(span).Select(pair => Milliseconds(pair.From, pair.To)).Order()]);
 
-        void Print(string what, List<double> sorted) => Output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{what,-40}{At(sorted, 0.5),8:0}{At(sorted, 0.9),8:0}{At(sorted, 0.99),8:0}{sorted[^1],8:0}"));
+        void Print(string label, List<double> sorted) =>
+            Output.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{label, -40}{Percentile(sorted, 0.5), 8:0}{Percentile(sorted, 0.9), 8:0}{Percentile(sorted, 0.99), 8:0}{sorted[^1], 8:0}"
+                )
+            );
     }
 
     private static double Milliseconds(long from, long to) => Stopwatch.GetElapsedTime(from, to).TotalMilliseconds;
 
-    private static double At(List<double> sorted, double share) => sorted[Math.Min(sorted.Count - 1, (int)Math.Ceiling(share * sorted.Count) - 1)];
+    private static double Percentile(List<double> sorted, double quantile) =>
+        sorted[Math.Min(sorted.Count - 1, (int)Math.Ceiling(quantile * sorted.Count) - 1)];
 
     private static string Name(int cluster) => $"sensors-{cluster}";
 
@@ -110,24 +186,35 @@ public abstract class LatencyTests(LivePlatform platform, ITestOutputHelper outp
 
     private static string Path(int cluster) => $"sensors/{Name(cluster)}.yaml";
 
-    private static string Small(int cluster, int brokers) => $$$"""
-        apiVersion: gitopskafka.io/v1alpha1
-        kind: KafkaCluster
-        metadata: {name: {{{Name(cluster)}}}, namespace: streaming}
-        spec:
-          version: 4.2.1
-          controllers: {replicas: 1, storage: {volumes: [{id: 0, size: 1Gi}]}}
-          brokers: {replicas: {{{brokers}}}}
-          rebalance: {onScaleOut: Manual}
+    private static string SmallCluster(int cluster, int brokers) =>
+        $$$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaCluster
+            metadata: {name: {{{Name(cluster)}}}, namespace: streaming}
+            spec:
+              version: 4.2.1
+              controllers: {replicas: 1, storage: {volumes: [{id: 0, size: 1Gi}]}}
+              brokers: {replicas: {{{brokers}}}}
+              rebalance: {onScaleOut: Manual}
 
-        """;
+            """;
 
-    private sealed record Push(long Begun, long Pushed, long Hooked, long Answered, long Observed, long Requested, long Scaled);
+    private sealed record PushTimestamps(
+        long Started,
+        long PushStarted,
+        long HookSent,
+        long HookResponded,
+        long Observed,
+        long Requested,
+        long Scaled
+    );
 }
 
 [Collection(OldServerCollection.Name)]
-public sealed class OldServerLatencyTests(OldServerPlatform platform, ITestOutputHelper output) : LatencyTests(platform, output);
+public sealed class OldServerLatencyTests(OldServerPlatform platform, ITestOutputHelper output)
+    : LatencyTests(platform, output);
 
 [Collection(ModernServerCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ModernServerLatencyTests(ModernServerPlatform platform, ITestOutputHelper output) : LatencyTests(platform, output);
+public sealed class ModernServerLatencyTests(ModernServerPlatform platform, ITestOutputHelper output)
+    : LatencyTests(platform, output);

@@ -1,23 +1,26 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary>What the tests on a live platform share.</summary>
+/// <summary>The base class for tests on a <see cref="LivePlatform"/>.</summary>
 public abstract class LiveTests(LivePlatform platform, ITestOutputHelper output)
 {
     protected LivePlatform Platform => platform;
 
     protected ITestOutputHelper Output => output;
 
-    /// <summary>Runs the test where the parts are; a failure shows what the processes had to say.</summary>
-    protected async Task OnPlatformAsync(Func<Task> test)
+    /// <summary>
+    /// Runs the test, or skips it if the servers are not available. If the test fails, prints the end of the
+    /// reconciler's and the worker's logs.
+    /// </summary>
+    protected async Task RunOnPlatformAsync(Func<Task> test)
     {
-        Skip.If(platform.WhySkipped is not null, platform.WhySkipped);
+        Skip.If(platform.SkipReason is not null, platform.SkipReason);
         try
         {
             await test();
@@ -30,46 +33,79 @@ public abstract class LiveTests(LivePlatform platform, ITestOutputHelper output)
         }
     }
 
-    protected static Dictionary<string, string?> Files(params (string Path, string? Text)[] files) => files.ToDictionary(file => file.Path, file => file.Text);
+    protected static Dictionary<string, string?> Files(params (string Path, string? Text)[] files) =>
+        files.ToDictionary(file => file.Path, file => file.Text);
 
     protected static ObjectKey KeyOf(string kind, string name) => new(ResourceKinds.Get(kind).Type, "streaming", name);
 
     protected static ObjectKey KeyOf(ResourceType type, string name) => new(type, "streaming", name);
 
-    protected async Task<KubeObject> LiveAsync(ObjectKey key) => await platform.Api.GetAsync(key, default) ?? throw new InvalidOperationException($"{key} is missing");
+    protected async Task<KubeObject> GetLiveAsync(ObjectKey key) =>
+        await platform.Api.GetAsync(key, default) ?? throw new InvalidOperationException($"{key} is missing");
 
-    /// <summary>Of what was made from the cluster, but for its claims. The garbage collector takes a moment for what goes by owner.</summary>
-    protected async Task NothingIsLeftAsync(string cluster)
+    /// <summary>
+    /// Waits until all objects that were generated for the cluster, except its PVCs, are deleted. The garbage collector
+    /// deletes owned objects with a short delay.
+    /// </summary>
+    protected async Task WaitForGeneratedObjectsDeletedAsync(string cluster)
     {
         foreach (var type in ClusterRenderer.Types.Append(ResourceType.Pods).Append(ResourceType.Secrets))
-            await Eventually.TrueAsync(async () => (await NamesAsync(type, cluster)).Count == 0, $"{type} of {cluster} to go");
+            await Eventually.TrueAsync(
+                async () => (await ListGeneratedNamesAsync(type, cluster)).Count == 0,
+                $"the {type} objects of {cluster} to be deleted"
+            );
     }
 
-    /// <summary>Of the objects made from a cluster.</summary>
-    protected async Task<IReadOnlyList<string>> NamesAsync(ResourceType type, string cluster) =>
-        [.. (await platform.Api.ListAsync(type, "streaming", $"{Marks.Cluster}={cluster}", default)).Items.Select(found => found.Key.Name).Order(StringComparer.Ordinal)];
+    /// <summary>Returns the sorted names of the objects of the type that were generated for a cluster.</summary>
+    protected async Task<IReadOnlyList<string>> ListGeneratedNamesAsync(ResourceType type, string cluster) =>
+        [
+            .. (await platform.Api.ListAsync(type, "streaming", $"{MetadataKeys.Cluster}={cluster}", default))
+                .Items.Select(item => item.Key.Name)
+                .Order(StringComparer.Ordinal),
+        ];
 
-    /// <summary>People who ask for the Kubernetes events of a resource are told of each reason.</summary>
-    protected async Task EventsOfAsync(string name, params string[] reasons)
+    /// <summary>Asserts that <c>kubectl get events</c> shows each of the reasons for the resource.</summary>
+    protected async Task AssertEventReasonsAsync(string name, params string[] reasons)
     {
-        var events = await platform.Kubectl.GetAsync(default, "-n", "streaming", "get", "events", "--field-selector", $"involvedObject.name={name}", "-o", "custom-columns=R:.reason,T:.type,M:.message");
+        var events = await platform.Kubectl.GetAsync(
+            default,
+            "-n",
+            "streaming",
+            "get",
+            "events",
+            "--field-selector",
+            $"involvedObject.name={name}",
+            "-o",
+            "custom-columns=R:.reason,T:.type,M:.message"
+        );
         output.WriteLine(events);
         Assert.All(reasons, reason => Assert.Contains(reason, events));
     }
 
-    /// <summary>Ready, for the generation that is stored.</summary>
-    protected Task UntilReadyAsync(string kind, string name) => Eventually.TrueAsync(
-        async () => await platform.Api.GetAsync(KeyOf(kind, name), default) is { } live && IsReady(live), $"{kind} {name} to be Ready", TimeSpan.FromSeconds(90));
+    /// <summary>Waits until the resource is Ready for its current generation.</summary>
+    protected Task WaitForReadyAsync(string kind, string name) =>
+        Eventually.TrueAsync(
+            async () => await platform.Api.GetAsync(KeyOf(kind, name), default) is { } live && IsReady(live),
+            $"{kind} {name} to be Ready",
+            TimeSpan.FromSeconds(90)
+        );
 
     protected static bool IsReady(KubeObject live) =>
-        live.At("status", "observedGeneration")?.GetInt64() == live.Generation && Condition(live, "Ready") is "True" && Condition(live, "Reconciling") is null or "False";
+        live.At("status", "observedGeneration")?.GetInt64() == live.Generation
+        && GetConditionStatus(live, "Ready") is "True"
+        && GetConditionStatus(live, "Reconciling") is null or "False";
 
-    /// <summary>Status of a condition; null when it is not there.</summary>
-    protected static string? Condition(KubeObject live, string type) => live.At("status", "conditions") is { } conditions
-        ? conditions.EnumerateArray().Where(condition => condition.GetProperty("type").ValueEquals(type)).Select(condition => condition.GetProperty("status").GetString()).FirstOrDefault()
-        : null;
+    /// <summary>Returns the status of a condition, or null if the resource does not have the condition.</summary>
+    protected static string? GetConditionStatus(KubeObject live, string type) =>
+        live.At("status", "conditions") is { } conditions
+            ? conditions
+                .EnumerateArray()
+                .Where(condition => condition.GetProperty("type").ValueEquals(type))
+                .Select(condition => condition.GetProperty("status").GetString())
+                .FirstOrDefault()
+            : null;
 
-    protected static JsonElement Spec(KubeObject live, params ReadOnlySpan<string> path)
+    protected static JsonElement GetSpecField(KubeObject live, params ReadOnlySpan<string> path)
     {
         var value = live.Json.GetProperty("spec");
         foreach (var name in path)

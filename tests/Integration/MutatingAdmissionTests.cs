@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Integration.Fixtures;
@@ -12,7 +13,7 @@ public abstract class MutatingAdmissionTests(LivePlatform platform, ITestOutputH
 {
     private const string Name = "mirrored";
 
-    private const string Mirrored = ImageMirrorWebhook.Prefix + "apache/kafka:4.2.1";
+    private const string MirroredImage = ImageMirrorWebhook.Prefix + "apache/kafka:4.2.1";
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(90);
 
@@ -21,44 +22,61 @@ public abstract class MutatingAdmissionTests(LivePlatform platform, ITestOutputH
     private static readonly ObjectKey Budget = KeyOf(ResourceType.PodDisruptionBudgets, $"{Name}-controllers");
 
     [SkippableFact]
-    public Task Mutated_and_ignored_fields_cause_no_drift_and_no_restart() => OnPlatformAsync(async () =>
-    {
-        await using var webhook = new ImageMirrorWebhook(Platform.Plane.Authority, Name);
-        await webhook.StartAsync();
-        await Platform.Kubectl.ApplyAsync(webhook.Configuration, default);
-        try
+    public Task Mutated_and_ignored_fields_cause_no_drift_and_no_restart() =>
+        RunOnPlatformAsync(async () =>
         {
-            await CreateChangeAndEditAsync();
-        }
-        finally
-        {
-            await Platform.Kubectl.GetAsync(default, "delete", "mutatingwebhookconfiguration", ImageMirrorWebhook.Name);
-        }
-    });
+            await using var webhook = new ImageMirrorWebhook(Platform.Plane.Ca, Name);
+            await webhook.StartAsync();
+            await Platform.Kubectl.ApplyAsync(webhook.Configuration, default);
+            try
+            {
+                await CreateChangeAndEditAsync();
+            }
+            finally
+            {
+                await Platform.Kubectl.GetAsync(
+                    default,
+                    "delete",
+                    "mutatingwebhookconfiguration",
+                    ImageMirrorWebhook.Name
+                );
+            }
+        });
 
     private async Task CreateChangeAndEditAsync()
     {
         await Eventually.TrueAsync(IsWebhookActiveAsync, "the API server to call the webhook", Timeout);
         await PushAsync(brokers: 3);
-        Assert.Equal(Mirrored, await ImageAsync());
-        var pods = await PodUidsAsync();
+        Assert.Equal(MirroredImage, await GetImageAsync());
+        var pods = await GetPodUidsAsync();
 
         await KubectlAsync("patch", "pdb", Budget.Name, "--type=merge", "-p", """{"spec":{"maxUnavailable":2}}""");
         await PushAsync(brokers: 4);
 
-        Assert.Equal(2, Spec(await LiveAsync(Budget), "maxUnavailable").GetInt32());
-        Assert.Empty(Platform.Events.All.Select(arrival => arrival.Envelope.Data)
-            .OfType<PlatformEvent.DriftDetected>().Where(drift => drift.Resource.Name == Name).ToList());
+        Assert.Equal(2, GetSpecField(await GetLiveAsync(Budget), "maxUnavailable").GetInt32());
+        Assert.Empty(
+            Platform
+                .Events.All.Select(arrival => arrival.Envelope.Data)
+                .OfType<PlatformEvent.DriftDetected>()
+                .Where(drift => drift.Resource.Name == Name)
+                .ToList()
+        );
 
         await KubectlAsync("set", "image", $"statefulset/{Brokers.Name}", "kafka=example.com/other:1");
 
         var detected = await Platform.Events.WaitForAsync<PlatformEvent.DriftDetected>(
-            drift => drift.Resource.Name == Name, "drift of the image", Timeout);
+            drift => drift.Resource.Name == Name,
+            "drift of the image",
+            Timeout
+        );
         Assert.EndsWith("[name=kafka].image", Assert.Single(detected.Deltas).Path, StringComparison.Ordinal);
         await Platform.Events.WaitForAsync<PlatformEvent.ChangeApplied>(
-            applied => applied.ChangeId == detected.ChangeId, "the image to be restored", Timeout);
-        Assert.Equal(Mirrored, await ImageAsync());
-        Assert.Subset(await PodUidsAsync(), pods);
+            applied => applied.ChangeId == detected.ChangeId,
+            "the image to be restored",
+            Timeout
+        );
+        Assert.Equal(MirroredImage, await GetImageAsync());
+        Assert.Subset(await GetPodUidsAsync(), pods);
     }
 
     /// <summary>The template has every pod setting, so that the API server validates their rendering too.</summary>
@@ -89,10 +107,13 @@ public abstract class MutatingAdmissionTests(LivePlatform platform, ITestOutputH
             """;
         var sha = await Platform.PushAsync(Files(($"{Name}/cluster.yaml", manifest)), $"Run {brokers} brokers");
         await Eventually.TrueAsync(
-            async () => await Platform.Api.GetAsync(KeyOf(KafkaCluster.KindName, Name), default) is { } live
-                && live.Annotation(Marks.Commit) == sha && IsReady(live),
+            async () =>
+                await Platform.Api.GetAsync(KeyOf(KafkaCluster.KindName, Name), default) is { } live
+                && live.Annotation(MetadataKeys.Commit) == sha
+                && IsReady(live),
             $"{Name} to be Ready with {brokers} brokers",
-            Timeout);
+            Timeout
+        );
     }
 
     private async Task<bool> IsWebhookActiveAsync()
@@ -108,19 +129,32 @@ public abstract class MutatingAdmissionTests(LivePlatform platform, ITestOutputH
 
             """;
         var run = await Platform.Kubectl.RunAsync(
-            probe, default, "create", "--dry-run=server", "-o", "json", "-f", "-");
-        return run.MustSucceed().Output.Contains(ImageMirrorWebhook.Prefix, StringComparison.Ordinal);
+            probe,
+            default,
+            "create",
+            "--dry-run=server",
+            "-o",
+            "json",
+            "-f",
+            "-"
+        );
+        return run.EnsureSuccess().Output.Contains(ImageMirrorWebhook.Prefix, StringComparison.Ordinal);
     }
 
     private Task<string> KubectlAsync(params string[] arguments) =>
         Platform.Kubectl.GetAsync(default, ["-n", "streaming", .. arguments]);
 
-    private async Task<string?> ImageAsync() =>
-        Spec(await LiveAsync(Brokers), "template", "spec", "containers")[0].GetProperty("image").GetString();
+    private async Task<string?> GetImageAsync() =>
+        GetSpecField(await GetLiveAsync(Brokers), "template", "spec", "containers")[0].GetProperty("image").GetString();
 
-    private async Task<HashSet<string>> PodUidsAsync()
+    private async Task<HashSet<string>> GetPodUidsAsync()
     {
-        var pods = await Platform.Api.ListAsync(ResourceType.Pods, "streaming", $"{Marks.Cluster}={Name}", default);
+        var pods = await Platform.Api.ListAsync(
+            ResourceType.Pods,
+            "streaming",
+            $"{MetadataKeys.Cluster}={Name}",
+            default
+        );
         return pods.Items.Select(pod => pod.Uid).ToHashSet(StringComparer.Ordinal);
     }
 }

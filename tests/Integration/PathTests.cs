@@ -5,19 +5,32 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary>A commit changes a cluster: the whole path on real parts.</summary>
+/// <summary>Tests the whole path from a commit to a changed cluster on real servers.</summary>
 public abstract class PathTests(LivePlatform platform, ITestOutputHelper output)
 {
     [SkippableFact]
-    public async Task Pushed_cluster_and_topic_are_made_and_reported()
+    public async Task Pushed_cluster_and_topic_become_ready_and_are_recorded_in_the_audit_log()
     {
-        Skip.If(platform.WhySkipped is not null, platform.WhySkipped);
-        await platform.PushAsync(new Dictionary<string, string?> { ["clusters/orders.yaml"] = Manifests.Cluster("orders"), ["topics/orders.yaml"] = Manifests.Topic("orders.v1") }, "Create orders");
+        Skip.If(platform.SkipReason is not null, platform.SkipReason);
+        await platform.PushAsync(
+            new Dictionary<string, string?>
+            {
+                ["clusters/orders.yaml"] = Manifests.Cluster("orders"),
+                ["topics/orders.yaml"] = Manifests.Topic("orders.v1"),
+            },
+            "Create orders"
+        );
 
         try
         {
-            await Eventually.TrueAsync(async () => await IsReadyAsync("kafkacluster", "orders"), "KafkaCluster orders to be Ready");
-            await Eventually.TrueAsync(async () => await IsReadyAsync("kafkatopic", "orders.v1"), "KafkaTopic orders.v1 to be Ready");
+            await Eventually.TrueAsync(
+                async () => await IsReadyAsync("kafkacluster", "orders"),
+                "KafkaCluster orders to be Ready"
+            );
+            await Eventually.TrueAsync(
+                async () => await IsReadyAsync("kafkatopic", "orders.v1"),
+                "KafkaTopic orders.v1 to be Ready"
+            );
         }
         catch (Exception)
         {
@@ -26,10 +39,22 @@ public abstract class PathTests(LivePlatform platform, ITestOutputHelper output)
             throw;
         }
 
-        Assert.Equal("3", await platform.Kubectl.GetAsync(default, "get", "-n", "streaming", "statefulset", "orders-brokers", "-o", "jsonpath={.spec.replicas}"));
-        var report = TrailVerifier.Verify(await platform.Trail.RecordsAsync());
+        Assert.Equal(
+            "3",
+            await platform.Kubectl.GetAsync(
+                default,
+                "get",
+                "-n",
+                "streaming",
+                "statefulset",
+                "orders-brokers",
+                "-o",
+                "jsonpath={.spec.replicas}"
+            )
+        );
+        var report = AuditLogVerifier.Verify(await platform.AuditLog.ReadRecordsAsync());
         Assert.True(report.IsIntact, string.Join('\n', report.Findings.Select(finding => finding.Describe())));
-        var projection = await platform.Trail.ProjectionAsync();
+        var projection = await platform.AuditLog.ReadProjectionAsync();
         Assert.Empty(projection.Open);
     }
 
@@ -39,13 +64,21 @@ public abstract class PathTests(LivePlatform platform, ITestOutputHelper output)
         if (run.ExitCode != 0)
             return false;
         var json = JsonDocument.Parse(run.Output).RootElement;
-        return json.TryGetProperty("status", out var status) && status.TryGetProperty("conditions", out var conditions)
-            && conditions.EnumerateArray().Any(condition => condition.GetProperty("type").ValueEquals("Ready") && condition.GetProperty("status").ValueEquals("True"));
+        return json.TryGetProperty("status", out var status)
+            && status.TryGetProperty("conditions", out var conditions)
+            && conditions
+                .EnumerateArray()
+                .Any(condition =>
+                    condition.GetProperty("type").ValueEquals("Ready")
+                    && condition.GetProperty("status").ValueEquals("True")
+                );
     }
 }
 
 [Collection(OldServerCollection.Name)]
-public sealed class OldServerPathTests(OldServerPlatform platform, ITestOutputHelper output) : PathTests(platform, output);
+public sealed class OldServerPathTests(OldServerPlatform platform, ITestOutputHelper output)
+    : PathTests(platform, output);
 
 [Collection(ModernServerCollection.Name)]
-public sealed class ModernServerPathTests(ModernServerPlatform platform, ITestOutputHelper output) : PathTests(platform, output);
+public sealed class ModernServerPathTests(ModernServerPlatform platform, ITestOutputHelper output)
+    : PathTests(platform, output);

@@ -1,5 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Cluster.Kafka;
+using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary>Quotas of clients, told to a real broker.</summary>
+/// <summary>Tests client quotas on a real broker.</summary>
 public sealed class QuotaTests
 {
     private static readonly QuotaEntity Anna = new() { User = new("anna") };
@@ -17,36 +17,53 @@ public sealed class QuotaTests
 
     [SkippableTheory]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
-    public async Task Quotas_are_set_read_back_and_taken_away(string version)
+    public async Task Quotas_are_set_read_back_and_removed(string version)
     {
-        Skip.If(Parts.Current.WhyNoKafkaVersion(version) is not null, Parts.Current.WhyNoKafkaVersion(version));
-        await using var broker = await KafkaBroker.StartNewAsync(default, Parts.Current.Kafka(version));
-        using var admin = new KafkaAdmin(broker.BootstrapServers, TimeSpan.FromSeconds(15), NullLogger<KafkaAdmin>.Instance);
+        Skip.If(
+            TestDependencies.Current.KafkaVersionSkipReason(version) is not null,
+            TestDependencies.Current.KafkaVersionSkipReason(version)
+        );
+        await using var broker = await KafkaBroker.StartNewAsync(default, TestDependencies.Current.Kafka(version));
+        using var admin = new KafkaAdmin(
+            broker.BootstrapServers,
+            TimeSpan.FromSeconds(15),
+            NullLogger<KafkaAdmin>.Instance
+        );
         var quotas = new Dictionary<QuotaEntity, QuotaLimits>
         {
-            [Anna] = new() { ProducerByteRate = 1_000_000, ConsumerByteRate = 2_000_000, RequestPercentage = 12.5 },
+            [Anna] = new()
+            {
+                ProducerByteRate = 1_000_000,
+                ConsumerByteRate = 2_000_000,
+                RequestPercentage = 12.5,
+            },
             [AnyClient] = new() { ControllerMutationRate = 2.5 },
             [Address] = new() { ConnectionCreationRate = 5 },
         };
 
         foreach (var (entity, limits) in quotas)
             await admin.SetQuotaAsync(entity, limits, default);
-        await ReadBackAsync(admin, quotas);
+        await WaitForQuotasAsync(admin, quotas);
 
         quotas[Anna] = new() { ConsumerByteRate = 3_000_000 };
         await admin.SetQuotaAsync(Anna, quotas[Anna], default);
-        await ReadBackAsync(admin, quotas);
+        await WaitForQuotasAsync(admin, quotas);
 
-        var refusal = await Assert.ThrowsAsync<KafkaAdminException>(() => admin.SetQuotaAsync(Address, new() { ConnectionCreationRate = 6, ProducerByteRate = 1 }, default));
-        Assert.True(refusal.IsRefusal);
-        Assert.Equal(ErrorCode.InvalidRequest, (ErrorCode?)refusal.Code);
-        await ReadBackAsync(admin, quotas);
+        var rejection = await Assert.ThrowsAsync<KafkaAdminException>(() =>
+            admin.SetQuotaAsync(Address, new() { ConnectionCreationRate = 6, ProducerByteRate = 1 }, default)
+        );
+        Assert.True(rejection.IsRejection);
+        Assert.Equal(ErrorCode.InvalidRequest, (ErrorCode?)rejection.Code);
+        await WaitForQuotasAsync(admin, quotas);
 
         foreach (var entity in quotas.Keys)
             await admin.SetQuotaAsync(entity, QuotaLimits.None, default);
-        await ReadBackAsync(admin, []);
+        await WaitForQuotasAsync(admin, []);
     }
 
-    private static Task ReadBackAsync(KafkaAdmin admin, Dictionary<QuotaEntity, QuotaLimits> quotas) =>
-        Eventually.TrueAsync(async () => (await admin.DescribeQuotasAsync(default)).ToHashSet().SetEquals(quotas), "the broker to tell the quotas");
+    private static Task WaitForQuotasAsync(KafkaAdmin admin, Dictionary<QuotaEntity, QuotaLimits> quotas) =>
+        Eventually.TrueAsync(
+            async () => (await admin.DescribeQuotasAsync(default)).ToHashSet().SetEquals(quotas),
+            "the broker to report the quotas"
+        );
 }

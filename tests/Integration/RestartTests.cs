@@ -6,75 +6,91 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary>Two replicas of the webhook are replaced one after the other, as their Deployment does it, and nobody who writes notices.</summary>
+/// <summary>
+/// Tests that no write fails while two webhook replicas are replaced one at a time, as in a Deployment rollout.
+/// </summary>
 public abstract class RestartTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
-    /// <summary>So late Kubernetes tells API servers of a pod that ends; it does so while the pod drains.</summary>
-    private static readonly TimeSpan LateNews = TimeSpan.FromSeconds(1);
+    /// <summary>
+    /// The delay until Kubernetes removes a terminating pod from the endpoints that API servers use. The pod drains
+    /// during this time.
+    /// </summary>
+    private static readonly TimeSpan EndpointRemovalDelay = TimeSpan.FromSeconds(1);
 
     private static int Restarts => Campaign.IsSoak ? 100 : 1;
 
     private static int WritesPerSecond => Campaign.IsSoak ? 500 : 50;
 
     [SkippableFact]
-    public Task Rolling_restarts_refuse_no_request() => OnPlatformAsync(async () =>
-    {
-        await using var service = new ServiceAddress();
-        await using var site = await ReplicaSite.BuildAsync(Platform, "restarts", service.Address);
-        var replicas = new Queue<WebhookReplica>();
-        try
+    public Task Rolling_restart_of_the_webhook_fails_no_request() =>
+        RunOnPlatformAsync(async () =>
         {
-            await AddAsync(site, service, replicas);
-            await AddAsync(site, service, replicas);
-            await site.UntilWrittenAsync();
-            await using var load = new WriteLoad(site.WriteAsync, WritesPerSecond);
-            var (begun, ending) = (Stopwatch.GetTimestamp(), Task.CompletedTask);
-
-            for (var replaced = 0; replaced < 2 * Restarts; replaced++)
+            await using var service = new LoopbackLoadBalancer();
+            await using var site = await WebhookReplicaEnvironment.BuildAsync(Platform, "restarts", service.Address);
+            var replicas = new Queue<WebhookReplica>();
+            try
             {
-                // A Deployment does not wait for a pod that ends before it starts the next.
-                await Task.WhenAll(AddAsync(site, service, replicas), ending);
-                await load.ThrowIfFailedAsync();
-                ending = EndAsync(service, replicas.Dequeue());
+                await AddReplicaAsync(site, service, replicas);
+                await AddReplicaAsync(site, service, replicas);
+                await site.WaitForFirstWriteAsync();
+                await using var load = new WriteLoad(site.WriteAsync, WritesPerSecond);
+                var (startTimestamp, termination) = (Stopwatch.GetTimestamp(), Task.CompletedTask);
+
+                for (var replaced = 0; replaced < 2 * Restarts; replaced++)
+                {
+                    // A Deployment does not wait for a terminating pod before it starts the next pod.
+                    await Task.WhenAll(AddReplicaAsync(site, service, replicas), termination);
+                    await load.ThrowIfFailedAsync();
+                    termination = TerminateReplicaAsync(service, replicas.Dequeue());
+                }
+
+                await termination;
+                var elapsedSeconds = Stopwatch.GetElapsedTime(startTimestamp).TotalSeconds;
+                var writeCount = await load.StopAsync();
+                Output.WriteLine(
+                    $"{Restarts} rolling restarts in {elapsedSeconds:0} s: "
+                        + $"none of {writeCount} writes failed, {writeCount / elapsedSeconds:0} reviews per second"
+                );
+                Assert.True(writeCount > 10 * Restarts, $"{writeCount} writes");
             }
+            finally
+            {
+                foreach (var replica in replicas)
+                    await replica.DisposeAsync();
+            }
+        });
 
-            await ending;
-            var time = Stopwatch.GetElapsedTime(begun).TotalSeconds;
-            var written = await load.StopAsync();
-            Output.WriteLine($"{Restarts} rolling restarts in {time:0} s: none of {written} writes refused, {written / time:0} reviews a second");
-            Assert.True(written > 10 * Restarts, $"{written} writes");
-        }
-        finally
-        {
-            foreach (var replica in replicas)
-                await replica.DisposeAsync();
-        }
-    });
-
-    private static async Task AddAsync(ReplicaSite site, ServiceAddress service, Queue<WebhookReplica> replicas)
+    private static async Task AddReplicaAsync(
+        WebhookReplicaEnvironment site,
+        LoopbackLoadBalancer service,
+        Queue<WebhookReplica> replicas
+    )
     {
-        // While it starts it leaves the processors to the API server and to those that answer, or the load would fall whenever it matters.
-        // Only the soak variant measures that load. In the default run, other test classes would starve such a replica.
-        var replica = await site.StartAsync(LoopbackPort.Reserve(), Campaign.IsSoak ? Niceness.Most : Niceness.Usual);
+        // A starting replica runs at low priority and leaves the CPU to the API server and the serving replicas.
+        // Otherwise the load would drop exactly when it matters. Only the soak variant measures that load. In the
+        // default run, other test classes would starve a low-priority replica.
+        var replica = await site.StartAsync(LoopbackPort.Reserve(), Campaign.IsSoak ? Niceness.Max : Niceness.Default);
         replicas.Enqueue(replica);
         service.Add(replica.Port);
     }
 
-    private static async Task EndAsync(ServiceAddress service, WebhookReplica replica)
+    private static async Task TerminateReplicaAsync(LoopbackLoadBalancer service, WebhookReplica replica)
     {
         await using (replica)
         {
             var stopping = replica.StopAsync();
-            await Task.Delay(LateNews);
+            await Task.Delay(EndpointRemovalDelay);
             service.Remove(replica.Port);
-            Assert.True(await stopping, "a replica did not end by itself");
+            Assert.True(await stopping, "a replica did not shut down gracefully");
         }
     }
 }
 
 [Collection(OldServerCollection.Name)]
-public sealed class OldServerRestartTests(OldServerPlatform platform, ITestOutputHelper output) : RestartTests(platform, output);
+public sealed class OldServerRestartTests(OldServerPlatform platform, ITestOutputHelper output)
+    : RestartTests(platform, output);
 
 [Collection(ModernServerCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ModernServerRestartTests(ModernServerPlatform platform, ITestOutputHelper output) : RestartTests(platform, output);
+public sealed class ModernServerRestartTests(ModernServerPlatform platform, ITestOutputHelper output)
+    : RestartTests(platform, output);

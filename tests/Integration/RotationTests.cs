@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Crashes;
 using GitOpsKafka.Tests.Integration.Fixtures;
@@ -8,70 +9,115 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary>The webhook makes its own certificates, and a real API server goes on to trust them.</summary>
+/// <summary>
+/// Tests that a real API server keeps trusting the webhook while the webhook rotates its self-managed certificates.
+/// </summary>
 public abstract class RotationTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
-    /// <summary>Each takes some seconds.</summary>
+    /// <summary>The number of rotations. Each rotation takes a few seconds.</summary>
     private static int Rotations => Campaign.IsSoak ? 20 : 2;
 
-    /// <summary>Both replicas judge each write.</summary>
+    /// <summary>The write rate. Both replicas validate each write.</summary>
     private static int WritesPerSecond => Campaign.IsSoak ? 500 : 25;
 
-    /// <summary>New replicas compile their code, and on a small machine the load would fall short meanwhile.</summary>
-    private static TimeSpan WarmUp => TimeSpan.FromSeconds(Campaign.IsSoak ? 30 : 0);
+    /// <summary>
+    /// The time that new replicas get for JIT compilation, during which a small machine would not reach the target
+    /// load.
+    /// </summary>
+    private static TimeSpan WarmUpTime => TimeSpan.FromSeconds(Campaign.IsSoak ? 30 : 0);
 
     [SkippableFact]
-    public Task Rotations_refuse_no_request() => OnPlatformAsync(async () =>
-    {
-        LoopbackPort one = LoopbackPort.Reserve(), other = LoopbackPort.Reserve();
-        await using var site = await ReplicaSite.BuildAsync(Platform, "rotation", one.Address, other.Address);
-        await using var first = await site.StartAsync(one);
-        await using var second = await site.StartAsync(other);
-        await site.UntilWrittenAsync();
-        var before = await WarmUpAsync(site);
-        await using var load = new WriteLoad(site.WriteAsync, WritesPerSecond);
-        var begun = Stopwatch.GetTimestamp();
-
-        for (var rotation = 1; rotation <= Rotations; rotation++)
+    public Task Certificate_rotation_fails_no_request() =>
+        RunOnPlatformAsync(async () =>
         {
-            await RotateAsync(site, $"{rotation}");
-            await load.ThrowIfFailedAsync();
-        }
+            LoopbackPort firstPort = LoopbackPort.Reserve(),
+                secondPort = LoopbackPort.Reserve();
+            await using var site = await WebhookReplicaEnvironment.BuildAsync(
+                Platform,
+                "rotation",
+                firstPort.Address,
+                secondPort.Address
+            );
+            await using var first = await site.StartAsync(firstPort);
+            await using var second = await site.StartAsync(secondPort);
+            await site.WaitForFirstWriteAsync();
+            var warmUpWrites = await WarmUpAsync(site);
+            await using var load = new WriteLoad(site.WriteAsync, WritesPerSecond);
+            var startTimestamp = Stopwatch.GetTimestamp();
 
-        var time = Stopwatch.GetElapsedTime(begun).TotalSeconds;
-        var written = await load.StopAsync();
-        Output.WriteLine($"{Rotations} rotations in {time:0} s: none of {written} writes refused, {written / time:0} a second, each judged by both replicas");
-        Assert.True(written > 10 * Rotations, $"{written} writes");
-        await Eventually.TrueAsync(async () => Math.Min(await first.ReviewsAsync(), await second.ReviewsAsync()) >= before + written, "both replicas to have counted each write");
-    });
+            for (var rotation = 1; rotation <= Rotations; rotation++)
+            {
+                await RotateAsync(site, $"{rotation}");
+                await load.ThrowIfFailedAsync();
+            }
 
-    /// <returns>How many writes there were.</returns>
-    private static async Task<int> WarmUpAsync(ReplicaSite site)
+            var elapsedSeconds = Stopwatch.GetElapsedTime(startTimestamp).TotalSeconds;
+            var writeCount = await load.StopAsync();
+            Output.WriteLine(
+                $"{Rotations} rotations in {elapsedSeconds:0} s: none of {writeCount} writes failed, "
+                    + $"{writeCount / elapsedSeconds:0} per second, each validated by both replicas"
+            );
+            Assert.True(writeCount > 10 * Rotations, $"{writeCount} writes");
+            await Eventually.TrueAsync(
+                async () =>
+                    Math.Min(await first.GetReviewCountAsync(), await second.GetReviewCountAsync())
+                    >= warmUpWrites + writeCount,
+                "both replicas to have counted each write"
+            );
+        });
+
+    /// <summary>Generates load for the warm-up time.</summary>
+    /// <returns>The number of writes.</returns>
+    private static async Task<int> WarmUpAsync(WebhookReplicaEnvironment site)
     {
         await using var load = new WriteLoad(site.WriteAsync, WritesPerSecond);
-        await Task.Delay(WarmUp);
+        await Task.Delay(WarmUpTime);
         return await load.StopAsync();
     }
 
-    /// <summary>Done when one authority is left, and it is another.</summary>
-    private async Task RotateAsync(ReplicaSite site, string request)
+    /// <summary>Requests a rotation and waits until the CA bundles contain only one CA, which is new.</summary>
+    private async Task RotateAsync(WebhookReplicaEnvironment site, string request)
     {
-        var before = await TrustedAsync(site);
-        (await Platform.Kubectl.RunAsync(default, "-n", site.Secret.Namespace, "annotate", "secret", site.Secret.Name, $"{RotationRequests.Annotation}={request}", "--overwrite")).MustSucceed();
-        await Eventually.TrueAsync(async () => await TrustedAsync(site) is [var only] && !before.Contains(only), $"rotation {request} to end");
+        var previousCas = await GetTrustedCasAsync(site);
+        (
+            await Platform.Kubectl.RunAsync(
+                default,
+                "-n",
+                site.Secret.Namespace,
+                "annotate",
+                "secret",
+                site.Secret.Name,
+                $"{RotationRequests.Annotation}={request}",
+                "--overwrite"
+            )
+        ).EnsureSuccess();
+        await Eventually.TrueAsync(
+            async () => await GetTrustedCasAsync(site) is [var remainingCa] && !previousCas.Contains(remainingCa),
+            $"rotation {request} to finish"
+        );
     }
 
-    /// <summary>Authorities that both replicas are trusted by.</summary>
-    private async Task<IReadOnlyList<Certificate>> TrustedAsync(ReplicaSite site)
+    /// <summary>
+    /// Returns the distinct CAs in the CA bundles that the API server uses to verify the two replicas.
+    /// </summary>
+    private async Task<IReadOnlyList<Certificate>> GetTrustedCasAsync(WebhookReplicaEnvironment site)
     {
-        var bundles = (await LiveAsync(site.Registration)).Json.GetProperty("webhooks").EnumerateArray()
-            .Select(webhook => webhook.GetProperty("clientConfig").TryGetProperty("caBundle", out var bundle) ? Encoding.UTF8.GetString(bundle.GetBytesFromBase64()) : "");
+        var bundles = (await GetLiveAsync(site.WebhookConfiguration))
+            .Json.GetProperty("webhooks")
+            .EnumerateArray()
+            .Select(webhook =>
+                webhook.GetProperty("clientConfig").TryGetProperty("caBundle", out var bundle)
+                    ? Encoding.UTF8.GetString(bundle.GetBytesFromBase64())
+                    : ""
+            );
         return [.. bundles.SelectMany(bundle => Certificate.ReadAll(bundle)).Distinct()];
     }
 }
 
 [Collection(OldServerCollection.Name)]
-public sealed class OldServerRotationTests(OldServerPlatform platform, ITestOutputHelper output) : RotationTests(platform, output);
+public sealed class OldServerRotationTests(OldServerPlatform platform, ITestOutputHelper output)
+    : RotationTests(platform, output);
 
 [Collection(ModernServerCollection.Name)]
-public sealed class ModernServerRotationTests(ModernServerPlatform platform, ITestOutputHelper output) : RotationTests(platform, output);
+public sealed class ModernServerRotationTests(ModernServerPlatform platform, ITestOutputHelper output)
+    : RotationTests(platform, output);

@@ -1,25 +1,25 @@
 using System.Text;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Cluster.Kafka.Protocol;
+using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using SaslMechanism = GitOpsKafka.Cluster.Kafka.Protocol.SaslMechanism;
+using SaslMechanism = GitOpsKafka.Adapters.Kafka.Protocol.SaslMechanism;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary>A real broker that hears only who knows a password.</summary>
+/// <summary>Tests SASL authentication against a real broker.</summary>
 public sealed class SaslTests
 {
     private const string User = "anna=1,2";
     private const string Password = "pencil, with = and €";
 
     [SkippableFact]
-    public async Task Only_who_knows_the_password_is_heard()
+    public async Task Only_the_correct_password_authenticates_with_each_mechanism()
     {
-        Skip.If(Parts.Current.WhyNoKafka is not null, Parts.Current.WhyNoKafka);
+        Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);
         using var port = LoopbackPort.Reserve();
         await using var broker = await KafkaBroker.FormatNewAsync(default);
         await BrokerListeners.AddAsync(
@@ -28,45 +28,65 @@ public sealed class SaslTests
             port,
             "SASL_PLAINTEXT",
             "sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256,SCRAM-SHA-512",
-            $"plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \"user_{User}\"=\"{Password.Replace("€", "\\u20ac", StringComparison.Ordinal)}\";",
+            "plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required "
+                + $"\"user_{User}\"=\"{Password.Replace("€", "\\u20ac", StringComparison.Ordinal)}\";",
             "scram-sha-256.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;",
-            "scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;");
-        await StoreUserAsync(broker);
+            "scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;"
+        );
+        await CreateScramCredentialsAsync(broker);
 
         foreach (var mechanism in new[] { SaslMechanism.Plain, SaslMechanism.ScramSha256, SaslMechanism.ScramSha512 })
         {
-            await Eventually.TrueAsync(() => IsHeardAsync(port, new SaslCredentials(mechanism, User, Password)), $"{mechanism} to be heard");
-            var refusal = await Assert.ThrowsAsync<KafkaAdminException>(() => AskAsync(port, new SaslCredentials(mechanism, User, "another")));
-            Assert.False(refusal.IsRefusal);
-            Assert.Equal(ErrorCode.SaslAuthenticationFailed, (ErrorCode?)refusal.Code);
+            await Eventually.TrueAsync(
+                () => CanAuthenticateAsync(port, new SaslCredentials(mechanism, User, Password)),
+                $"authentication with {mechanism} to succeed"
+            );
+            var failure = await Assert.ThrowsAsync<KafkaAdminException>(() =>
+                QueryVersionsAsync(port, new SaslCredentials(mechanism, User, "another"))
+            );
+            Assert.False(failure.IsRejection);
+            Assert.Equal(ErrorCode.SaslAuthenticationFailed, (ErrorCode?)failure.Code);
         }
 
-        await Assert.ThrowsAsync<KafkaAdminException>(() => AskAsync(port, null));
+        await Assert.ThrowsAsync<KafkaAdminException>(() => QueryVersionsAsync(port, null));
     }
 
-    private static async Task StoreUserAsync(KafkaBroker broker)
+    private static async Task CreateScramCredentialsAsync(KafkaBroker broker)
     {
-        using var admin = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = broker.BootstrapServers }).Build();
-        // Kafka alters each user once a request.
+        using var admin = new AdminClientBuilder(
+            new AdminClientConfig { BootstrapServers = broker.BootstrapServers }
+        ).Build();
+        // Kafka allows only one alteration per user in a request.
         foreach (var mechanism in new[] { ScramMechanism.ScramSha256, ScramMechanism.ScramSha512 })
         {
             var info = new ScramCredentialInfo { Mechanism = mechanism, Iterations = 8192 };
-            await admin.AlterUserScramCredentialsAsync([new UserScramCredentialUpsertion { User = User, ScramCredentialInfo = info, Password = Encoding.UTF8.GetBytes(Password) }]);
+            await admin.AlterUserScramCredentialsAsync([
+                new UserScramCredentialUpsertion
+                {
+                    User = User,
+                    ScramCredentialInfo = info,
+                    Password = Encoding.UTF8.GetBytes(Password),
+                },
+            ]);
         }
     }
 
-    private static async Task<bool> IsHeardAsync(LoopbackPort port, SaslCredentials who)
+    private static async Task<bool> CanAuthenticateAsync(LoopbackPort port, SaslCredentials credentials)
     {
         try
         {
-            return (await AskAsync(port, who)).Requests.ContainsKey(18);
+            return (await QueryVersionsAsync(port, credentials)).Requests.ContainsKey(18);
         }
-        catch (KafkaAdminException exception) when (!exception.IsRefusal)
+        catch (KafkaAdminException exception) when (!exception.IsRejection)
         {
-            return false; // it may not have read the user yet
+            return false; // The broker may not have loaded the user yet.
         }
     }
 
-    private static Task<BrokerVersions> AskAsync(LoopbackPort port, SaslCredentials? who) =>
-        new BrokerCalls(null, TimeSpan.FromSeconds(5), who).AskAsync(new BrokerView(1, LoopbackPort.Host, port.Number, null), ApiVersionsMessage.Request, default);
+    private static Task<BrokerVersions> QueryVersionsAsync(LoopbackPort port, SaslCredentials? credentials) =>
+        new BrokerCalls(null, TimeSpan.FromSeconds(5), credentials).RequestAsync(
+            new BrokerView(1, LoopbackPort.Host, port.Number, null),
+            ApiVersionsMessage.Request,
+            default
+        );
 }

@@ -3,7 +3,7 @@ using GitOpsKafka.Tests.Unit.Reconciler.Git;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary>A repository behind OpenSSH's own server.</summary>
+/// <summary>Tests reading a repository through a real OpenSSH server.</summary>
 public sealed class SshTests : IAsyncLifetime
 {
     private readonly TemporaryFolder _folder = new();
@@ -16,7 +16,7 @@ public sealed class SshTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        if (Parts.Current.WhyNoSsh is null)
+        if (TestDependencies.Current.SshSkipReason is null)
             _server = await SshServer.StartAsync(default);
     }
 
@@ -29,13 +29,13 @@ public sealed class SshTests : IAsyncLifetime
     }
 
     [SkippableFact]
-    public async Task Source_follows_a_repository_over_ssh()
+    public async Task Source_tracks_a_repository_over_ssh()
     {
-        Skip.If(Parts.Current.WhyNoSsh is not null, Parts.Current.WhyNoSsh);
-        // Git agrees on what both sides have in steps of twenty commits.
+        Skip.If(TestDependencies.Current.SshSkipReason is not null, TestDependencies.Current.SshSkipReason);
+        // Git negotiates the common commits in batches of twenty.
         foreach (var change in Enumerable.Range(1, 50))
             _origin.Commit("main", ("orders.yaml", $"orders {change}"));
-        using var follower = Follow(_origin.Path);
+        using var follower = CreateFollower(_origin.Path);
         var first = await follower.ReadAsync();
         Assert.Same(first, await follower.ReadAsync());
 
@@ -44,15 +44,15 @@ public sealed class SshTests : IAsyncLifetime
 
         Assert.Equal(["orders.yaml=more orders"], follower.Files);
         Assert.Equal(51, second.Commit.Sequence);
-        Assert.DoesNotContain(follower.Log.Lines, line => line.Contains("made anew", StringComparison.Ordinal));
+        Assert.DoesNotContain(follower.Log.Lines, line => line.Contains("was recreated", StringComparison.Ordinal));
     }
 
     [SkippableFact]
-    public async Task Source_follows_an_scp_like_url()
+    public async Task Source_accepts_an_scp_like_url()
     {
-        Skip.If(Parts.Current.WhyNoSsh is not null, Parts.Current.WhyNoSsh);
+        Skip.If(TestDependencies.Current.SshSkipReason is not null, TestDependencies.Current.SshSkipReason);
         _origin.Commit("main", ("orders.yaml", "orders"));
-        using var follower = new Follower($"[{Server.Url("")["ssh://".Length..]}]:{_origin.Path}", options =>
+        using var follower = new GitSourceFixture($"[{Server.Url("")["ssh://".Length..]}]:{_origin.Path}", options =>
         {
             options.SshKeyFile = Server.KeyFile;
             options.KnownHostsFile = Server.KnownHostsFile;
@@ -64,28 +64,29 @@ public sealed class SshTests : IAsyncLifetime
     }
 
     [SkippableFact]
-    public async Task Server_with_another_key_than_the_known_one_is_refused()
+    public async Task Server_with_an_unknown_host_key_is_rejected()
     {
-        Skip.If(Parts.Current.WhyNoSsh is not null, Parts.Current.WhyNoSsh);
-        using var follower = Follow(_origin.Path, hosts: Server.WrongHostsFile);
+        Skip.If(TestDependencies.Current.SshSkipReason is not null, TestDependencies.Current.SshSkipReason);
+        using var follower = CreateFollower(_origin.Path, knownHostsFile: Server.WrongKnownHostsFile);
 
-        Assert.Equal("HostKeyUnknown", (await follower.FailAsync()).Reason);
+        Assert.Equal("HostKeyUnknown", (await follower.AssertReadFailsAsync()).Reason);
     }
 
     [SkippableFact]
-    public async Task Refused_key_and_missing_repository_are_told()
+    public async Task Rejected_key_and_missing_repository_are_reported()
     {
-        Skip.If(Parts.Current.WhyNoSsh is not null, Parts.Current.WhyNoSsh);
-        using var stranger = Follow(_origin.Path, key: Server.StrangeKeyFile);
-        using var lost = Follow("/nowhere.git");
+        Skip.If(TestDependencies.Current.SshSkipReason is not null, TestDependencies.Current.SshSkipReason);
+        using var unauthorized = CreateFollower(_origin.Path, keyFile: Server.UnauthorizedKeyFile);
+        using var missingRepository = CreateFollower("/nowhere.git");
 
-        Assert.Equal("AuthenticationFailed", (await stranger.FailAsync()).Reason);
-        Assert.Equal("RepositoryNotFound", (await lost.FailAsync()).Reason);
+        Assert.Equal("AuthenticationFailed", (await unauthorized.AssertReadFailsAsync()).Reason);
+        Assert.Equal("RepositoryNotFound", (await missingRepository.AssertReadFailsAsync()).Reason);
     }
 
-    private Follower Follow(string path, string? key = null, string? hosts = null) => new(Server.Url(Uri.EscapeDataString(path).Replace("%2F", "/", StringComparison.Ordinal)), options =>
-    {
-        options.SshKeyFile = key ?? Server.KeyFile;
-        options.KnownHostsFile = hosts ?? Server.KnownHostsFile;
-    });
+    private GitSourceFixture CreateFollower(string path, string? keyFile = null, string? knownHostsFile = null) =>
+        new(Server.Url(Uri.EscapeDataString(path).Replace("%2F", "/", StringComparison.Ordinal)), options =>
+        {
+            options.SshKeyFile = keyFile ?? Server.KeyFile;
+            options.KnownHostsFile = knownHostsFile ?? Server.KnownHostsFile;
+        });
 }

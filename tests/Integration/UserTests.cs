@@ -7,75 +7,134 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary>The life of a user: everything by commits, but for what others do to it.</summary>
+/// <summary>
+/// Tests the lifecycle of a KafkaUser. All changes are commits, except for the drift and the rotation request.
+/// </summary>
 public abstract class UserTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
-    private const long Rate = 1_048_576;
+    private const long ProducerByteRate = 1_048_576;
 
     private static ObjectKey User { get; } = KeyOf("KafkaUser", "anna");
 
     private static ObjectKey Secret { get; } = KeyOf(ResourceType.Secrets, "anna");
 
     [SkippableFact]
-    public Task User_is_made_looked_after_and_forgotten() => OnPlatformAsync(async () =>
+    public Task User_is_created_healed_rotated_and_deleted() =>
+        RunOnPlatformAsync(async () =>
+        {
+            await Platform.PushAsync(
+                Files(("guests/cluster.yaml", ClusterManifest), ("guests/anna.yaml", UserManifest)),
+                "Let anna in"
+            );
+            await WaitForReadyAsync("KafkaUser", "anna");
+            await Eventually.TrueAsync(
+                async () => (await GetLiveAsync(Secret)).At("data", "login.properties") is not null,
+                "the client properties in the Secret"
+            );
+            await WaitForUserAsync(
+                anna => anna is { Iterations: 4096, Quotas.ProducerByteRate: ProducerByteRate },
+                "the password and the quota in Kafka"
+            );
+
+            await Platform.Admin.SetQuotaAsync(new QuotaEntity { User = new("anna") }, QuotaLimits.None, default);
+            await Platform.Events.WaitForAsync<PlatformEvent.DriftDetected>(
+                drift => drift.Resource.Name == "anna" && drift.Deltas.Any(delta => delta.Path == "kafka.quotas"),
+                "the removed quota to be reported as drift"
+            );
+            await WaitForUserAsync(
+                anna => anna.Quotas.ProducerByteRate == ProducerByteRate,
+                "the quota to be restored"
+            );
+            await WaitForReadyAsync("KafkaUser", "anna");
+
+            var password = await ReadPasswordAsync();
+            await Platform.Kubectl.GetAsync(
+                default,
+                "-n",
+                "streaming",
+                "annotate",
+                "kafkauser",
+                "anna",
+                "gitopskafka.io/rotate=2027-01"
+            );
+            await Eventually.TrueAsync(
+                async () => (await GetLiveAsync(User)).At("status", "rotation")?.GetString() == "2027-01",
+                "the password to be rotated"
+            );
+            Assert.NotEqual(password, await ReadPasswordAsync());
+            await AssertNotLeakedAsync(password, await ReadPasswordAsync());
+
+            await Platform.PushAsync(Files(("guests/anna.yaml", null)), "Let anna go");
+            await Eventually.TrueAsync(
+                async () => await Platform.Api.GetAsync(User, default) is null,
+                "the KafkaUser to be deleted"
+            );
+            await WaitForUserAsync(anna => anna == UserView.None, "the user to be removed from Kafka");
+            await Eventually.TrueAsync(
+                async () => await Platform.Api.GetAsync(Secret, default) is null,
+                "the user's Secret to be deleted"
+            );
+        });
+
+    private static string ClusterManifest { get; } =
+        Manifests.Cluster("guests")
+        + """
+              listeners:
+                - {name: login, port: 9093, authentication: {type: scram-sha-512}}
+
+            """;
+
+    private static string UserManifest { get; } =
+        """
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaUser
+            metadata: {name: anna, namespace: streaming}
+            spec:
+              clusterRef: {name: guests}
+              authentication: {type: scram-sha-512}
+              quotas: {producerByteRate: 1Mi}
+
+            """;
+
+    private async Task<string> ReadPasswordAsync() =>
+        Encoding.UTF8.GetString((await GetLiveAsync(Secret)).At("data", "password")!.Value.GetBytesFromBase64());
+
+    /// <summary>
+    /// Waits until the test user meets the condition in Kafka. One broker stands in for all clusters, so the users of
+    /// other tests are ignored.
+    /// </summary>
+    private Task WaitForUserAsync(Func<UserView, bool> condition, string description) =>
+        Eventually.TrueAsync(
+            async () =>
+                condition(
+                    (await Platform.Admin.DescribeUsersAsync("anna", default)).GetValueOrDefault("anna", UserView.None)
+                ),
+            description
+        );
+
+    /// <summary>Asserts that no password appears in a log, in an event or in the resource.</summary>
+    private async Task AssertNotLeakedAsync(params string[] passwords)
     {
-        await Platform.PushAsync(Files(("guests/cluster.yaml", Cluster), ("guests/anna.yaml", Anna)), "Let anna in");
-        await UntilReadyAsync("KafkaUser", "anna");
-        await Eventually.TrueAsync(async () => (await LiveAsync(Secret)).At("data", "login.properties") is not null, "what clients need");
-        await UntilAsync(anna => anna is { Iterations: 4096, Quotas.ProducerByteRate: Rate }, "password and quota in Kafka");
-
-        await Platform.Admin.SetQuotaAsync(new QuotaEntity { User = new("anna") }, QuotaLimits.None, default);
-        await Platform.Events.WaitForAsync<PlatformEvent.DriftDetected>(drift => drift.Resource.Name == "anna" && drift.Deltas.Any(delta => delta.Path == "kafka.quotas"), "the lost quota to be told");
-        await UntilAsync(anna => anna.Quotas.ProducerByteRate == Rate, "the quota to be back");
-        await UntilReadyAsync("KafkaUser", "anna");
-
-        var password = await PasswordAsync();
-        await Platform.Kubectl.GetAsync(default, "-n", "streaming", "annotate", "kafkauser", "anna", "gitopskafka.io/rotate=2027-01");
-        await Eventually.TrueAsync(async () => (await LiveAsync(User)).At("status", "rotation")?.GetString() == "2027-01", "another password");
-        Assert.NotEqual(password, await PasswordAsync());
-        await NowhereAsync(password, await PasswordAsync());
-
-        await Platform.PushAsync(Files(("guests/anna.yaml", null)), "Let anna go");
-        await Eventually.TrueAsync(async () => await Platform.Api.GetAsync(User, default) is null, "anna to go");
-        await UntilAsync(anna => anna == UserView.None, "Kafka to have forgotten her");
-        await Eventually.TrueAsync(async () => await Platform.Api.GetAsync(Secret, default) is null, "her Secret to go");
-    });
-
-    private static string Cluster { get; } = Manifests.Cluster("guests") + """
-          listeners:
-            - {name: login, port: 9093, authentication: {type: scram-sha-512}}
-
-        """;
-
-    private static string Anna { get; } = """
-        apiVersion: gitopskafka.io/v1alpha1
-        kind: KafkaUser
-        metadata: {name: anna, namespace: streaming}
-        spec:
-          clusterRef: {name: guests}
-          authentication: {type: scram-sha-512}
-          quotas: {producerByteRate: 1Mi}
-
-        """;
-
-    private async Task<string> PasswordAsync() => Encoding.UTF8.GetString((await LiveAsync(Secret)).At("data", "password")!.Value.GetBytesFromBase64());
-
-    /// <summary>The one broker stands for those of all clusters: others' users are not looked at.</summary>
-    private Task UntilAsync(Func<UserView, bool> isSo, string what) =>
-        Eventually.TrueAsync(async () => isSo((await Platform.Admin.DescribeUsersAsync("anna", default)).GetValueOrDefault("anna", UserView.None)), what);
-
-    /// <summary>No password is in a log, in an event or in the resource.</summary>
-    private async Task NowhereAsync(params string[] passwords)
-    {
-        var texts = new List<string> { Platform.Worker.Log, Platform.Reconciler.Log, (await LiveAsync(User)).Json.GetRawText() };
-        texts.AddRange((await Platform.Trail.RecordsAsync()).Select(record => Encoding.UTF8.GetString(record.Bytes.Span)));
-        Assert.DoesNotContain(texts, text => passwords.Any(password => text.Contains(password, StringComparison.Ordinal)));
+        var texts = new List<string>
+        {
+            Platform.Worker.Log,
+            Platform.Reconciler.Log,
+            (await GetLiveAsync(User)).Json.GetRawText(),
+        };
+        texts.AddRange(
+            (await Platform.AuditLog.ReadRecordsAsync()).Select(record => Encoding.UTF8.GetString(record.Bytes.Span))
+        );
+        Assert.DoesNotContain(texts, text =>
+            passwords.Any(password => text.Contains(password, StringComparison.Ordinal))
+        );
     }
 }
 
 [Collection(OldServerCollection.Name)]
-public sealed class OldServerUserTests(OldServerPlatform platform, ITestOutputHelper output) : UserTests(platform, output);
+public sealed class OldServerUserTests(OldServerPlatform platform, ITestOutputHelper output)
+    : UserTests(platform, output);
 
 [Collection(ModernServerCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ModernServerUserTests(ModernServerPlatform platform, ITestOutputHelper output) : UserTests(platform, output);
+public sealed class ModernServerUserTests(ModernServerPlatform platform, ITestOutputHelper output)
+    : UserTests(platform, output);

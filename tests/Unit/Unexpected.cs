@@ -3,9 +3,14 @@ using Xunit.Sdk;
 
 namespace GitOpsKafka.Tests.Unit;
 
-/// <summary>Calls of a fake that the code under test has no need of: that it does not make them is part of what is tested.</summary>
+/// <summary>
+/// Fails the test when the code under test calls a member of a fake that it should not need. The absence of such calls
+/// is part of what the test verifies.
+/// </summary>
 internal static class Unexpected
 {
-    /// <param name="member">The member of the fake, filled in by the compiler.</param>
-    public static Exception Call([CallerMemberName] string member = "") => FailException.ForFailure($"{member} was called, of which the code under test has no need");
+    /// <summary>Returns the exception that the fake throws.</summary>
+    /// <param name="member">The name of the called member, which the compiler supplies.</param>
+    public static Exception Call([CallerMemberName] string member = "") =>
+        FailException.ForFailure($"The code under test made an unexpected call to {member}.");
 }

@@ -5,8 +5,8 @@ using System.Runtime.InteropServices;
 namespace GitOpsKafka.TestCluster;
 
 /// <summary>
-/// A server process of the harness: its own process group, its output in a file, killed with its children on dispose and
-/// by the kernel when the test host dies. Thread-safe.
+/// A server process of the test harness. It runs in its own process group and writes its output to a file. Disposing it
+/// kills the process and its children, and the kernel kills the process if the test host dies. Thread-safe.
 /// </summary>
 public sealed partial class ChildProcess : IAsyncDisposable
 {
@@ -24,36 +24,53 @@ public sealed partial class ChildProcess : IAsyncDisposable
         Exited = process.WaitForExitAsync(CancellationToken.None);
     }
 
-    /// <summary>What messages call it.</summary>
+    /// <summary>The name of the process in error messages.</summary>
     public string Name { get; }
 
-    /// <summary>Standard output and error, appended to by every start under the same file name.</summary>
+    /// <summary>
+    /// The file with standard output and standard error. Every start with the same file name appends to it.
+    /// </summary>
     public string LogFile { get; }
 
-    /// <summary>Process id, also the id of its process group.</summary>
+    /// <summary>The process id, which is also the id of the process group.</summary>
     public int Id => _process.Id;
 
-    /// <summary>Whether it ended.</summary>
+    /// <summary>Whether the process has exited.</summary>
     public bool HasExited => _process.HasExited;
 
-    /// <summary>Its exit code; it must have ended.</summary>
+    /// <summary>The exit code. The process must have exited.</summary>
     public int ExitCode => _process.ExitCode;
 
-    /// <summary>Ends when the process does.</summary>
+    /// <summary>Completes when the process exits.</summary>
     public Task Exited { get; }
 
-    /// <summary>Starts it. A null value in <paramref name="environment"/> removes the inherited variable.</summary>
+    /// <summary>
+    /// Starts a process. A null value in <paramref name="environment"/> removes the inherited variable.
+    /// </summary>
     public static ChildProcess Start(
         string name,
         string program,
         IEnumerable<string> arguments,
         string logFile,
-        IReadOnlyDictionary<string, string?>? environment = null)
+        IReadOnlyDictionary<string, string?>? environment = null
+    )
     {
-        // All four exec, so that one process id remains: a new session (hence group), the death signal, the redirection.
+        // The wrappers create a new session (and so a new group), set the parent-death signal and redirect the output.
+        // Each one calls exec, so all four programs share one process id.
         var info = new ProcessStartInfo("setsid") { UseShellExecute = false };
-        string[] wrapping = ["setpriv", "--pdeathsig", "KILL", "--", "sh", "-c", "log=$1; shift; exec \"$@\" >> \"$log\" 2>&1 < /dev/null", "sh", logFile];
-        foreach (var argument in wrapping.Append(program).Concat(arguments))
+        string[] wrapperArguments =
+        [
+            "setpriv",
+            "--pdeathsig",
+            "KILL",
+            "--",
+            "sh",
+            "-c",
+            "log=$1; shift; exec \"$@\" >> \"$log\" 2>&1 < /dev/null",
+            "sh",
+            logFile,
+        ];
+        foreach (var argument in wrapperArguments.Append(program).Concat(arguments))
         {
             info.ArgumentList.Add(argument);
         }
@@ -63,37 +80,49 @@ public sealed partial class ChildProcess : IAsyncDisposable
             info.Environment[key] = value;
         }
 
-        return new ChildProcess(name, logFile, ChildStarter.Start(info));
+        return new ChildProcess(name, logFile, ChildProcessStarter.Start(info));
     }
 
-    /// <summary>SIGTERM to the process, SIGKILL to its group when <paramref name="grace"/> is over.</summary>
-    /// <returns>Whether it ended by itself within the grace.</returns>
-    public async Task<bool> StopAsync(TimeSpan grace, CancellationToken cancellationToken)
+    /// <summary>
+    /// Sends SIGTERM to the process, and SIGKILL to its group when it exits or <paramref name="gracePeriod"/> has
+    /// elapsed.
+    /// </summary>
+    /// <returns>Whether the process exited within the grace period.</returns>
+    public async Task<bool> StopAsync(TimeSpan gracePeriod, CancellationToken cancellationToken)
     {
         if (!HasExited)
         {
             _ = Kill(Id, SigTerm);
         }
 
-        var ended = await EndsWithinAsync(grace, cancellationToken);
+        var exited = await ExitsWithinAsync(gracePeriod, cancellationToken);
         await KillAsync();
-        return ended;
+        return exited;
     }
 
-    /// <summary>SIGKILL to the whole group; returns when the process is gone.</summary>
+    /// <summary>Sends SIGKILL to the whole process group and waits until the process has exited.</summary>
     public async Task KillAsync()
     {
-        // Also when the leader is gone: its children may not be, and the group keeps its id as long as one lives.
+        // Kill the group even if its leader has exited. Children may still run, and the group keeps its id while any
+        // member is alive.
         _ = Kill(-Id, SigKill);
-        if (!await EndsWithinAsync(ReapTimeout, CancellationToken.None))
+        if (!await ExitsWithinAsync(ReapTimeout, CancellationToken.None))
         {
-            throw new InvalidOperationException(string.Create(CultureInfo.InvariantCulture, $"{Name} (pid {Id}) outlived SIGKILL."));
+            throw new InvalidOperationException(
+                string.Create(CultureInfo.InvariantCulture, $"{Name} (pid {Id}) did not exit after SIGKILL.")
+            );
         }
     }
 
-    /// <summary>Waits until <paramref name="isReady"/> says so.</summary>
-    /// <exception cref="ChildProcessException">It ended, or the time ran out; the message carries the tail of its log.</exception>
-    public async Task UntilAsync(Func<CancellationToken, Task<bool>> isReady, TimeSpan timeout, CancellationToken cancellationToken)
+    /// <summary>Waits until <paramref name="isReady"/> returns true.</summary>
+    /// <exception cref="ChildProcessException">
+    /// The process exited or the timeout elapsed. The message includes the end of its log.
+    /// </exception>
+    public async Task WaitUntilAsync(
+        Func<CancellationToken, Task<bool>> isReady,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(isReady);
         var started = Stopwatch.GetTimestamp();
@@ -101,27 +130,39 @@ public sealed partial class ChildProcess : IAsyncDisposable
         {
             if (HasExited)
             {
-                throw new ChildProcessException(string.Create(CultureInfo.InvariantCulture, $"{Name} ended with exit code {_process.ExitCode} before it was ready.\n{LogTail()}"));
+                throw new ChildProcessException(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"{Name} exited with code {_process.ExitCode} before it was ready.\n{ReadLogTail()}"
+                    )
+                );
             }
 
             if (Stopwatch.GetElapsedTime(started) > timeout)
             {
-                throw new ChildProcessException(string.Create(CultureInfo.InvariantCulture, $"{Name} was not ready after {timeout.TotalSeconds:0} s.\n{LogTail()}"));
+                throw new ChildProcessException(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"{Name} was not ready after {timeout.TotalSeconds:0} s.\n{ReadLogTail()}"
+                    )
+                );
             }
 
             await Task.Delay(TimeSpan.FromMilliseconds(20), cancellationToken);
         }
     }
 
-    /// <summary>The last lines of its log, or a note that there is none.</summary>
-    public string LogTail(int lines = 30)
+    /// <summary>Returns the last lines of the log, or a note that the log does not exist.</summary>
+    public string ReadLogTail(int lines = 30)
     {
         if (!File.Exists(LogFile))
         {
             return $"(no log at {LogFile})";
         }
 
-        using var reader = new StreamReader(new FileStream(LogFile, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
+        using var reader = new StreamReader(
+            new FileStream(LogFile, FileMode.Open, FileAccess.Read, FileShare.ReadWrite)
+        );
         return string.Join('\n', reader.ReadToEnd().TrimEnd().Split('\n').TakeLast(lines));
     }
 
@@ -132,11 +173,11 @@ public sealed partial class ChildProcess : IAsyncDisposable
         _process.Dispose();
     }
 
-    private async Task<bool> EndsWithinAsync(TimeSpan time, CancellationToken cancellationToken)
+    private async Task<bool> ExitsWithinAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
         try
         {
-            await Exited.WaitAsync(time, cancellationToken);
+            await Exited.WaitAsync(timeout, cancellationToken);
             return true;
         }
         catch (TimeoutException)

@@ -1,4 +1,6 @@
 namespace GitOpsKafka.TestCluster;
 
-/// <summary>A process of the harness failed; the message says which and carries the tail of its log.</summary>
+/// <summary>
+/// Thrown when a process of the test harness fails. The message names the process and includes the end of its log.
+/// </summary>
 public sealed class ChildProcessException(string message) : Exception(message);

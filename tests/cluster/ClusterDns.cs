@@ -4,57 +4,76 @@ using System.Net.Sockets;
 
 namespace GitOpsKafka.TestCluster;
 
-/// <summary>Cluster DNS in this process: answers UDP queries for the names of a cluster. Thread-safe.</summary>
+/// <summary>
+/// An in-process DNS server that responds to UDP queries for the names of a Kubernetes cluster. Thread-safe.
+/// </summary>
 internal sealed class ClusterDns : IAsyncDisposable
 {
-    private readonly CancellationTokenSource stop = new();
-    private readonly TempFolder folder = new("dns");
-    private readonly UdpClient socket;
-    private readonly Func<string, IEnumerable<IPAddress>> find;
-    private readonly Task running;
+    private readonly CancellationTokenSource _stop = new();
+    private readonly TempFolder _folder = new("dns");
+    private readonly UdpClient _socket;
+    private readonly Func<string, IEnumerable<IPAddress>> resolve;
+    private readonly Task _running;
 
-    /// <summary>Starts it on port 53 of that address, which must be this machine's.</summary>
-    /// <param name="find">Addresses of a name in lower case; empty when there is no such name.</param>
-    public ClusterDns(IPAddress address, Func<string, IEnumerable<IPAddress>> find)
+    /// <summary>Starts the server on port 53 of the address, which must belong to this machine.</summary>
+    /// <param name="resolve">Returns the addresses of a lowercase name, or none if the name does not exist.</param>
+    public ClusterDns(IPAddress address, Func<string, IEnumerable<IPAddress>> resolve)
     {
-        this.find = find;
-        socket = new UdpClient(new IPEndPoint(address, 53));
-        File.WriteAllText(ResolverFile, string.Create(CultureInfo.InvariantCulture, $"nameserver {address}\nsearch svc.cluster.local cluster.local\noptions ndots:5\n"));
-        running = AnswerAsync();
+        this.resolve = resolve;
+        _socket = new UdpClient(new IPEndPoint(address, 53));
+        File.WriteAllText(
+            ResolverFile,
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"nameserver {address}\nsearch svc.cluster.local cluster.local\noptions ndots:5\n"
+            )
+        );
+        _running = ServeAsync();
     }
 
-    private string ResolverFile => folder.File("resolv.conf");
+    private string ResolverFile => _folder.File("resolv.conf");
 
-    /// <summary>The command line that runs another one where names are found as in a pod. Needs root.</summary>
-    public IReadOnlyList<string> Inside(IReadOnlyList<string> commandLine) =>
-        ["unshare", "--mount", "--propagation", "private", "sh", "-ec", "mount --bind \"$1\" \"$(readlink -f /etc/resolv.conf)\"; shift; exec \"$@\"", "sh", ResolverFile, .. commandLine];
+    /// <summary>Wraps a command line so that it resolves names as a pod does. Requires root.</summary>
+    public IReadOnlyList<string> WithClusterDns(IReadOnlyList<string> commandLine) =>
+        [
+            "unshare",
+            "--mount",
+            "--propagation",
+            "private",
+            "sh",
+            "-ec",
+            "mount --bind \"$1\" \"$(readlink -f /etc/resolv.conf)\"; shift; exec \"$@\"",
+            "sh",
+            ResolverFile,
+            .. commandLine,
+        ];
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await stop.CancelAsync();
+        await _stop.CancelAsync();
         try
         {
-            await running;
+            await _running;
         }
         catch (OperationCanceledException)
         {
-            // That was asked for.
+            // The cancellation above stopped the server.
         }
 
-        socket.Dispose();
-        folder.Dispose();
-        stop.Dispose();
+        _socket.Dispose();
+        _folder.Dispose();
+        _stop.Dispose();
     }
 
-    private async Task AnswerAsync()
+    private async Task ServeAsync()
     {
         while (true)
         {
-            var query = await socket.ReceiveAsync(stop.Token);
-            if (DnsMessage.Answer(query.Buffer, find) is { } answer)
+            var query = await _socket.ReceiveAsync(_stop.Token);
+            if (DnsMessage.CreateResponse(query.Buffer, resolve) is { } response)
             {
-                _ = await socket.SendAsync(answer, query.RemoteEndPoint, stop.Token);
+                _ = await _socket.SendAsync(response, query.RemoteEndPoint, _stop.Token);
             }
         }
     }

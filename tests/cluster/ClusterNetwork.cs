@@ -3,51 +3,70 @@ using k8s;
 
 namespace GitOpsKafka.TestCluster;
 
-/// <summary>How processes of this machine find and reach what runs in a cluster, as its pods do. Thread-safe.</summary>
+/// <summary>
+/// Lets processes on this machine resolve and reach the workloads of a cluster, as its pods do. Thread-safe.
+/// </summary>
 internal sealed class ClusterNetwork : IAsyncDisposable
 {
-    /// <summary>Beside that of systemd-resolved, 127.0.0.53.</summary>
-    private static readonly IPAddress LoopbackServer = IPAddress.Parse("127.0.67.53");
+    /// <summary>A DNS address that does not conflict with that of systemd-resolved, 127.0.0.53.</summary>
+    private static readonly IPAddress LoopbackDnsAddress = IPAddress.Parse("127.0.67.53");
 
     private readonly Kubernetes _client;
     private readonly ClusterDns _dns;
-    private readonly IAsyncDisposable[] _others;
+    private readonly IAsyncDisposable[] _components;
 
-    private ClusterNetwork(Kubernetes client, ClusterDns dns, params IAsyncDisposable[] others) => (_client, _dns, _others) = (client, dns, others);
+    private ClusterNetwork(Kubernetes client, ClusterDns dns, params IAsyncDisposable[] components) =>
+        (_client, _dns, _components) = (client, dns, components);
 
-    /// <summary>A cluster whose nodes are on this machine: it gets its DNS and an ingress controller.</summary>
-    /// <param name="servers">An address of this machine where pods expect their DNS.</param>
-    public static ClusterNetwork Here(IPAddress servers, string kubeconfigPath)
+    /// <summary>Starts DNS and an ingress controller for a cluster whose nodes run on this machine.</summary>
+    /// <param name="dnsAddress">The address of this machine at which pods expect their DNS server.</param>
+    public static ClusterNetwork CreateLocal(IPAddress dnsAddress, string kubeconfigPath)
     {
-        var client = Client(kubeconfigPath);
-        var names = new ServiceNames(client);
-        var ingresses = new IngressController(servers, client);
-        return new ClusterNetwork(client, new ClusterDns(servers, name => [.. names.Find(name), .. ingresses.Find(name)]), ingresses, names);
+        var client = CreateClient(kubeconfigPath);
+        var resolver = new ServiceResolver(client);
+        var ingresses = new IngressController(dnsAddress, client);
+        return new ClusterNetwork(
+            client,
+            new ClusterDns(dnsAddress, name => [.. resolver.Resolve(name), .. ingresses.Resolve(name)]),
+            ingresses,
+            resolver
+        );
     }
 
-    /// <summary>A cluster anywhere: names of Services lead through the API server to the pods behind them, whose ports are those of our Services.</summary>
-    public static ClusterNetwork Forwarded(string kubeconfigPath)
+    /// <summary>
+    /// Connects to a cluster that runs anywhere. A Service name resolves to its pods, which are port-forwarded through
+    /// the API server. This works because the product's Services use the same ports as their pods.
+    /// </summary>
+    public static ClusterNetwork CreatePortForwarded(string kubeconfigPath)
     {
-        var client = Client(kubeconfigPath);
-        var names = new ServiceNames(client);
-        var ports = new PodPorts(client);
-        return new ClusterNetwork(client, new ClusterDns(LoopbackServer, name => [.. names.FindPods(name).Select(found => ports.Open(found.Pod, found.Ports))]), ports, names);
+        var client = CreateClient(kubeconfigPath);
+        var resolver = new ServiceResolver(client);
+        var forwarder = new PodPortForwarder(client);
+        return new ClusterNetwork(
+            client,
+            new ClusterDns(LoopbackDnsAddress, name =>
+                [.. resolver.ResolvePods(name).Select(endpoint => forwarder.Forward(endpoint.Pod, endpoint.Ports))]
+            ),
+            forwarder,
+            resolver
+        );
     }
 
-    /// <inheritdoc cref="ClusterDns.Inside"/>
-    public IReadOnlyList<string> Inside(IReadOnlyList<string> commandLine) => _dns.Inside(commandLine);
+    /// <inheritdoc cref="ClusterDns.WithClusterDns"/>
+    public IReadOnlyList<string> WithClusterDns(IReadOnlyList<string> commandLine) => _dns.WithClusterDns(commandLine);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await _dns.DisposeAsync();
-        foreach (var other in _others)
+        foreach (var component in _components)
         {
-            await other.DisposeAsync();
+            await component.DisposeAsync();
         }
 
         _client.Dispose();
     }
 
-    private static Kubernetes Client(string kubeconfigPath) => new(KubernetesClientConfiguration.BuildConfigFromConfigFile(kubeconfigPath));
+    private static Kubernetes CreateClient(string kubeconfigPath) =>
+        new(KubernetesClientConfiguration.BuildConfigFromConfigFile(kubeconfigPath));
 }

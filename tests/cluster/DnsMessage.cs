@@ -4,72 +4,90 @@ using System.Text;
 
 namespace GitOpsKafka.TestCluster;
 
-/// <summary>Reads a DNS query with one question and writes its answer. Source: RFC 1035, 4.1. Pure.</summary>
+/// <summary>
+/// Parses a DNS query with one question and writes its response (RFC 1035, 4.1). All members are pure.
+/// </summary>
 internal static class DnsMessage
 {
     private const int HeaderLength = 12;
     private const ushort TypeA = 1;
     private const ushort ClassInternet = 1;
-    private const ushort AuthoritativeAnswer = 0x8580; // with recursion desired and available, as resolvers expect
-    private const ushort NoSuchName = 3;
-    private const int TimeToLiveSeconds = 1;
-    private const int MostAnswers = 25; // 512 bytes are the most without extensions
 
-    /// <summary>The answer to <paramref name="query"/>, or null when it is not a query for one name.</summary>
-    /// <param name="query">As received.</param>
-    /// <param name="find">Addresses of a name in lower case without a dot at its end; empty when there is no such name.</param>
-    public static byte[]? Answer(ReadOnlySpan<byte> query, Func<string, IEnumerable<IPAddress>> find)
+    // Includes "recursion desired" and "recursion available", which resolvers expect.
+    private const ushort AuthoritativeAnswer = 0x8580;
+    private const ushort NxDomain = 3;
+    private const int TimeToLiveSeconds = 1;
+    private const int MaxAnswerRecords = 25; // A message without extensions is limited to 512 bytes.
+
+    /// <summary>
+    /// Returns the response to <paramref name="query"/>, or null if it is not a query for exactly one name.
+    /// </summary>
+    /// <param name="query">The datagram as it was received.</param>
+    /// <param name="resolve">
+    /// Returns the addresses of a lowercase name without a trailing dot, or none if the name does not exist.
+    /// </param>
+    public static byte[]? CreateResponse(ReadOnlySpan<byte> query, Func<string, IEnumerable<IPAddress>> resolve)
     {
-        if (query.Length < HeaderLength || query[2] >> 3 != 0 || BinaryPrimitives.ReadUInt16BigEndian(query[4..]) != 1 || ReadName(query) is not var (name, end) || end + 4 > query.Length)
+        if (
+            query.Length < HeaderLength
+            || query[2] >> 3 != 0
+            || BinaryPrimitives.ReadUInt16BigEndian(query[4..]) != 1
+            || ReadName(query) is not var (name, end)
+            || end + 4 > query.Length
+        )
         {
             return null;
         }
 
-        var addresses = find(name).Take(MostAnswers).ToArray();
-        var asked = BinaryPrimitives.ReadUInt16BigEndian(query[end..]) == TypeA ? addresses : [];
-        var answer = new byte[end + 4 + (16 * asked.Length)];
-        query[..(end + 4)].CopyTo(answer);
-        WriteHeader(answer, addresses.Length == 0, asked.Length);
-        for (var index = 0; index < asked.Length; index++)
+        var addresses = resolve(name).Take(MaxAnswerRecords).ToArray();
+        var records = BinaryPrimitives.ReadUInt16BigEndian(query[end..]) == TypeA ? addresses : [];
+        var response = new byte[end + 4 + (16 * records.Length)];
+        query[..(end + 4)].CopyTo(response);
+        WriteHeader(response, addresses.Length == 0, records.Length);
+        for (var index = 0; index < records.Length; index++)
         {
-            WriteAddress(answer.AsSpan(end + 4 + (16 * index)), asked[index]);
+            WriteAddress(response.AsSpan(end + 4 + (16 * index)), records[index]);
         }
 
-        return answer;
+        return response;
     }
 
     private static (string Name, int End)? ReadName(ReadOnlySpan<byte> query)
     {
         var name = new StringBuilder();
-        for (var at = HeaderLength; at < query.Length; at += query[at] + 1)
+        for (var offset = HeaderLength; offset < query.Length; offset += query[offset] + 1)
         {
-            var length = query[at];
+            var length = query[offset];
             if (length == 0)
             {
-                return (name.ToString(), at + 1);
+                return (name.ToString(), offset + 1);
             }
 
-            if (length > 63 || at + 1 + length > query.Length)
+            if (length > 63 || offset + 1 + length > query.Length)
             {
                 return null;
             }
 
-            _ = name.Append(name.Length == 0 ? "" : ".").Append(Encoding.ASCII.GetString(query.Slice(at + 1, length)).ToLowerInvariant());
+            _ = name.Append(name.Length == 0 ? "" : ".")
+                .Append(Encoding.ASCII.GetString(query.Slice(offset + 1, length)).ToLowerInvariant());
         }
 
         return null;
     }
 
-    private static void WriteHeader(Span<byte> answer, bool isUnknown, int answers)
+    private static void WriteHeader(Span<byte> response, bool isUnknown, int recordCount)
     {
-        BinaryPrimitives.WriteUInt16BigEndian(answer[2..], (ushort)(AuthoritativeAnswer | (isUnknown ? NoSuchName : 0)));
-        BinaryPrimitives.WriteUInt16BigEndian(answer[6..], (ushort)answers);
-        answer[8..HeaderLength].Clear();
+        BinaryPrimitives.WriteUInt16BigEndian(
+            response[2..],
+            (ushort)(AuthoritativeAnswer | (isUnknown ? NxDomain : 0))
+        );
+        BinaryPrimitives.WriteUInt16BigEndian(response[6..], (ushort)recordCount);
+        response[8..HeaderLength].Clear();
     }
 
     private static void WriteAddress(Span<byte> record, IPAddress address)
     {
-        BinaryPrimitives.WriteUInt16BigEndian(record, 0xC000 | HeaderLength); // the name of the question again
+        BinaryPrimitives.WriteUInt16BigEndian(record, 0xC000 | HeaderLength); // A pointer to the name in the question.
         BinaryPrimitives.WriteUInt16BigEndian(record[2..], TypeA);
         BinaryPrimitives.WriteUInt16BigEndian(record[4..], ClassInternet);
         BinaryPrimitives.WriteInt32BigEndian(record[6..], TimeToLiveSeconds);

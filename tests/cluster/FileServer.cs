@@ -41,8 +41,7 @@ public sealed class FileServer : IAsyncDisposable
         do
         {
             header = await request.ReadLineAsync(cancellationToken);
-        }
-        while (!string.IsNullOrEmpty(header));
+        } while (!string.IsNullOrEmpty(header));
 
         var response = $"HTTP/1.1 200 OK\r\nContent-Length: {_content.Length}\r\nConnection: close\r\n\r\n";
         await stream.WriteAsync(Encoding.ASCII.GetBytes(response), cancellationToken);

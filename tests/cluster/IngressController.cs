@@ -7,36 +7,38 @@ using k8s.Models;
 namespace GitOpsKafka.TestCluster;
 
 /// <summary>
-/// An ingress controller that passes TLS on without ending it, as ingress-nginx does with ssl-passthrough: the host that a client asks for
-/// leads to the Service of the Ingress that has it. Thread-safe.
+/// An ingress controller with TLS passthrough, like ingress-nginx with ssl-passthrough. It routes each connection to
+/// the Service of the Ingress that has the requested SNI host. Thread-safe.
 /// </summary>
 internal sealed class IngressController : IAsyncDisposable
 {
-    private readonly ConcurrentDictionary<string, (string Namespace, V1IngressServiceBackend Service)> _backends = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, (string Namespace, V1IngressServiceBackend Service)> _backends = new(
+        StringComparer.Ordinal
+    );
     private readonly IPAddress _address;
     private readonly Kubernetes _client;
-    private readonly Caretaker<V1Ingress> _caretaker;
+    private readonly ResourceWatcher<V1Ingress> _watcher;
     private readonly TcpServer _server;
 
-    /// <summary>Starts one on port 443 of that address, which must be this machine's.</summary>
+    /// <summary>Starts the controller on port 443 of the address, which must belong to this machine.</summary>
     public IngressController(IPAddress address, Kubernetes client)
     {
         (_address, _client) = (address, client);
-        _caretaker = Caretakers.OfIngresses(client, See);
+        _watcher = ResourceWatchers.ForIngresses(client, OnIngressChangedAsync);
         _server = new TcpServer(address, 443, RelayAsync);
     }
 
-    /// <summary>What DNS shall answer for a host: this controller's address where an Ingress has it, else nothing.</summary>
-    public IEnumerable<IPAddress> Find(string host) => _backends.ContainsKey(host) ? [_address] : [];
+    /// <summary>Returns this controller's address if an Ingress has the host, and no address otherwise.</summary>
+    public IEnumerable<IPAddress> Resolve(string host) => _backends.ContainsKey(host) ? [_address] : [];
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await _server.DisposeAsync();
-        await _caretaker.DisposeAsync();
+        await _watcher.DisposeAsync();
     }
 
-    private Task See(V1Ingress ingress, CancellationToken cancellationToken)
+    private Task OnIngressChangedAsync(V1Ingress ingress, CancellationToken cancellationToken)
     {
         foreach (var rule in ingress.Spec.Rules)
         {
@@ -46,29 +48,36 @@ internal sealed class IngressController : IAsyncDisposable
         return Task.CompletedTask;
     }
 
-    private async Task RelayAsync(NetworkStream inner, CancellationToken cancellationToken)
+    private async Task RelayAsync(NetworkStream clientStream, CancellationToken cancellationToken)
     {
-        var hello = await ReadHelloAsync(inner, cancellationToken);
-        if (TlsHello.ServerName(hello) is not { } host || !_backends.TryGetValue(host, out var backend))
+        var hello = await ReadClientHelloAsync(clientStream, cancellationToken);
+        if (TlsClientHello.ReadServerName(hello) is not { } host || !_backends.TryGetValue(host, out var backend))
         {
             return;
         }
 
-        var service = await _client.CoreV1.ReadNamespacedServiceAsync(backend.Service.Name, backend.Namespace, cancellationToken: cancellationToken);
+        var service = await _client.CoreV1.ReadNamespacedServiceAsync(
+            backend.Service.Name,
+            backend.Namespace,
+            cancellationToken: cancellationToken
+        );
         using var server = new TcpClient();
         await server.ConnectAsync(service.Spec.ClusterIP, backend.Service.Port.Number!.Value, cancellationToken);
-        var outer = server.GetStream();
-        await outer.WriteAsync(hello, cancellationToken);
-        await await Task.WhenAny(inner.CopyToAsync(outer, cancellationToken), outer.CopyToAsync(inner, cancellationToken));
+        var serverStream = server.GetStream();
+        await serverStream.WriteAsync(hello, cancellationToken);
+        await await Task.WhenAny(
+            clientStream.CopyToAsync(serverStream, cancellationToken),
+            serverStream.CopyToAsync(clientStream, cancellationToken)
+        );
     }
 
-    private static async Task<byte[]> ReadHelloAsync(NetworkStream stream, CancellationToken cancellationToken)
+    private static async Task<byte[]> ReadClientHelloAsync(NetworkStream stream, CancellationToken cancellationToken)
     {
-        var head = new byte[TlsHello.RecordHead];
-        await stream.ReadExactlyAsync(head, cancellationToken);
-        var record = new byte[head.Length + TlsHello.ContentLength(head)];
-        head.CopyTo(record, 0);
-        await stream.ReadExactlyAsync(record.AsMemory(head.Length), cancellationToken);
+        var header = new byte[TlsClientHello.RecordHeaderLength];
+        await stream.ReadExactlyAsync(header, cancellationToken);
+        var record = new byte[header.Length + TlsClientHello.ReadContentLength(header)];
+        header.CopyTo(record, 0);
+        await stream.ReadExactlyAsync(record.AsMemory(header.Length), cancellationToken);
         return record;
     }
 }

@@ -4,13 +4,13 @@ using Confluent.Kafka;
 namespace GitOpsKafka.TestCluster;
 
 /// <summary>
-/// A real Kafka node, broker and controller in one process, on loopback ports that stay its own. Stop it, kill it, start
-/// it again, also with another version: port and data remain. Not thread-safe.
+/// A real Kafka node that combines broker and controller in one process, on reserved loopback ports. It keeps its ports
+/// and data when a test stops, kills, restarts or upgrades it. Not thread-safe.
 /// </summary>
 public sealed class KafkaBroker : IAsyncDisposable
 {
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(90);
-    private static readonly TimeSpan StopGrace = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan StopGracePeriod = TimeSpan.FromSeconds(30);
 
     private readonly TempFolder _folder;
     private readonly string _host;
@@ -18,7 +18,13 @@ public sealed class KafkaBroker : IAsyncDisposable
     private readonly LoopbackPort _controllerPort;
     private ChildProcess? _process;
 
-    internal KafkaBroker(KafkaDistribution distribution, int nodeId, string host, LoopbackPort port, LoopbackPort controllerPort)
+    internal KafkaBroker(
+        KafkaDistribution distribution,
+        int nodeId,
+        string host,
+        LoopbackPort port,
+        LoopbackPort controllerPort
+    )
     {
         _host = host;
         _folder = new TempFolder($"kafka-{nodeId}");
@@ -28,57 +34,73 @@ public sealed class KafkaBroker : IAsyncDisposable
         Distribution = distribution;
     }
 
-    /// <summary>node.id, from 1.</summary>
+    /// <summary>The <c>node.id</c>, starting at 1.</summary>
     public int NodeId { get; }
 
-    /// <summary>The version it runs, or runs when started next: set it while the node is down to upgrade.</summary>
+    /// <summary>The Kafka version that the node runs. To upgrade the node, set this while it is stopped.</summary>
     public KafkaDistribution Distribution { get; set; }
 
-    /// <summary>More options of its Java virtual machine, such as an agent: set them while the node is down.</summary>
+    /// <summary>Additional JVM options, such as an agent. Set them while the node is stopped.</summary>
     public IReadOnlyList<string> JavaOptions { get; set; } = [];
 
-    /// <summary>HOST:PORT of its client listener, without authentication or TLS.</summary>
+    /// <summary>The HOST:PORT of the client listener, which uses neither authentication nor TLS.</summary>
     public string BootstrapServers => $"{_host}:{_port}";
 
-    /// <summary>127.0.0.1:PORT of its controller listener.</summary>
-    public string Controller => _controllerPort.Address;
+    /// <summary>The 127.0.0.1:PORT of the controller listener.</summary>
+    public string ControllerAddress => _controllerPort.Address;
 
-    /// <summary>Whether the process lives.</summary>
+    /// <summary>Whether the process is running.</summary>
     public bool IsRunning => _process is { HasExited: false };
 
-    /// <summary>log.dirs.</summary>
+    /// <summary>The folder in <c>log.dirs</c>.</summary>
     public string DataFolder => _folder.File("data");
 
-    /// <summary>Its output.</summary>
+    /// <summary>The file with the output of the process.</summary>
     public string LogFile => _folder.File("kafka.log");
 
-    /// <summary>Its server.properties; edit it while the node is down to change settings.</summary>
+    /// <summary>
+    /// The path of server.properties. To change the configuration, edit the file while the node is stopped.
+    /// </summary>
     public string SettingsFile => _folder.File("server.properties");
 
     /// <summary>
-    /// Formats and starts a single node: about 5 s. <paramref name="settings"/> replace the harness's own, key by key. Clients find it at
-    /// <paramref name="host"/>, which must be an address of this machine.
+    /// Formats and starts a single node, which takes about 5 s. Each key in <paramref name="settings"/> overrides the
+    /// default of the harness. Clients reach the node at <paramref name="host"/>, which must be an address of this
+    /// machine.
     /// </summary>
-    /// <exception cref="InvalidOperationException">Kafka is not here, see <see cref="Parts.WhyNoKafka"/>.</exception>
-    /// <exception cref="ChildProcessException">It failed; the message carries the tail of its log.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// Kafka is not installed; see <see cref="TestDependencies.KafkaSkipReason"/>.
+    /// </exception>
+    /// <exception cref="ChildProcessException">The node failed. The message includes the end of its log.</exception>
     public static async Task<KafkaBroker> StartNewAsync(
-        CancellationToken cancellationToken, KafkaDistribution? distribution = null, IReadOnlyDictionary<string, string>? settings = null, string host = LoopbackPort.Host)
+        CancellationToken cancellationToken,
+        KafkaDistribution? distribution = null,
+        IReadOnlyDictionary<string, string>? settings = null,
+        string host = LoopbackPort.Host
+    )
     {
         var cluster = await KafkaBrokers.StartAsync(1, cancellationToken, distribution, settings, host);
         return cluster.Nodes[0];
     }
 
     /// <summary>
-    /// Formats a single node that does not run yet: for who edits <see cref="SettingsFile"/> or <see cref="JavaOptions"/> first. Otherwise as
-    /// <see cref="StartNewAsync"/>.
+    /// Formats a single node like <see cref="StartNewAsync"/> but does not start it, so that a test can first edit
+    /// <see cref="SettingsFile"/> or <see cref="JavaOptions"/>.
     /// </summary>
-    public static async Task<KafkaBroker> FormatNewAsync(CancellationToken cancellationToken, KafkaDistribution? distribution = null, IReadOnlyDictionary<string, string>? settings = null)
+    public static async Task<KafkaBroker> FormatNewAsync(
+        CancellationToken cancellationToken,
+        KafkaDistribution? distribution = null,
+        IReadOnlyDictionary<string, string>? settings = null
+    )
     {
         var cluster = await KafkaBrokers.FormatAsync(1, distribution, settings, LoopbackPort.Host, cancellationToken);
         return cluster.Nodes[0];
     }
 
-    /// <summary>Starts it on its port and data; returns when it answers metadata requests. Does nothing while it runs.</summary>
+    /// <summary>
+    /// Starts the node with its existing ports and data, and waits until it responds to metadata requests. Does nothing
+    /// if it is already running.
+    /// </summary>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         if (IsRunning)
@@ -91,33 +113,50 @@ public sealed class KafkaBroker : IAsyncDisposable
             await _process.DisposeAsync();
         }
 
-        var logging = KafkaSettings.LoggingFor(Distribution.Version);
+        var logging = KafkaNodeConfiguration.LoggingFor(Distribution.Version);
         await File.WriteAllTextAsync(_folder.File(logging.File), logging.Text, cancellationToken);
-        // java itself, not the start script: the death signal and SIGTERM must reach the one process that matters.
+        // Run java directly instead of the start script, so that the parent-death signal and SIGTERM reach the JVM.
         string[] arguments =
         [
-            // A node of a test lives for a minute: compile quickly, not well, which takes a third off its start.
-            "-Xms128m", "-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Djava.awt.headless=true",
+            // A test node runs for about a minute, so use only the fast JIT tier. That shortens the startup by a third.
+            "-Xms128m",
+            "-Xmx384m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:-UsePerfData",
+            "-Djava.awt.headless=true",
             logging.Option + _folder.File(logging.File),
-            $"-Dkafka.logs.dir={_folder.Folder("logs")}",
+            $"-Dkafka.logs.dir={_folder.CreateFolder("logs")}",
             .. JavaOptions,
-            "-cp", Path.Combine(Distribution.Home, "libs", "*"),
-            "kafka.Kafka", SettingsFile,
+            "-cp",
+            Path.Combine(Distribution.Home, "libs", "*"),
+            "kafka.Kafka",
+            SettingsFile,
         ];
-        _process = ChildProcess.Start($"kafka {Distribution.Version} node {NodeId}", Distribution.Java, arguments, LogFile);
-        await _process.UntilAsync(AnswersAsync, StartTimeout, cancellationToken);
+        _process = ChildProcess.Start(
+            $"kafka {Distribution.Version} node {NodeId}",
+            Distribution.Java,
+            arguments,
+            LogFile
+        );
+        await _process.WaitUntilAsync(IsReadyAsync, StartTimeout, cancellationToken);
     }
 
-    /// <summary>SIGTERM: a controlled shutdown, partitions hand over their leadership first.</summary>
+    /// <summary>
+    /// Sends SIGTERM for a controlled shutdown, in which the node first transfers the leadership of its partitions.
+    /// </summary>
     public async Task StopAsync(CancellationToken cancellationToken)
     {
-        if (_process is not null && !await _process.StopAsync(StopGrace, cancellationToken))
+        if (_process is not null && !await _process.StopAsync(StopGracePeriod, cancellationToken))
         {
-            throw new ChildProcessException($"kafka node {NodeId} did not stop within {StopGrace.TotalSeconds:0} s and was killed.\n{_process.LogTail()}");
+            throw new ChildProcessException(
+                $"Kafka node {NodeId} did not stop within {StopGracePeriod.TotalSeconds:0} s and was killed.\n"
+                    + $"{_process.ReadLogTail()}"
+            );
         }
     }
 
-    /// <summary>SIGKILL.</summary>
+    /// <summary>Sends SIGKILL to the node.</summary>
     public Task KillAsync() => _process?.KillAsync() ?? Task.CompletedTask;
 
     /// <inheritdoc/>
@@ -133,30 +172,68 @@ public sealed class KafkaBroker : IAsyncDisposable
         _folder.Dispose();
     }
 
-    /// <summary>Writes its settings and formats its data folder, as a member of <paramref name="voters"/> (id@host:port:directory, comma-separated).</summary>
+    /// <summary>
+    /// Writes the node's configuration and formats its data folder as a member of <paramref name="voters"/>, a
+    /// comma-separated list of id@host:port:directory.
+    /// </summary>
     internal async Task FormatAsync(
-        int nodes, string clusterId, string controllers, string voters, IReadOnlyDictionary<string, string>? settings, CancellationToken cancellationToken)
+        int nodes,
+        string clusterId,
+        string controllers,
+        string voters,
+        IReadOnlyDictionary<string, string>? settings,
+        CancellationToken cancellationToken
+    )
     {
-        var all = KafkaSettings.For(NodeId, nodes, _host, _port, _controllerPort, controllers, DataFolder);
+        var properties = KafkaNodeConfiguration.For(
+            NodeId,
+            nodes,
+            _host,
+            _port,
+            _controllerPort,
+            controllers,
+            DataFolder
+        );
         foreach (var (key, value) in settings ?? new Dictionary<string, string>(StringComparer.Ordinal))
         {
-            all[key] = value;
+            properties[key] = value;
         }
 
-        await File.WriteAllLinesAsync(SettingsFile, all.Select(pair => $"{pair.Key}={pair.Value}"), cancellationToken);
-        _ = (await Distribution.RunToolAsync(
-            "kafka-storage.sh", null, cancellationToken, "format", "--config", SettingsFile, "--cluster-id", clusterId, "--initial-controllers", voters)).MustSucceed();
+        await File.WriteAllLinesAsync(
+            SettingsFile,
+            properties.Select(pair => $"{pair.Key}={pair.Value}"),
+            cancellationToken
+        );
+        _ = (
+            await Distribution.RunToolAsync(
+                "kafka-storage.sh",
+                null,
+                cancellationToken,
+                "format",
+                "--config",
+                SettingsFile,
+                "--cluster-id",
+                clusterId,
+                "--initial-controllers",
+                voters
+            )
+        ).EnsureSuccess();
     }
 
-    private async Task<bool> AnswersAsync(CancellationToken cancellationToken)
+    private async Task<bool> IsReadyAsync(CancellationToken cancellationToken)
     {
-        if (!await _port.IsAnsweringAsync(cancellationToken))
+        if (!await _port.IsListeningAsync(cancellationToken))
         {
             return false;
         }
 
-        // librdkafka blocks: its own thread, and bounded by its timeout.
-        return await Task.Factory.StartNew(IsInMetadata, cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        // librdkafka blocks until its timeout, so call it on a dedicated thread.
+        return await Task.Factory.StartNew(
+            IsInMetadata,
+            cancellationToken,
+            TaskCreationOptions.LongRunning,
+            TaskScheduler.Default
+        );
     }
 
     private bool IsInMetadata()
@@ -171,7 +248,7 @@ public sealed class KafkaBroker : IAsyncDisposable
         }
         catch (KafkaException)
         {
-            return false; // it listens before it is unfenced
+            return false; // The broker listens before it is unfenced.
         }
     }
 }

@@ -12,20 +12,30 @@ public sealed class KafkaBrokers : IAsyncDisposable
         Nodes = nodes;
     }
 
-    /// <summary>Kafka's cluster id.</summary>
+    /// <summary>The Kafka cluster id.</summary>
     public string ClusterId { get; }
 
-    /// <summary>The nodes, in the order of their ids.</summary>
+    /// <summary>The nodes, ordered by id.</summary>
     public IReadOnlyList<KafkaBroker> Nodes { get; }
 
-    /// <summary>All client listeners, comma-separated.</summary>
+    /// <summary>The addresses of all client listeners, separated by commas.</summary>
     public string BootstrapServers => string.Join(',', Nodes.Select(node => node.BootstrapServers));
 
-    /// <summary>Formats and starts that many nodes; 350 MiB each. <paramref name="settings"/> replace the harness's own, key by key.</summary>
-    /// <exception cref="InvalidOperationException">Kafka is not here, see <see cref="Parts.WhyNoKafka"/>.</exception>
-    /// <exception cref="ChildProcessException">A node failed; the message carries the tail of its log.</exception>
+    /// <summary>
+    /// Formats and starts the nodes, which use 350 MiB each. Each key in <paramref name="settings"/> overrides the
+    /// default of the harness.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">
+    /// Kafka is not installed; see <see cref="TestDependencies.KafkaSkipReason"/>.
+    /// </exception>
+    /// <exception cref="ChildProcessException">A node failed. The message includes the end of its log.</exception>
     public static async Task<KafkaBrokers> StartAsync(
-        int count, CancellationToken cancellationToken, KafkaDistribution? distribution = null, IReadOnlyDictionary<string, string>? settings = null, string host = LoopbackPort.Host)
+        int count,
+        CancellationToken cancellationToken,
+        KafkaDistribution? distribution = null,
+        IReadOnlyDictionary<string, string>? settings = null,
+        string host = LoopbackPort.Host
+    )
     {
         var brokers = await FormatAsync(count, distribution, settings, host, cancellationToken);
         try
@@ -53,15 +63,28 @@ public sealed class KafkaBrokers : IAsyncDisposable
     /// Formats nodes that stand in for the pods of a KafkaCluster: they have its cluster id, and ids from 0.
     /// </summary>
     public static Task<KafkaBrokers> FormatForPodsAsync(
-        int count, KafkaDistribution distribution, string clusterId, CancellationToken cancellationToken) =>
+        int count,
+        KafkaDistribution distribution,
+        string clusterId,
+        CancellationToken cancellationToken
+    ) =>
         FormatAsync(
-            Enumerable.Range(0, count), clusterId, distribution, settings: null, LoopbackPort.Host, cancellationToken);
+            Enumerable.Range(0, count),
+            clusterId,
+            distribution,
+            settings: null,
+            LoopbackPort.Host,
+            cancellationToken
+        );
 
     /// <summary>Formats nodes as <see cref="StartAsync"/> does, without starting them.</summary>
     internal static Task<KafkaBrokers> FormatAsync(
-        int count, KafkaDistribution? distribution, IReadOnlyDictionary<string, string>? settings, string host,
-        CancellationToken cancellationToken) =>
-        FormatAsync(Enumerable.Range(1, count), NewId(), distribution, settings, host, cancellationToken);
+        int count,
+        KafkaDistribution? distribution,
+        IReadOnlyDictionary<string, string>? settings,
+        string host,
+        CancellationToken cancellationToken
+    ) => FormatAsync(Enumerable.Range(1, count), NewId(), distribution, settings, host, cancellationToken);
 
     private static async Task<KafkaBrokers> FormatAsync(
         IEnumerable<int> ids,
@@ -69,18 +92,33 @@ public sealed class KafkaBrokers : IAsyncDisposable
         KafkaDistribution? distribution,
         IReadOnlyDictionary<string, string>? settings,
         string host,
-        CancellationToken cancellationToken)
+        CancellationToken cancellationToken
+    )
     {
-        distribution ??= Parts.Current.Kafka();
-        var nodes = ids
-            .Select(id => new KafkaBroker(distribution, id, host, LoopbackPort.Reserve(), LoopbackPort.Reserve()))
+        distribution ??= TestDependencies.Current.Kafka();
+        var nodes = ids.Select(id => new KafkaBroker(
+                distribution,
+                id,
+                host,
+                LoopbackPort.Reserve(),
+                LoopbackPort.Reserve()
+            ))
             .ToArray();
         var brokers = new KafkaBrokers(clusterId, nodes);
         try
         {
-            var controllers = string.Join(',', nodes.Select(node => node.Controller));
-            var voters = string.Join(',', nodes.Select(node => string.Create(CultureInfo.InvariantCulture, $"{node.NodeId}@{node.Controller}:{NewId()}")));
-            await Task.WhenAll(nodes.Select(node => node.FormatAsync(nodes.Length, brokers.ClusterId, controllers, voters, settings, cancellationToken)));
+            var controllers = string.Join(',', nodes.Select(node => node.ControllerAddress));
+            var voters = string.Join(
+                ',',
+                nodes.Select(node =>
+                    string.Create(CultureInfo.InvariantCulture, $"{node.NodeId}@{node.ControllerAddress}:{NewId()}")
+                )
+            );
+            await Task.WhenAll(
+                nodes.Select(node =>
+                    node.FormatAsync(nodes.Length, brokers.ClusterId, controllers, voters, settings, cancellationToken)
+                )
+            );
             return brokers;
         }
         catch
@@ -90,7 +128,8 @@ public sealed class KafkaBrokers : IAsyncDisposable
         }
     }
 
-    // Kafka's Uuid: 16 bytes in base64url without padding. Its tools take a leading dash for an option.
+    // A Kafka Uuid is 16 bytes in base64url without padding. The first byte is fixed because Kafka's tools parse a
+    // leading dash as an option.
     private static string NewId()
     {
         var bytes = RandomNumberGenerator.GetBytes(16);

@@ -1,20 +1,28 @@
 namespace GitOpsKafka.TestCluster;
 
-/// <summary>Kubeconfig files with a bearer token and a verified server.</summary>
+/// <summary>Writes kubeconfig files that use a bearer token and verify the server's certificate.</summary>
 public static class Kubeconfig
 {
-    /// <summary>Writes one and returns its path. JSON's flow style is YAML, and needs no quoting of its own.</summary>
+    /// <summary>
+    /// Writes a kubeconfig and returns its path. The file uses YAML's JSON-like flow style, which needs no extra
+    /// quoting.
+    /// </summary>
     public static string Write(string path, Uri server, string caBundle, string token, string user = "admin")
     {
-        File.WriteAllText(path, $$$"""
+        File.WriteAllText(
+            path,
+            $$$"""
             apiVersion: v1
             kind: Config
-            clusters: [{name: test, cluster: {server: "{{{server.GetLeftPart(UriPartial.Authority)}}}", certificate-authority-data: {{{caBundle}}}}}]
+            clusters: [{name: test, cluster: {server: "{{{server.GetLeftPart(
+                UriPartial.Authority
+            )}}}", certificate-authority-data: {{{caBundle}}}}}]
             users: [{name: "{{{user}}}", user: {token: "{{{token}}}"}}]
             contexts: [{name: test, context: {cluster: test, user: "{{{user}}}"}}]
             current-context: test
 
-            """);
+            """
+        );
         return path;
     }
 }

@@ -1,44 +1,62 @@
 namespace GitOpsKafka.TestCluster;
 
-/// <summary>The real kubectl against one kubeconfig. Immutable, thread-safe.</summary>
-/// <param name="program">Where kubectl is.</param>
-/// <param name="kubeconfigPath">What it talks to.</param>
-/// <param name="cacheFolder">Its discovery cache: one per cluster, as ports are used again by other clusters.</param>
+/// <summary>Runs the real kubectl with one kubeconfig. Immutable and thread-safe.</summary>
+/// <param name="program">The path of kubectl.</param>
+/// <param name="kubeconfigPath">The path of the kubeconfig.</param>
+/// <param name="cacheFolder">
+/// The discovery cache. Each cluster needs its own, because later clusters reuse ports.
+/// </param>
 public sealed class Kubectl(string program, string kubeconfigPath, string cacheFolder)
 {
-    /// <summary>What it talks to.</summary>
+    /// <summary>The path of the kubeconfig.</summary>
     public string KubeconfigPath => kubeconfigPath;
 
-    /// <summary>Runs it to its end, whatever the exit code.</summary>
+    /// <summary>Runs kubectl to completion. A nonzero exit code does not throw.</summary>
     public Task<ToolRun> RunAsync(CancellationToken cancellationToken, params IEnumerable<string> arguments) =>
         RunAsync(input: null, cancellationToken, arguments);
 
-    /// <summary>Runs it with <paramref name="input"/> as standard input (<c>-f -</c>).</summary>
-    public Task<ToolRun> RunAsync(string? input, CancellationToken cancellationToken, params IEnumerable<string> arguments) =>
-        ToolRun.StartAsync(program, [$"--kubeconfig={kubeconfigPath}", $"--cache-dir={cacheFolder}", .. arguments], cancellationToken, input: input);
+    /// <summary>Runs kubectl with <paramref name="input"/> as standard input (<c>-f -</c>).</summary>
+    public Task<ToolRun> RunAsync(
+        string? input,
+        CancellationToken cancellationToken,
+        params IEnumerable<string> arguments
+    ) =>
+        ToolRun.RunAsync(
+            program,
+            [$"--kubeconfig={kubeconfigPath}", $"--cache-dir={cacheFolder}", .. arguments],
+            cancellationToken,
+            input: input
+        );
 
-    /// <summary>Server-side apply of YAML text.</summary>
+    /// <summary>Applies YAML text with server-side apply.</summary>
     public Task<ToolRun> ApplyAsync(string yaml, CancellationToken cancellationToken) =>
         RunAsync(yaml, cancellationToken, "apply", "--server-side", "-f", "-");
 
-    /// <summary>Standard output of a run that must succeed, trimmed.</summary>
-    /// <exception cref="ChildProcessException">It failed.</exception>
+    /// <summary>Runs a command that must succeed and returns its trimmed standard output.</summary>
+    /// <exception cref="ChildProcessException">kubectl failed.</exception>
     public async Task<string> GetAsync(CancellationToken cancellationToken, params IEnumerable<string> arguments) =>
-        (await RunAsync(cancellationToken, arguments)).MustSucceed().Output.Trim();
+        (await RunAsync(cancellationToken, arguments)).EnsureSuccess().Output.Trim();
 
     /// <summary>
-    /// Waits until the server offers every kind that was defined. kubectl 1.20 gives up at once on a definition that the server has not
-    /// looked at yet, so it is asked again.
+    /// Waits until all CRDs are established. kubectl 1.20 fails immediately for a CRD that has no conditions yet, so
+    /// the command is retried.
     /// </summary>
-    /// <exception cref="ChildProcessException">Not within a minute.</exception>
-    public async Task UntilEstablishedAsync(CancellationToken cancellationToken)
+    /// <exception cref="ChildProcessException">The CRDs were not established within a minute.</exception>
+    public async Task WaitForCrdsAsync(CancellationToken cancellationToken)
     {
-        for (var end = DateTimeOffset.UtcNow + TimeSpan.FromMinutes(1); ;)
+        for (var deadline = DateTimeOffset.UtcNow + TimeSpan.FromMinutes(1); ; )
         {
-            var run = await RunAsync(cancellationToken, "wait", "--for=condition=Established", "crd", "--all", "--timeout=60s");
-            if (run.ExitCode == 0 || DateTimeOffset.UtcNow > end)
+            var run = await RunAsync(
+                cancellationToken,
+                "wait",
+                "--for=condition=Established",
+                "crd",
+                "--all",
+                "--timeout=60s"
+            );
+            if (run.ExitCode == 0 || DateTimeOffset.UtcNow > deadline)
             {
-                run.MustSucceed();
+                run.EnsureSuccess();
                 return;
             }
 

@@ -6,20 +6,21 @@ using System.Security.Cryptography;
 namespace GitOpsKafka.TestCluster;
 
 /// <summary>
-/// A TCP port on 127.0.0.1 that stays ours until dispose, also while nothing listens on it: a server can be stopped and
-/// started again on it. Unique among all processes that use this type.
+/// A TCP port on 127.0.0.1 that stays reserved until it is disposed, even while nothing listens on it, so that a server
+/// can restart on the same port. The port is unique among all processes that use this type.
 /// </summary>
 /// <remarks>
-/// Asking the kernel for port 0 gives one from the ephemeral range (32768 to 60999 by default), where any outgoing
-/// connection may take it while the server is down. So the range here lies below it, and below NodePorts (30000).
+/// Binding to port 0 yields a port in the ephemeral range (32768 to 60999 by default), which any outgoing connection
+/// can take while the server is down. This type therefore uses a range below both the ephemeral ports and the NodePorts
+/// (30000).
 /// </remarks>
 public sealed class LoopbackPort : IDisposable
 {
-    /// <summary>127.0.0.1.</summary>
+    /// <summary>The IPv4 loopback address.</summary>
     public const string Host = "127.0.0.1";
 
-    private const int First = 20000;
-    private const int End = 30000;
+    private const int RangeStart = 20000;
+    private const int RangeEnd = 30000;
 
     private readonly FileStream _reservation;
 
@@ -29,20 +30,20 @@ public sealed class LoopbackPort : IDisposable
         _reservation = reservation;
     }
 
-    /// <summary>20000 to 29999 inclusive.</summary>
+    /// <summary>The port number, from 20000 to 29999 inclusive.</summary>
     public int Number { get; }
 
-    /// <summary>127.0.0.1:PORT.</summary>
+    /// <summary>The address in the form 127.0.0.1:PORT.</summary>
     public string Address => string.Create(CultureInfo.InvariantCulture, $"{Host}:{Number}");
 
-    /// <summary>Reserves a port nobody listens on.</summary>
-    /// <exception cref="InvalidOperationException">None found in a thousand tries.</exception>
+    /// <summary>Reserves a port that is not in use.</summary>
+    /// <exception cref="InvalidOperationException">No free port was found in 1,000 attempts.</exception>
     public static LoopbackPort Reserve()
     {
         var folder = Directory.CreateDirectory(Path.Combine(Path.GetTempPath(), "gitopskafka-ports")).FullName;
         for (var attempt = 0; attempt < 1000; attempt++)
         {
-            var number = RandomNumberGenerator.GetInt32(First, End);
+            var number = RandomNumberGenerator.GetInt32(RangeStart, RangeEnd);
             if (TryLock(Path.Combine(folder, number.ToString(CultureInfo.InvariantCulture))) is not { } reservation)
             {
                 continue;
@@ -56,11 +57,11 @@ public sealed class LoopbackPort : IDisposable
             reservation.Dispose();
         }
 
-        throw new InvalidOperationException($"No free loopback port between {First} and {End - 1}.");
+        throw new InvalidOperationException($"No free loopback port between {RangeStart} and {RangeEnd - 1}.");
     }
 
-    /// <summary>Whether something accepts connections on it.</summary>
-    public async Task<bool> IsAnsweringAsync(CancellationToken cancellationToken)
+    /// <summary>Returns whether a server accepts connections on the port.</summary>
+    public async Task<bool> IsListeningAsync(CancellationToken cancellationToken)
     {
         using var client = new TcpClient();
         try
@@ -80,7 +81,7 @@ public sealed class LoopbackPort : IDisposable
     /// <inheritdoc/>
     public override string ToString() => Number.ToString(CultureInfo.InvariantCulture);
 
-    // FileShare.None is flock(2) on Linux: the kernel gives it back when the process dies, however it dies.
+    // FileShare.None uses flock(2) on Linux, so the kernel releases the lock however the process exits.
     private static FileStream? TryLock(string path)
     {
         try

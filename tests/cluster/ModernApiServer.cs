@@ -4,57 +4,79 @@ using k8s;
 namespace GitOpsKafka.TestCluster;
 
 /// <summary>
-/// Kubernetes 1.36's own server for custom resources and admission, beside an older <see cref="ControlPlane"/>. Its
-/// kubeconfig reaches both: CRDs, custom resources, policies and webhook configurations here, all else in the core.
-/// Create CRDs through it; the core passes requests for their groups on to it about two seconds later.
+/// The custom resource and admission server of Kubernetes 1.36, run next to an older <see cref="ControlPlane"/> (the
+/// core). Its kubeconfig reaches both: this server handles CRDs, custom resources, policies and webhook configurations,
+/// and the core handles everything else. Create CRDs through this server. About two seconds later, the core forwards
+/// requests for their groups to it.
 /// </summary>
 public sealed class ModernApiServer : IAsyncDisposable
 {
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan StopGrace = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan StopGracePeriod = TimeSpan.FromSeconds(10);
 
-    private readonly Parts _parts;
+    private readonly TestDependencies _dependencies;
     private readonly string? _coreKubeconfig;
     private readonly TempFolder _folder = new("modern-api-server");
     private readonly LoopbackPort _port = LoopbackPort.Reserve();
     private ChildProcess? _process;
 
-    private ModernApiServer(Parts parts, string? coreKubeconfig)
+    private ModernApiServer(TestDependencies dependencies, string? coreKubeconfig)
     {
-        _parts = parts;
+        _dependencies = dependencies;
         _coreKubeconfig = coreKubeconfig;
-        Kubectl = new Kubectl(Parts.Need(parts.Kubectl, parts.WhyNoControlPlane), KubeconfigPath, _folder.File("kubectl-cache"));
+        Kubectl = new Kubectl(
+            TestDependencies.Require(dependencies.Kubectl, dependencies.ControlPlaneSkipReason),
+            KubeconfigPath,
+            _folder.File("kubectl-cache")
+        );
     }
 
-    /// <summary>A kubeconfig whose user may do everything, with the server's certificate to verify it by.</summary>
+    /// <summary>
+    /// The path of a kubeconfig with cluster-admin permissions. It includes the server's certificate for verification.
+    /// </summary>
     public string KubeconfigPath => _folder.File(Path.Combine("data", "kubeconfig"));
 
-    /// <summary>The real kubectl with that kubeconfig.</summary>
+    /// <summary>The real kubectl, configured with that kubeconfig.</summary>
     public Kubectl Kubectl { get; }
 
-    /// <summary>Address; the same after a restart.</summary>
+    /// <summary>The address of the server, which stays the same after a restart.</summary>
     public Uri Server => new($"https://{_port.Address}");
 
-    /// <summary>Its log.</summary>
+    /// <summary>The path of the server's log.</summary>
     public string LogFile => _folder.File("crd-apiserver.log");
 
-    /// <summary>Starts one behind a control plane; about 2 s. Dispose it before the control plane.</summary>
-    /// <exception cref="InvalidOperationException">It is not here, see <see cref="Parts.WhyNoModernApiServer"/>.</exception>
-    public static Task<ModernApiServer> StartBehindAsync(ControlPlane core, CancellationToken cancellationToken, Parts? parts = null)
+    /// <summary>
+    /// Starts a server behind a control plane, which takes about 2 s. Dispose it before the control plane.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">
+    /// The server is not installed; see <see cref="TestDependencies.ModernApiServerSkipReason"/>.
+    /// </exception>
+    public static Task<ModernApiServer> StartBehindAsync(
+        ControlPlane core,
+        CancellationToken cancellationToken,
+        TestDependencies? dependencies = null
+    )
     {
         ArgumentNullException.ThrowIfNull(core);
-        return StartAsync(parts ?? Parts.Current, core.KubeconfigPath, cancellationToken);
+        return StartAsync(dependencies ?? TestDependencies.Current, core.KubeconfigPath, cancellationToken);
     }
 
-    /// <summary>Starts one alone: every namespace exists, there are custom resources and admission and nothing else.</summary>
-    /// <exception cref="InvalidOperationException">It is not here, see <see cref="Parts.WhyNoModernApiServer"/>.</exception>
-    public static Task<ModernApiServer> StartAloneAsync(CancellationToken cancellationToken, Parts? parts = null) =>
-        StartAsync(parts ?? Parts.Current, coreKubeconfig: null, cancellationToken);
+    /// <summary>
+    /// Starts a server without a control plane. It serves only custom resources and admission, and treats every
+    /// namespace as existing.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">
+    /// The server is not installed; see <see cref="TestDependencies.ModernApiServerSkipReason"/>.
+    /// </exception>
+    public static Task<ModernApiServer> StartStandaloneAsync(
+        CancellationToken cancellationToken,
+        TestDependencies? dependencies = null
+    ) => StartAsync(dependencies ?? TestDependencies.Current, coreKubeconfig: null, cancellationToken);
 
-    /// <summary>A typed client that may do everything. The caller disposes it.</summary>
+    /// <summary>Creates a typed client with cluster-admin permissions. The caller must dispose it.</summary>
     public Kubernetes CreateClient() => new(KubernetesClientConfiguration.BuildConfigFromConfigFile(KubeconfigPath));
 
-    /// <summary>Starts it again on its port and data. Does nothing while it runs.</summary>
+    /// <summary>Starts the server with its existing port and data. Does nothing if it is already running.</summary>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         if (_process is { HasExited: false })
@@ -62,31 +84,38 @@ public sealed class ModernApiServer : IAsyncDisposable
             return;
         }
 
-        // Made by the server when CRDs and admission work, later than /readyz; an earlier start left one.
-        var data = _folder.Folder("data");
-        var ready = Path.Combine(data, "ready");
-        File.Delete(ready);
+        // The server creates the ready file when CRDs and admission work, which is later than /readyz. Delete the file
+        // of an earlier start.
+        var dataFolder = _folder.CreateFolder("data");
+        var readyFile = Path.Combine(dataFolder, "ready");
+        File.Delete(readyFile);
         string[] arguments =
         [
-            "--data-dir", data,
-            // Advertised to the core as well: its aggregator reaches it there, through a Service of type ExternalName.
-            "--listen", _port.Address,
+            "--data-dir",
+            dataFolder,
+            // The address is also advertised to the core, whose aggregator reaches it through a Service of type
+            // ExternalName.
+            "--listen",
+            _port.Address,
             .. _coreKubeconfig is null ? [] : new[] { "--behind", _coreKubeconfig },
         ];
-        _process = ChildProcess.Start("crd-apiserver", _parts.CrdApiServer!, arguments, LogFile);
-        await _process.UntilAsync(_ => Task.FromResult(File.Exists(ready)), StartTimeout, cancellationToken);
+        _process = ChildProcess.Start("crd-apiserver", _dependencies.CrdApiServer!, arguments, LogFile);
+        await _process.WaitUntilAsync(_ => Task.FromResult(File.Exists(readyFile)), StartTimeout, cancellationToken);
     }
 
-    /// <summary>SIGTERM: it takes its groups out of the core's discovery first, so clients of the core see them vanish.</summary>
+    /// <summary>
+    /// Sends SIGTERM. The server first removes its groups from the core's discovery, so they disappear for clients of
+    /// the core.
+    /// </summary>
     public async Task StopAsync(CancellationToken cancellationToken)
     {
         if (_process is not null)
         {
-            _ = await _process.StopAsync(StopGrace, cancellationToken);
+            _ = await _process.StopAsync(StopGracePeriod, cancellationToken);
         }
     }
 
-    /// <summary>SIGKILL: the core still knows the groups and answers 503 for them.</summary>
+    /// <summary>Sends SIGKILL. The core keeps the groups in its discovery and responds with 503 for them.</summary>
     public Task KillAsync() => _process?.KillAsync() ?? Task.CompletedTask;
 
     /// <inheritdoc/>
@@ -101,14 +130,18 @@ public sealed class ModernApiServer : IAsyncDisposable
         _folder.Dispose();
     }
 
-    private static async Task<ModernApiServer> StartAsync(Parts parts, string? coreKubeconfig, CancellationToken cancellationToken)
+    private static async Task<ModernApiServer> StartAsync(
+        TestDependencies dependencies,
+        string? coreKubeconfig,
+        CancellationToken cancellationToken
+    )
     {
-        if (parts.WhyNoModernApiServer is { } reason)
+        if (dependencies.ModernApiServerSkipReason is { } reason)
         {
             throw new InvalidOperationException(reason);
         }
 
-        var server = new ModernApiServer(parts, coreKubeconfig);
+        var server = new ModernApiServer(dependencies, coreKubeconfig);
         try
         {
             await server.StartAsync(cancellationToken);

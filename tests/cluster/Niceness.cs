@@ -4,41 +4,46 @@ using System.Runtime.InteropServices;
 namespace GitOpsKafka.TestCluster;
 
 /// <summary>
-/// How readily a process leaves the processors to others. Linux shares them out by session first, and each <see cref="ChildProcess"/> has its own: nice(1)
-/// would not count. Source: sched(7), "The autogroup feature".
+/// Sets the CPU scheduling priority of a child process. Linux divides CPU time between sessions first, and each
+/// <see cref="ChildProcess"/> has its own session, so nice(1) would have no effect. See sched(7), "The autogroup
+/// feature".
 /// </summary>
 public static partial class Niceness
 {
-    public const int Usual = 0;
-    public const int Most = 19;
+    public const int Default = 0;
+    public const int Max = 19;
 
-    /// <summary>EAGAIN: all but root may set one in a tenth of a second.</summary>
-    private const int TooSoon = 11;
+    /// <summary>EAGAIN. Users other than root may set an autogroup's niceness only once every 100 ms.</summary>
+    private const int RateLimitedErrno = 11;
 
-    /// <summary>Does nothing where Linux has no such groups.</summary>
-    /// <exception cref="ChildProcessException">The process has ended.</exception>
+    /// <summary>Sets the niceness of the process's autogroup. Does nothing if the kernel has no autogroups.</summary>
+    /// <exception cref="ChildProcessException">The process has exited.</exception>
     public static Task SetAsync(ChildProcess process, int niceness) =>
-        process.UntilAsync(_ => Task.FromResult(TrySet(process.Id, niceness)), TimeSpan.FromSeconds(20), CancellationToken.None);
+        process.WaitUntilAsync(
+            _ => Task.FromResult(TrySet(process.Id, niceness)),
+            TimeSpan.FromSeconds(20),
+            CancellationToken.None
+        );
 
     private static bool TrySet(int processId, int niceness)
     {
-        // Until it has its session, the group is that of the tests.
+        // Until the process has its own session, it shares the autogroup of the tests.
         if (GetSession(processId) != processId)
         {
             return false;
         }
 
-        var group = string.Create(CultureInfo.InvariantCulture, $"/proc/{processId}/autogroup");
+        var autogroupFile = string.Create(CultureInfo.InvariantCulture, $"/proc/{processId}/autogroup");
         try
         {
-            if (File.Exists(group))
+            if (File.Exists(autogroupFile))
             {
-                File.WriteAllText(group, niceness.ToString(CultureInfo.InvariantCulture));
+                File.WriteAllText(autogroupFile, niceness.ToString(CultureInfo.InvariantCulture));
             }
 
             return true;
         }
-        catch (IOException failure) when (failure.HResult == TooSoon)
+        catch (IOException exception) when (exception.HResult == RateLimitedErrno)
         {
             return false;
         }

@@ -3,115 +3,157 @@ using System.Globalization;
 namespace GitOpsKafka.TestCluster;
 
 /// <summary>
-/// A real Kubernetes cluster whose nodes run pods: a <see cref="ControlPlane"/> with nodes on this machine, each in a zone of
-/// its own; or the cluster of the kubeconfig that <see cref="KubeconfigVariable"/> names. Not thread-safe.
+/// A real Kubernetes cluster whose nodes run pods. It is either a <see cref="ControlPlane"/> with nodes on this
+/// machine, each in its own zone, or the existing cluster that <see cref="KubeconfigVariable"/> selects. Not
+/// thread-safe.
 /// </summary>
 public sealed class NodeCluster : IAsyncDisposable
 {
-    /// <summary>Environment variable with the path of a kubeconfig: the tests then use that cluster, which must have or pull images and have a default storage class.</summary>
+    /// <summary>
+    /// The environment variable with the kubeconfig path of an existing cluster to test against. That cluster needs a
+    /// default StorageClass, and must have the images or be able to pull them.
+    /// </summary>
     public const string KubeconfigVariable = "GITOPSKAFKA_E2E_KUBECONFIG";
 
     private readonly Kubectl kubectl;
     private readonly ClusterNetwork network;
     private readonly TempFolder? folder;
-    private readonly OwnNodes? own;
+    private readonly LocalNodes? localNodes;
 
-    private NodeCluster(Kubectl kubectl, ClusterNetwork network, TempFolder? folder, OwnNodes? own)
+    private NodeCluster(Kubectl kubectl, ClusterNetwork network, TempFolder? folder, LocalNodes? localNodes)
     {
         this.kubectl = kubectl;
         this.network = network;
         this.folder = folder;
-        this.own = own;
+        this.localNodes = localNodes;
     }
 
-    /// <summary>A kubeconfig whose user may do everything.</summary>
+    /// <summary>The path of a kubeconfig with cluster-admin permissions.</summary>
     public string KubeconfigPath => kubectl.KubeconfigPath;
 
-    /// <summary>The real kubectl with that kubeconfig.</summary>
+    /// <summary>The real kubectl, configured with that kubeconfig.</summary>
     public Kubectl Kubectl => kubectl;
 
-    /// <summary>Where pods reach this machine, if the nodes are this harness's own.</summary>
-    public string Host => IsOwn ? OwnNodes.Host : LoopbackPort.Host;
+    /// <summary>
+    /// The address at which pods reach this machine if the nodes are local, and the loopback address otherwise.
+    /// </summary>
+    public string Host => IsLocal ? LocalNodes.Host : LoopbackPort.Host;
 
-    /// <summary>What the product's service accounts asked of the API server, if the nodes are this harness's own.</summary>
-    public AuditLog Audit => Own.Plane.Audit!;
+    /// <summary>The API requests of the product's service accounts. Available only with local nodes.</summary>
+    public ApiServerAuditLog AuditLog => RequiredLocalNodes.ControlPlane.AuditLog!;
 
-    /// <summary>Whether the nodes are this harness's own: they can be lost, and take images.</summary>
-    public bool IsOwn => own is not null;
+    /// <summary>
+    /// Whether the harness runs the nodes on this machine. Only local nodes can be powered off and can load images.
+    /// </summary>
+    public bool IsLocal => localNodes is not null;
 
-    /// <summary>Null, or why there can be none here, for a test to skip with. May install what is missing.</summary>
-    public static async Task<string?> WhyNoneAsync(CancellationToken cancellationToken)
+    /// <summary>
+    /// Returns why no cluster can run here, as a reason to skip a test, or null if one can. May install missing
+    /// dependencies.
+    /// </summary>
+    public static async Task<string?> GetSkipReasonAsync(CancellationToken cancellationToken)
     {
-        var parts = Parts.WithNodes;
-        if (Existing is not null)
+        var dependencies = TestDependencies.WithNodes;
+        if (ExistingKubeconfig is not null)
         {
-            return parts.Kubectl is null ? "kubectl is not here; set KUBECTL to enable"
-                : Environment.IsPrivilegedProcess ? null : "names of Services in another cluster are found by root only";
+            return dependencies.Kubectl is null ? "kubectl is not available; set KUBECTL to enable this test"
+                : Environment.IsPrivilegedProcess ? null
+                : "resolving the Service names of an existing cluster requires root";
         }
 
-        if ((parts.WhyNoControllers ?? parts.WhyNoKafka) is { } reason)
+        if ((dependencies.ControllersSkipReason ?? dependencies.KafkaSkipReason) is { } reason)
         {
             return reason;
         }
 
-        return await OwnNodes.WhyNoneAsync(parts, cancellationToken);
+        return await LocalNodes.GetSkipReasonAsync(dependencies, cancellationToken);
     }
 
-    /// <summary>Starts one with <paramref name="count"/> nodes, about 20 s on two cores; an existing one is taken as it is.</summary>
-    /// <exception cref="ChildProcessException">A part failed; the message carries the tail of its log.</exception>
+    /// <summary>
+    /// Starts a cluster with <paramref name="count"/> nodes, which takes about 20 s on two cores. An existing cluster
+    /// is used as it is.
+    /// </summary>
+    /// <exception cref="ChildProcessException">A component failed. The message includes the end of its log.</exception>
     public static async Task<NodeCluster> StartAsync(int count, CancellationToken cancellationToken)
     {
-        var parts = Parts.WithNodes;
-        if (Existing is { } kubeconfig)
+        var dependencies = TestDependencies.WithNodes;
+        if (ExistingKubeconfig is { } kubeconfig)
         {
             var cache = new TempFolder("kubectl");
-            return new NodeCluster(new Kubectl(Parts.Need(parts.Kubectl, "kubectl"), kubeconfig, cache.File("cache")), ClusterNetwork.Forwarded(kubeconfig), cache, own: null);
+            return new NodeCluster(
+                new Kubectl(TestDependencies.Require(dependencies.Kubectl, "kubectl"), kubeconfig, cache.File("cache")),
+                ClusterNetwork.CreatePortForwarded(kubeconfig),
+                cache,
+                localNodes: null
+            );
         }
 
-        var nodes = await OwnNodes.StartAsync(count, cancellationToken);
-        return new NodeCluster(nodes.Plane.Kubectl, nodes.Network, folder: null, nodes);
+        var nodes = await LocalNodes.StartAsync(count, cancellationToken);
+        return new NodeCluster(nodes.ControlPlane.Kubectl, nodes.Network, folder: null, nodes);
     }
 
-    /// <summary>Makes the image <c>apache/kafka:VERSION</c> on every node, once; an existing cluster pulls it when it is used.</summary>
-    public Task AddKafkaAsync(KafkaDistribution kafka, CancellationToken cancellationToken) =>
-        own is null ? Task.CompletedTask : own.RunAsync(cancellationToken, "kafka", kafka.Version.ToString(), kafka.Home);
+    /// <summary>
+    /// Builds the image <c>apache/kafka:VERSION</c> once and loads it on every node. An existing cluster pulls the
+    /// image on demand instead.
+    /// </summary>
+    public Task LoadKafkaImageAsync(KafkaDistribution kafka, CancellationToken cancellationToken) =>
+        localNodes is null
+            ? Task.CompletedTask
+            : localNodes.RunScriptAsync(cancellationToken, "kafka", kafka.Version.ToString(), kafka.Home);
 
-    /// <summary>Makes the image <c>gitopskafka:VERSION</c> on every node from what <c>dotnet publish</c> put into a folder; does nothing where it is there already.</summary>
-    public Task AddProductAsync(string version, string published, CancellationToken cancellationToken) => Own.RunAsync(cancellationToken, "product", version, published);
+    /// <summary>
+    /// Builds the image <c>gitopskafka:VERSION</c> from the output of <c>dotnet publish</c> and loads it on every node
+    /// that does not have it yet.
+    /// </summary>
+    public Task LoadProductImageAsync(string version, string publishedFolder, CancellationToken cancellationToken) =>
+        RequiredLocalNodes.RunScriptAsync(cancellationToken, "product", version, publishedFolder);
 
-    /// <summary>Builds the whole Dockerfile, without a network, and runs its image, about 3 minutes on two cores.</summary>
-    /// <returns>The version that the command line in it tells.</returns>
-    public async Task<string> BuildDockerfileAsync(CancellationToken cancellationToken) => (await Own.RunAsync(cancellationToken, "dockerfile")).Output.Trim();
+    /// <summary>
+    /// Builds the whole Dockerfile without network access and runs the image, which takes about 3 minutes on two cores.
+    /// </summary>
+    /// <returns>The version that the CLI in the image prints.</returns>
+    public async Task<string> BuildDockerfileAsync(CancellationToken cancellationToken) =>
+        (await RequiredLocalNodes.RunScriptAsync(cancellationToken, "dockerfile")).Output.Trim();
 
-    /// <summary>SIGKILL to the processes of a pod.</summary>
-    public Task KillAsync(string pod, CancellationToken cancellationToken) => Own.RunAsync(cancellationToken, "kill", pod);
+    /// <summary>Sends SIGKILL to the processes of a pod.</summary>
+    public Task KillPodAsync(string pod, CancellationToken cancellationToken) =>
+        RequiredLocalNodes.RunScriptAsync(cancellationToken, "kill", pod);
 
-    /// <summary>Powers a node off: what runs on it is gone at once. Nodes count from 1.</summary>
-    public Task LoseAsync(int node, CancellationToken cancellationToken) => Own.RunAsync(cancellationToken, "lose", node.ToString(CultureInfo.InvariantCulture));
+    /// <summary>Powers a node off, which immediately kills everything on it. Nodes are numbered from 1.</summary>
+    public Task PowerOffNodeAsync(int node, CancellationToken cancellationToken) =>
+        RequiredLocalNodes.RunScriptAsync(cancellationToken, "lose", node.ToString(CultureInfo.InvariantCulture));
 
-    /// <summary>Powers a node on again; returns when it is Ready.</summary>
-    public Task ReturnAsync(int node, CancellationToken cancellationToken) => Own.RunAsync(cancellationToken, "return", node.ToString(CultureInfo.InvariantCulture));
+    /// <summary>Powers a node on again and waits until it is Ready.</summary>
+    public Task PowerOnNodeAsync(int node, CancellationToken cancellationToken) =>
+        RequiredLocalNodes.RunScriptAsync(cancellationToken, "return", node.ToString(CultureInfo.InvariantCulture));
 
-    /// <summary>Stops the API server as an upgrade of Kubernetes does, and starts it again; returns when it is ready.</summary>
+    /// <summary>Restarts the API server, as a Kubernetes upgrade does, and waits until it is ready.</summary>
     public async Task RestartApiServerAsync(CancellationToken cancellationToken)
     {
-        await Own.Plane.StopApiServerAsync(cancellationToken);
-        await Own.Plane.StartApiServerAsync(cancellationToken);
+        await RequiredLocalNodes.ControlPlane.StopApiServerAsync(cancellationToken);
+        await RequiredLocalNodes.ControlPlane.StartApiServerAsync(cancellationToken);
     }
 
-    /// <summary>The command line that runs another one where Services are found by name, as in a pod.</summary>
-    public IReadOnlyList<string> Inside(params IReadOnlyList<string> commandLine) => network.Inside(commandLine);
+    /// <summary>Wraps a command line so that it resolves Service names as a pod does.</summary>
+    public IReadOnlyList<string> WithClusterDns(params IReadOnlyList<string> commandLine) =>
+        network.WithClusterDns(commandLine);
 
-    /// <summary>The command line that runs another one in the network of a pod, with the files of this machine.</summary>
-    public IReadOnlyList<string> InPod(string pod, params IReadOnlyList<string> commandLine) =>
-        IsOwn ? Inside([Parts.ScriptPath("nodes"), "in", pod, .. commandLine]) : throw new InvalidOperationException($"the nodes are not the harness's own ({KubeconfigVariable} is set)");
+    /// <summary>
+    /// Wraps a command line so that it runs in the network namespace of a pod, with this machine's file system.
+    /// </summary>
+    public IReadOnlyList<string> InPodNetwork(string pod, params IReadOnlyList<string> commandLine) =>
+        IsLocal
+            ? WithClusterDns([TestDependencies.GetScriptPath("nodes"), "in", pod, .. commandLine])
+            : throw new InvalidOperationException(
+                $"This operation requires local nodes, but {KubeconfigVariable} is set."
+            );
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        if (own is not null)
+        if (localNodes is not null)
         {
-            await own.DisposeAsync();
+            await localNodes.DisposeAsync();
         }
         else
         {
@@ -121,7 +163,12 @@ public sealed class NodeCluster : IAsyncDisposable
         folder?.Dispose();
     }
 
-    private static string? Existing => Environment.GetEnvironmentVariable(KubeconfigVariable) is { Length: > 0 } path ? path : null;
+    private static string? ExistingKubeconfig =>
+        Environment.GetEnvironmentVariable(KubeconfigVariable) is { Length: > 0 } path ? path : null;
 
-    private OwnNodes Own => own ?? throw new InvalidOperationException($"the nodes are not the harness's own ({KubeconfigVariable} is set)");
+    private LocalNodes RequiredLocalNodes =>
+        localNodes
+        ?? throw new InvalidOperationException(
+            $"This operation requires local nodes, but {KubeconfigVariable} is set."
+        );
 }

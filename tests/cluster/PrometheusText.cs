@@ -6,8 +6,8 @@ using System.Text.RegularExpressions;
 namespace GitOpsKafka.TestCluster;
 
 /// <summary>
-/// Reads the text format of Prometheus, version 0.0.4, and refuses what is not exactly that. Immutable.
-/// Source: https://prometheus.io/docs/instrumenting/exposition_formats/#text-based-format.
+/// A strict parser for the Prometheus text format, version 0.0.4, that rejects any deviation. Immutable. See
+/// https://prometheus.io/docs/instrumenting/exposition_formats/#text-based-format.
 /// </summary>
 public sealed partial class PrometheusText
 {
@@ -17,17 +17,16 @@ public sealed partial class PrometheusText
     private readonly HashSet<string> _series = new(StringComparer.Ordinal);
     private PrometheusFamily? _current;
 
-    private PrometheusText()
-    {
-    }
+    private PrometheusText() { }
 
-    /// <summary>By name.</summary>
+    /// <summary>The metric families by name.</summary>
     public IReadOnlyDictionary<string, PrometheusFamily> Families => _families;
 
-    /// <summary>All of them.</summary>
+    /// <summary>The samples of all families.</summary>
     public IEnumerable<PrometheusSample> Samples => _families.Values.SelectMany(family => family.Samples);
 
-    /// <exception cref="FormatException">It is no such text; the message says in which line.</exception>
+    /// <summary>Parses the text.</summary>
+    /// <exception cref="FormatException">The text is invalid. The message names the line.</exception>
     public static PrometheusText Parse(string text)
     {
         var parsed = new PrometheusText();
@@ -37,46 +36,50 @@ public sealed partial class PrometheusText
         {
             try
             {
-                parsed.Read(line);
+                parsed.ReadLine(line);
             }
-            catch (FormatException problem)
+            catch (FormatException exception)
             {
-                throw new FormatException($"line {index + 1}: {problem.Message}: {line}", problem);
+                throw new FormatException($"line {index + 1}: {exception.Message}: {line}", exception);
             }
         }
 
         foreach (var family in parsed._families.Values)
-            family.Check();
+            family.Validate();
         return parsed;
     }
 
-    /// <exception cref="FormatException">It is none.</exception>
-    internal static double Number(string text) => text switch
-    {
-        "NaN" => double.NaN,
-        "+Inf" or "Inf" => double.PositiveInfinity,
-        "-Inf" => double.NegativeInfinity,
-        _ when Digits().IsMatch(text) => double.Parse(text, CultureInfo.InvariantCulture),
-        _ => throw new FormatException($"\"{text}\" is no number"),
-    };
+    /// <summary>Parses a sample value or bucket bound.</summary>
+    /// <exception cref="FormatException">The text is not a number.</exception>
+    internal static double ParseNumber(string text) =>
+        text switch
+        {
+            "NaN" => double.NaN,
+            "+Inf" or "Inf" => double.PositiveInfinity,
+            "-Inf" => double.NegativeInfinity,
+            _ when DecimalNumber().IsMatch(text) => double.Parse(text, CultureInfo.InvariantCulture),
+            _ => throw new FormatException($"\"{text}\" is no number"),
+        };
 
-    private void Read(string line)
+    private void ReadLine(string line)
     {
         if (line.Trim(' ', '\t').Length == 0)
             return;
-        if (Comment().Match(line) is { Success: true } comment)
-            Describe(comment.Groups[1].Value, comment.Groups[2].Value, comment.Groups[3].Value);
+        if (MetadataLine().Match(line) is { Success: true } comment)
+            ReadMetadata(comment.Groups[1].Value, comment.Groups[2].Value, comment.Groups[3].Value);
         else if (!line.StartsWith('#'))
-            Add(Sample(line));
-        else if (Word().IsMatch(line))
+            Add(ParseSample(line));
+        else if (MetadataKeyword().IsMatch(line))
             throw new FormatException("HELP or TYPE without the name of a metric");
     }
 
-    private void Describe(string word, string name, string text)
+    private void ReadMetadata(string keyword, string name, string text)
     {
-        var family = Family(name);
-        if (word == "HELP")
-            family.Help = family.Help is null ? Unescape(text, isQuoted: false) : throw new FormatException($"a second HELP for {name}");
+        var family = GetOrAddFamily(name);
+        if (keyword == "HELP")
+            family.Help = family.Help is null
+                ? Unescape(text, isQuoted: false)
+                : throw new FormatException($"a second HELP for {name}");
         else if (family.HasType)
             throw new FormatException($"a second TYPE for {name}");
         else if (family.Samples.Count > 0)
@@ -89,14 +92,17 @@ public sealed partial class PrometheusText
 
     private void Add(PrometheusSample sample)
     {
-        var family = _current is not null && _current.Owns(sample.Name) ? _current : Family(sample.Name);
+        var family = _current is not null && _current.Owns(sample.Name) ? _current : GetOrAddFamily(sample.Name);
         if (!_series.Add(sample.Series))
             throw new FormatException($"{sample.Series} twice");
         family.Samples.Add(sample);
     }
 
-    /// <summary>Lines of one metric stand together: a name that has passed does not come again, nor under a name that is another's.</summary>
-    private PrometheusFamily Family(string name)
+    /// <summary>
+    /// Returns the current family or starts a new one. The lines of a metric must be contiguous, so a name that belongs
+    /// to an earlier family is an error.
+    /// </summary>
+    private PrometheusFamily GetOrAddFamily(string name)
     {
         if (_current?.Name == name)
             return _current;
@@ -105,7 +111,7 @@ public sealed partial class PrometheusText
         return _families[name] = _current = new PrometheusFamily(name);
     }
 
-    private static PrometheusSample Sample(string line)
+    private static PrometheusSample ParseSample(string line)
     {
         var match = SampleLine().Match(line);
         if (!match.Success)
@@ -118,38 +124,47 @@ public sealed partial class PrometheusText
                 throw new FormatException($"label {names[i].Value} twice");
         }
 
-        return new PrometheusSample(match.Groups["name"].Value, labels.ToImmutable(), Number(match.Groups["value"].Value));
+        return new PrometheusSample(
+            match.Groups["name"].Value,
+            labels.ToImmutable(),
+            ParseNumber(match.Groups["value"].Value)
+        );
     }
 
     private static string Unescape(string text, bool isQuoted)
     {
-        var plain = new StringBuilder();
+        var unescaped = new StringBuilder();
         for (var i = 0; i < text.Length; i++)
         {
-            var next = text[i] != '\\' ? text[i] : ++i == text.Length ? throw new FormatException("nothing follows the last backslash") : text[i] switch
-            {
-                'n' => '\n',
-                '\\' => '\\',
-                '"' when isQuoted => '"',
-                var other => throw new FormatException($"\\{other} is no escape"),
-            };
-            plain.Append(next);
+            var next =
+                text[i] != '\\' ? text[i]
+                : ++i == text.Length ? throw new FormatException("nothing follows the last backslash")
+                : text[i] switch
+                {
+                    'n' => '\n',
+                    '\\' => '\\',
+                    '"' when isQuoted => '"',
+                    var other => throw new FormatException($"\\{other} is no escape"),
+                };
+            unescaped.Append(next);
         }
 
-        return plain.ToString();
+        return unescaped.ToString();
     }
 
     [GeneratedRegex(@"^#[ \t]+(HELP|TYPE)[ \t]+([a-zA-Z_:][a-zA-Z0-9_:]*)(?:[ \t]+(.*?))?$")]
-    private static partial Regex Comment();
+    private static partial Regex MetadataLine();
 
     [GeneratedRegex(@"^#[ \t]+(HELP|TYPE)(?:[ \t]|$)")]
-    private static partial Regex Word();
+    private static partial Regex MetadataKeyword();
 
-    [GeneratedRegex("""
-        ^(?<name>[a-zA-Z_:][a-zA-Z0-9_:]*)[ \t]*(?:\{[ \t]*(?:(?<label>[a-zA-Z_][a-zA-Z0-9_]*)[ \t]*=[ \t]*"(?<text>(?:[^"\\]|\\.)*)"[ \t]*(?:,[ \t]*|(?=\})))*\}[ \t]*|[ \t]+)(?<value>[^ \t{}]+)(?:[ \t]+-?[0-9]+)?[ \t]*$
-        """)]
+    [GeneratedRegex(
+        """
+            ^(?<name>[a-zA-Z_:][a-zA-Z0-9_:]*)[ \t]*(?:\{[ \t]*(?:(?<label>[a-zA-Z_][a-zA-Z0-9_]*)[ \t]*=[ \t]*"(?<text>(?:[^"\\]|\\.)*)"[ \t]*(?:,[ \t]*|(?=\})))*\}[ \t]*|[ \t]+)(?<value>[^ \t{}]+)(?:[ \t]+-?[0-9]+)?[ \t]*$
+            """
+    )]
     private static partial Regex SampleLine();
 
     [GeneratedRegex(@"^[+-]?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:[eE][+-]?[0-9]+)?$")]
-    private static partial Regex Digits();
+    private static partial Regex DecimalNumber();
 }

@@ -1,6 +1,9 @@
 namespace GitOpsKafka.TestCluster;
 
-/// <summary>OpenSSH's server on loopback. Whoever has <see cref="KeyFile"/> runs commands as the user of the tests, such as git-upload-pack.</summary>
+/// <summary>
+/// An OpenSSH server on loopback. A client with <see cref="KeyFile"/> can run commands, such as git-upload-pack, as the
+/// user that runs the tests.
+/// </summary>
 public sealed class SshServer : IAsyncDisposable
 {
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(20);
@@ -9,27 +12,30 @@ public sealed class SshServer : IAsyncDisposable
     private readonly LoopbackPort _port = LoopbackPort.Reserve();
     private ChildProcess? _process;
 
-    private SshServer()
-    {
-    }
+    private SshServer() { }
 
-    /// <summary>The private key of the only client that gets in.</summary>
+    /// <summary>The only private key that the server accepts.</summary>
     public string KeyFile => _folder.File("client");
 
-    /// <summary>A private key that the server does not know.</summary>
-    public string StrangeKeyFile => _folder.File("stranger");
+    /// <summary>A private key that the server does not accept.</summary>
+    public string UnauthorizedKeyFile => _folder.File("stranger");
 
-    /// <summary>One of its two keys, of the type that clients like less, under a hashed name.</summary>
+    /// <summary>
+    /// A known_hosts file with a hashed host name and one of the server's two host keys, of the type that clients
+    /// prefer less.
+    /// </summary>
     public string KnownHostsFile => _folder.File("known_hosts");
 
-    /// <summary>A key that it does not have, under its name.</summary>
-    public string WrongHostsFile => _folder.File("wrong_hosts");
+    /// <summary>A known_hosts file with the server's name and a key that the server does not have.</summary>
+    public string WrongKnownHostsFile => _folder.File("wrong_hosts");
 
-    /// <summary>Starts one.</summary>
-    /// <exception cref="InvalidOperationException">sshd is not here, see <see cref="Parts.WhyNoSsh"/>.</exception>
+    /// <summary>Starts a server.</summary>
+    /// <exception cref="InvalidOperationException">
+    /// sshd is not installed; see <see cref="TestDependencies.SshSkipReason"/>.
+    /// </exception>
     public static async Task<SshServer> StartAsync(CancellationToken cancellationToken)
     {
-        var program = Parts.Need(Parts.Current.Sshd, Parts.Current.WhyNoSsh);
+        var program = TestDependencies.Require(TestDependencies.Current.Sshd, TestDependencies.Current.SshSkipReason);
         var server = new SshServer();
         try
         {
@@ -43,8 +49,8 @@ public sealed class SshServer : IAsyncDisposable
         }
     }
 
-    /// <summary>ssh://USER@HOST:PORT/PATH.</summary>
-    /// <param name="path">Absolute, on this machine.</param>
+    /// <summary>Returns the URL ssh://USER@HOST:PORT/PATH.</summary>
+    /// <param name="path">An absolute path on this machine.</param>
     public string Url(string path) => $"ssh://{Environment.UserName}@{_port.Address}{path}";
 
     /// <inheritdoc/>
@@ -61,40 +67,59 @@ public sealed class SshServer : IAsyncDisposable
 
     private async Task RunAsync(string program, CancellationToken cancellationToken)
     {
-        foreach (var (name, type) in new[] { ("client", "ed25519"), ("stranger", "ed25519"), ("host-1", "ed25519"), ("host-2", "rsa") })
+        foreach (
+            var (name, type) in new[]
+            {
+                ("client", "ed25519"),
+                ("stranger", "ed25519"),
+                ("host-1", "ed25519"),
+                ("host-2", "rsa"),
+            }
+        )
         {
             await KeygenAsync(["-q", "-t", type, "-N", "", "-f", _folder.File(name)], cancellationToken);
         }
 
-        foreach (var (file, key) in new[] { (KnownHostsFile, "host-2.pub"), (WrongHostsFile, "stranger.pub") })
+        foreach (var (file, key) in new[] { (KnownHostsFile, "host-2.pub"), (WrongKnownHostsFile, "stranger.pub") })
         {
-            await File.WriteAllTextAsync(file, $"[{LoopbackPort.Host}]:{_port} {await File.ReadAllTextAsync(_folder.File(key), cancellationToken)}", cancellationToken);
+            await File.WriteAllTextAsync(
+                file,
+                $"[{LoopbackPort.Host}]:{_port} {await File.ReadAllTextAsync(_folder.File(key), cancellationToken)}",
+                cancellationToken
+            );
         }
 
         await KeygenAsync(["-H", "-f", KnownHostsFile], cancellationToken);
         await File.WriteAllTextAsync(_folder.File("sshd_config"), Configuration(), cancellationToken);
         if (Environment.IsPrivilegedProcess)
         {
-            _ = Directory.CreateDirectory("/run/sshd"); // Where it locks up what handles strangers; the init system makes it elsewhere.
+            // The privilege separation directory, which the init system normally creates.
+            _ = Directory.CreateDirectory("/run/sshd");
         }
 
-        _process = ChildProcess.Start("sshd", program, ["-D", "-e", "-f", _folder.File("sshd_config")], _folder.File("sshd.log"));
-        await _process.UntilAsync(_port.IsAnsweringAsync, StartTimeout, cancellationToken);
+        _process = ChildProcess.Start(
+            "sshd",
+            program,
+            ["-D", "-e", "-f", _folder.File("sshd_config")],
+            _folder.File("sshd.log")
+        );
+        await _process.WaitUntilAsync(_port.IsListeningAsync, StartTimeout, cancellationToken);
     }
 
     private static async Task KeygenAsync(string[] arguments, CancellationToken cancellationToken) =>
-        _ = (await ToolRun.StartAsync("ssh-keygen", arguments, cancellationToken)).MustSucceed();
+        _ = (await ToolRun.RunAsync("ssh-keygen", arguments, cancellationToken)).EnsureSuccess();
 
-    // StrictModes would refuse keys below a folder that others may write, as /tmp is.
-    private string Configuration() => $"""
-        ListenAddress {_port.Address}
-        HostKey {_folder.File("host-1")}
-        HostKey {_folder.File("host-2")}
-        AuthorizedKeysFile {_folder.File("client.pub")}
-        PermitRootLogin prohibit-password
-        PasswordAuthentication no
-        StrictModes no
-        PidFile none
+    // StrictModes would reject keys below a world-writable folder such as /tmp.
+    private string Configuration() =>
+        $"""
+            ListenAddress {_port.Address}
+            HostKey {_folder.File("host-1")}
+            HostKey {_folder.File("host-2")}
+            AuthorizedKeysFile {_folder.File("client.pub")}
+            PermitRootLogin prohibit-password
+            PasswordAuthentication no
+            StrictModes no
+            PidFile none
 
-        """;
+            """;
 }

@@ -3,7 +3,7 @@ using System.Net.Sockets;
 
 namespace GitOpsKafka.TestCluster;
 
-/// <summary>Accepts connections and has each served, until disposed. Thread-safe.</summary>
+/// <summary>Accepts TCP connections and passes each one to a handler, until it is disposed. Thread-safe.</summary>
 internal sealed class TcpServer : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stop = new();
@@ -11,8 +11,8 @@ internal sealed class TcpServer : IAsyncDisposable
     private readonly Func<NetworkStream, CancellationToken, Task> _serve;
     private readonly Task _accepting;
 
-    /// <summary>Starts it on that address, which must be this machine's.</summary>
-    /// <param name="serve">Returns when the connection shall end.</param>
+    /// <summary>Starts the server on the address, which must belong to this machine.</summary>
+    /// <param name="serve">Handles one connection, which is closed when the handler returns.</param>
     public TcpServer(IPAddress address, int port, Func<NetworkStream, CancellationToken, Task> serve)
     {
         _serve = serve;
@@ -41,7 +41,7 @@ internal sealed class TcpServer : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // That was asked for.
+            // The server was disposed.
         }
     }
 
@@ -53,9 +53,9 @@ internal sealed class TcpServer : IAsyncDisposable
             {
                 await _serve(client.GetStream(), _stop.Token);
             }
-            catch (Exception exception) when (Outage.Is(exception))
+            catch (Exception exception) when (ApiServerOutage.Explains(exception))
             {
-                // One end hung up or was not there, which the other learns by the end of its connection.
+                // One peer disconnected or was unreachable. The other peer notices when its connection closes.
             }
         }
     }

@@ -1,57 +1,65 @@
 namespace GitOpsKafka.TestCluster;
 
 /// <summary>
-/// A new empty folder below the system's temporary folder, deleted with everything in it on dispose; or, if the test
-/// host was killed before, by the next test host that makes one.
+/// A new, empty folder in the system's temporary folder. It is deleted with its contents on dispose. If the test host
+/// is killed first, the next test host that creates a temporary folder deletes it.
 /// </summary>
 public sealed class TempFolder : IDisposable
 {
     private const string Prefix = "gitopskafka-";
-    private const string LockName = ".in-use";
+    private const string LockFileName = ".in-use";
 
-    private static readonly Lazy<int> Swept = new(Sweep);
+    private static readonly Lazy<int> AbandonedFolderCleanup = new(DeleteAbandonedFolders);
 
-    private readonly FileStream _inUse;
+    private readonly FileStream _lockFile;
 
-    /// <summary>Makes one. <paramref name="name"/> shows in its path, to tell left-overs apart.</summary>
+    /// <summary>
+    /// Creates the folder. Its path includes <paramref name="name"/>, which helps to identify leftovers.
+    /// </summary>
     public TempFolder(string name)
     {
-        _ = Swept.Value;
+        _ = AbandonedFolderCleanup.Value;
         Path = Directory.CreateTempSubdirectory($"{Prefix}{name}-").FullName;
-        _inUse = new FileStream(File(LockName), FileMode.Create, FileAccess.ReadWrite, FileShare.None);
+        _lockFile = new FileStream(File(LockFileName), FileMode.Create, FileAccess.ReadWrite, FileShare.None);
     }
 
-    /// <summary>Where it is, absolute.</summary>
+    /// <summary>The absolute path of the folder.</summary>
     public string Path { get; }
 
-    /// <summary>The path of a file or folder in it.</summary>
+    /// <summary>Returns the path of a file or subfolder in the folder.</summary>
     public string File(string name) => System.IO.Path.Combine(Path, name);
 
-    /// <summary>Makes a folder in it and returns its path.</summary>
-    public string Folder(string name) => Directory.CreateDirectory(File(name)).FullName;
+    /// <summary>Creates a subfolder and returns its path.</summary>
+    public string CreateFolder(string name) => Directory.CreateDirectory(File(name)).FullName;
 
     /// <inheritdoc/>
     public void Dispose()
     {
         Delete(Path);
-        _inUse.Dispose();
+        _lockFile.Dispose();
     }
 
-    // The lock of a killed test host is gone with it (flock(2)). A folder without a lock file is not ours to judge.
-    private static int Sweep()
+    // The kernel releases the lock of a killed test host (flock(2)). A folder without a lock file is never deleted,
+    // because its owner is unknown.
+    private static int DeleteAbandonedFolders()
     {
         var deleted = 0;
         foreach (var folder in Directory.EnumerateDirectories(System.IO.Path.GetTempPath(), Prefix + "*"))
         {
             try
             {
-                using var abandoned = new FileStream(System.IO.Path.Combine(folder, LockName), FileMode.Open, FileAccess.ReadWrite, FileShare.None);
+                using var abandoned = new FileStream(
+                    System.IO.Path.Combine(folder, LockFileName),
+                    FileMode.Open,
+                    FileAccess.ReadWrite,
+                    FileShare.None
+                );
                 Delete(folder);
                 deleted++;
             }
             catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
             {
-                // In use, or another user's.
+                // The folder is in use or belongs to another user.
             }
         }
 
@@ -66,7 +74,8 @@ public sealed class TempFolder : IDisposable
         }
         catch (IOException)
         {
-            // A process being killed may still write into it; a left-over folder in /tmp must not fail a test.
+            // A process that is being killed may still write to the folder. A leftover folder in /tmp must not fail a
+            // test.
         }
     }
 }

@@ -3,22 +3,26 @@ using System.Globalization;
 
 namespace GitOpsKafka.TestCluster;
 
-/// <summary>One finished run of a command line tool. Immutable.</summary>
+/// <summary>The result of a finished run of a command-line tool. Immutable.</summary>
 /// <param name="CommandLine">The program's name and its arguments, for messages.</param>
-/// <param name="ExitCode">0 for success.</param>
-/// <param name="Output">Standard output, unchanged.</param>
-/// <param name="Error">Standard error, unchanged.</param>
-/// <param name="Duration">From start to exit.</param>
+/// <param name="ExitCode">The exit code, which is 0 for success.</param>
+/// <param name="Output">The unmodified standard output.</param>
+/// <param name="Error">The unmodified standard error.</param>
+/// <param name="Duration">The time from start to exit.</param>
 public sealed record ToolRun(string CommandLine, int ExitCode, string Output, string Error, TimeSpan Duration)
 {
-    /// <summary>Runs a program to its end; the kernel kills it when the test host dies, and cancellation kills it with its children. A null value in <paramref name="environment"/> removes the inherited variable.</summary>
-    public static async Task<ToolRun> StartAsync(
+    /// <summary>
+    /// Runs a program to completion. The kernel kills it if the test host dies, and cancellation kills it and its
+    /// children. A null value in <paramref name="environment"/> removes the inherited variable.
+    /// </summary>
+    public static async Task<ToolRun> RunAsync(
         string program,
         IEnumerable<string> arguments,
         CancellationToken cancellationToken,
         IReadOnlyDictionary<string, string?>? environment = null,
         string? folder = null,
-        string? input = null)
+        string? input = null
+    )
     {
         var info = new ProcessStartInfo("setpriv", ["--pdeathsig", "KILL", "--", program, .. arguments])
         {
@@ -34,15 +38,21 @@ public sealed record ToolRun(string CommandLine, int ExitCode, string Output, st
         }
 
         var started = Stopwatch.GetTimestamp();
-        using var process = ChildStarter.Start(info);
+        using var process = ChildProcessStarter.Start(info);
         try
         {
             var output = process.StandardOutput.ReadToEndAsync(cancellationToken);
             var error = process.StandardError.ReadToEndAsync(cancellationToken);
-            await WriteAsync(process, input);
+            await WriteInputAsync(process, input);
             await process.WaitForExitAsync(cancellationToken);
             var commandLine = $"{Path.GetFileName(program)} {string.Join(' ', arguments)}";
-            return new ToolRun(commandLine, process.ExitCode, await output, await error, Stopwatch.GetElapsedTime(started));
+            return new ToolRun(
+                commandLine,
+                process.ExitCode,
+                await output,
+                await error,
+                Stopwatch.GetElapsedTime(started)
+            );
         }
         catch (OperationCanceledException)
         {
@@ -51,13 +61,16 @@ public sealed record ToolRun(string CommandLine, int ExitCode, string Output, st
         }
     }
 
-    /// <summary>This run, if it succeeded.</summary>
-    /// <exception cref="ChildProcessException">The exit code is not 0; the message has both outputs.</exception>
-    public ToolRun MustSucceed() => ExitCode == 0
-        ? this
-        : throw new ChildProcessException(string.Create(CultureInfo.InvariantCulture, $"{CommandLine}: exit code {ExitCode}\n{Error}\n{Output}"));
+    /// <summary>Returns this run if it succeeded.</summary>
+    /// <exception cref="ChildProcessException">The exit code is not 0. The message includes both outputs.</exception>
+    public ToolRun EnsureSuccess() =>
+        ExitCode == 0
+            ? this
+            : throw new ChildProcessException(
+                string.Create(CultureInfo.InvariantCulture, $"{CommandLine}: exit code {ExitCode}\n{Error}\n{Output}")
+            );
 
-    private static async Task WriteAsync(Process process, string? input)
+    private static async Task WriteInputAsync(Process process, string? input)
     {
         try
         {
@@ -66,7 +79,7 @@ public sealed record ToolRun(string CommandLine, int ExitCode, string Output, st
         }
         catch (IOException)
         {
-            // It ended without reading its input; the exit code tells the rest.
+            // The process exited without reading its input. The exit code shows whether it failed.
         }
     }
 }

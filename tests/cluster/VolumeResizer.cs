@@ -7,50 +7,64 @@ using k8s.Models;
 namespace GitOpsKafka.TestCluster;
 
 /// <summary>
-/// Lets volumes of folders grow, as the resizer of a CSI driver does while they are in use: the volume gets the capacity that its claim
-/// asks for, then the claim tells it. kube-controller-manager itself does not know how. Survives restarts of the API server.
+/// Expands host-path volumes online, as the resizer of a CSI driver does: it sets the requested capacity on the volume
+/// and then in the status of the PVC. kube-controller-manager cannot do this itself. The resizer survives restarts of
+/// the API server.
 /// </summary>
 internal sealed class VolumeResizer : IAsyncDisposable
 {
     private readonly Kubernetes _client;
-    private readonly Caretaker<V1PersistentVolumeClaim> _caretaker;
+    private readonly ResourceWatcher<V1PersistentVolumeClaim> _watcher;
 
     private VolumeResizer(string kubeconfigPath)
     {
         _client = new Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(kubeconfigPath));
-        _caretaker = Caretakers.OfClaims(_client, ResizeAsync);
+        _watcher = ResourceWatchers.ForPvcs(_client, ResizeAsync);
     }
 
-    /// <summary>Starts to resize volumes of all namespaces.</summary>
+    /// <summary>Starts the resizer for all namespaces.</summary>
     public static VolumeResizer Start(string kubeconfigPath) => new(kubeconfigPath);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await _caretaker.DisposeAsync();
+        await _watcher.DisposeAsync();
         _client.Dispose();
     }
 
-    /// <summary>Claims never ask for less, so another size is a larger one.</summary>
-    private async Task ResizeAsync(V1PersistentVolumeClaim claim, CancellationToken cancellationToken)
+    /// <summary>
+    /// Resizes the volume if its capacity differs from the request. A PVC cannot shrink, so a different size is always
+    /// larger.
+    /// </summary>
+    private async Task ResizeAsync(V1PersistentVolumeClaim pvc, CancellationToken cancellationToken)
     {
-        var wanted = $"{claim.Spec.Resources.Requests["storage"]}";
-        if (claim.Status?.Capacity is not { } capacity || $"{capacity["storage"]}" == wanted)
+        var requested = $"{pvc.Spec.Resources.Requests["storage"]}";
+        if (pvc.Status?.Capacity is not { } capacity || $"{capacity["storage"]}" == requested)
         {
             return;
         }
 
         try
         {
-            var size = new { storage = wanted };
-            await _client.CoreV1.PatchPersistentVolumeAsync(Merge(new { spec = new { capacity = size } }), claim.Spec.VolumeName, cancellationToken: cancellationToken);
-            await _client.CoreV1.PatchNamespacedPersistentVolumeClaimStatusAsync(Merge(new { status = new { capacity = size } }), claim.Name(), claim.Namespace(), cancellationToken: cancellationToken);
+            var size = new { storage = requested };
+            await _client.CoreV1.PatchPersistentVolumeAsync(
+                MergePatch(new { spec = new { capacity = size } }),
+                pvc.Spec.VolumeName,
+                cancellationToken: cancellationToken
+            );
+            await _client.CoreV1.PatchNamespacedPersistentVolumeClaimStatusAsync(
+                MergePatch(new { status = new { capacity = size } }),
+                pvc.Name(),
+                pvc.Namespace(),
+                cancellationToken: cancellationToken
+            );
         }
         catch (HttpOperationException exception) when (exception.Response.StatusCode == HttpStatusCode.NotFound)
         {
-            // The claim was deleted meanwhile.
+            // The PVC was deleted in the meantime.
         }
     }
 
-    private static V1Patch Merge(object change) => new(JsonSerializer.Serialize(change), V1Patch.PatchType.MergePatch);
+    private static V1Patch MergePatch(object change) =>
+        new(JsonSerializer.Serialize(change), V1Patch.PatchType.MergePatch);
 }

@@ -3,18 +3,18 @@ using System.Globalization;
 namespace GitOpsKafka.TestCluster;
 
 /// <summary>
-/// A clone of a <see cref="GitRepository"/>, on its branch <c>main</c>. Same files, message and author in the same order give
-/// the same commit ids: dates count minutes from a fixed day. Not thread-safe.
+/// A clone of a <see cref="GitRepository"/> on the branch <c>main</c>. Commit dates advance by one minute from a fixed
+/// day, so the same files, messages and authors in the same order produce the same commit ids. Not thread-safe.
 /// </summary>
 public sealed class WorkingCopy
 {
-    /// <summary>The author unless told otherwise.</summary>
+    /// <summary>The author of commits that specify none.</summary>
     public const string DefaultAuthor = "Ada Platform <ada@example.com>";
 
     private static readonly DateTimeOffset FirstDate = new(2026, 1, 1, 9, 0, 0, TimeSpan.Zero);
 
     private readonly GitCommand _git;
-    private int _commits;
+    private int _commitCount;
 
     internal WorkingCopy(GitCommand git, string folder)
     {
@@ -22,17 +22,24 @@ public sealed class WorkingCopy
         Folder = folder;
     }
 
-    /// <summary>Its work tree.</summary>
+    /// <summary>The path of the work tree.</summary>
     public string Folder { get; }
 
-    /// <summary>Runs git in it; its trimmed output.</summary>
-    /// <exception cref="ChildProcessException">It failed.</exception>
+    /// <summary>Runs git in the work tree and returns its trimmed output.</summary>
+    /// <exception cref="ChildProcessException">git failed.</exception>
     public Task<string> GitAsync(CancellationToken cancellationToken, params IEnumerable<string> arguments) =>
         _git.RunAsync(Folder, environment: null, cancellationToken, arguments);
 
-    /// <summary>Writes files (path below the work tree → text; null deletes), commits them, and returns the commit's id.</summary>
+    /// <summary>
+    /// Writes and commits files, and returns the commit id. Each key is a path relative to the work tree, and a null
+    /// value deletes the file.
+    /// </summary>
     public async Task<string> CommitAsync(
-        IReadOnlyDictionary<string, string?> files, string message, CancellationToken cancellationToken, string author = DefaultAuthor)
+        IReadOnlyDictionary<string, string?> files,
+        string message,
+        CancellationToken cancellationToken,
+        string author = DefaultAuthor
+    )
     {
         ArgumentNullException.ThrowIfNull(files);
         foreach (var (path, text) in files)
@@ -41,13 +48,26 @@ public sealed class WorkingCopy
         }
 
         _ = await GitAsync(cancellationToken, "add", "--all");
-        _ = await _git.RunAsync(Folder, Identity(author), cancellationToken, "commit", "--quiet", "--allow-empty", "--message", message);
+        _ = await _git.RunAsync(
+            Folder,
+            NextCommitEnvironment(author),
+            cancellationToken,
+            "commit",
+            "--quiet",
+            "--allow-empty",
+            "--message",
+            message
+        );
         return await GitAsync(cancellationToken, "rev-parse", "HEAD");
     }
 
     /// <summary>Commits as <see cref="CommitAsync"/> does and pushes to <c>main</c>.</summary>
     public async Task<string> CommitAndPushAsync(
-        IReadOnlyDictionary<string, string?> files, string message, CancellationToken cancellationToken, string author = DefaultAuthor)
+        IReadOnlyDictionary<string, string?> files,
+        string message,
+        CancellationToken cancellationToken,
+        string author = DefaultAuthor
+    )
     {
         var commit = await CommitAsync(files, message, cancellationToken, author);
         await PushAsync(cancellationToken);
@@ -56,11 +76,25 @@ public sealed class WorkingCopy
 
     /// <summary>Pushes HEAD to <c>main</c>.</summary>
     public Task PushAsync(CancellationToken cancellationToken, bool isForced = false) =>
-        GitAsync(cancellationToken, ["push", "--quiet", .. isForced ? ["--force"] : Array.Empty<string>(), "origin", "HEAD:main"]);
+        GitAsync(
+            cancellationToken,
+            ["push", "--quiet", .. isForced ? ["--force"] : Array.Empty<string>(), "origin", "HEAD:main"]
+        );
 
-    /// <summary>Takes over what others pushed to <c>main</c>; local commits on top of it stay.</summary>
+    /// <summary>Pulls <c>main</c> and rebases local commits onto it.</summary>
     public Task PullAsync(CancellationToken cancellationToken) =>
-        GitAsync(cancellationToken, "-c", "user.name=Ada Platform", "-c", "user.email=ada@example.com", "pull", "--quiet", "--rebase", "origin", "main");
+        GitAsync(
+            cancellationToken,
+            "-c",
+            "user.name=Ada Platform",
+            "-c",
+            "user.email=ada@example.com",
+            "pull",
+            "--quiet",
+            "--rebase",
+            "origin",
+            "main"
+        );
 
     private static async Task WriteAsync(string path, string? text, CancellationToken cancellationToken)
     {
@@ -74,10 +108,12 @@ public sealed class WorkingCopy
         await File.WriteAllTextAsync(path, text, cancellationToken);
     }
 
-    private Dictionary<string, string?> Identity(string author)
+    private Dictionary<string, string?> NextCommitEnvironment(string author)
     {
         var parts = author.TrimEnd('>').Split(" <", 2);
-        var date = FirstDate.AddMinutes(_commits++).ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+        var date = FirstDate
+            .AddMinutes(_commitCount++)
+            .ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
         return new(StringComparer.Ordinal)
         {
             ["GIT_AUTHOR_NAME"] = parts[0],

@@ -1,38 +1,41 @@
 namespace GitOpsKafka.TestCluster;
 
 /// <summary>
-/// Opens the folders of new volumes to every user: the host-path provisioner makes them for root alone, and fsGroup does not
-/// reach host paths, while real volumes obey it.
+/// Makes the folders of new volumes writable for every user. The host-path provisioner creates them for root only, and
+/// fsGroup does not apply to host paths as it does to real volumes.
 /// </summary>
 internal sealed class WritableVolumes : IDisposable
 {
-    private const UnixFileMode Everyone = (UnixFileMode)0b111_111_111;
+    private const UnixFileMode WorldWritable = (UnixFileMode)0b111_111_111;
 
-    private readonly FileSystemWatcher watcher;
+    private readonly FileSystemWatcher _watcher;
 
-    /// <summary>Begins to watch the folder that volumes are made in.</summary>
+    /// <summary>Starts watching the folder in which volumes are created.</summary>
     public WritableVolumes(string folder)
     {
-        watcher = new FileSystemWatcher(Directory.CreateDirectory(folder).FullName) { NotifyFilter = NotifyFilters.DirectoryName };
-        watcher.Created += (_, made) => Open(made.FullPath);
-        watcher.EnableRaisingEvents = true;
+        _watcher = new FileSystemWatcher(Directory.CreateDirectory(folder).FullName)
+        {
+            NotifyFilter = NotifyFilters.DirectoryName,
+        };
+        _watcher.Created += (_, created) => MakeWritable(created.FullPath);
+        _watcher.EnableRaisingEvents = true;
     }
 
     /// <inheritdoc/>
-    public void Dispose() => watcher.Dispose();
+    public void Dispose() => _watcher.Dispose();
 
-    private static void Open(string volume)
+    private static void MakeWritable(string volume)
     {
         try
         {
             if (!OperatingSystem.IsWindows())
             {
-                File.SetUnixFileMode(volume, Everyone);
+                File.SetUnixFileMode(volume, WorldWritable);
             }
         }
         catch (FileNotFoundException)
         {
-            // Its claim was deleted at once.
+            // The volume's PVC was deleted immediately.
         }
     }
 }

@@ -6,55 +6,86 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>
-/// Review bytes → answer bytes, without a server around it. Pure but for the clock and the objects that are known beside; thread-safe.
+/// Turns the bytes of an AdmissionReview into a response, independently of the HTTP server. It depends only on the
+/// clock and the cached related resources. Thread-safe.
 /// </summary>
-/// <param name="neighbours">The other objects as they are now. Asked once for each review: what changes while rules look would make an old fault a new one.</param>
-public sealed class AdmissionReviewer(Func<INeighbours> neighbours, UpdatePreview preview, TimeProvider time)
+/// <param name="getRelated">
+/// Returns a snapshot of the related resources. It is called once per review, because a change during validation could
+/// make an existing violation look new.
+/// </param>
+public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, UpdatePreview preview, TimeProvider time)
 {
-    /// <summary>Largest review in bytes: object and old object of 3 MiB each, the API server's own limit, and 1 MiB for the rest.</summary>
-    public const int MaximumBytes = 7 << 20;
+    /// <summary>
+    /// The maximum size of a review in bytes: 3 MiB each for the object and the old object, which is the API server's
+    /// own limit, and 1 MiB for the rest.
+    /// </summary>
+    public const int MaxReviewBytes = 7 << 20;
 
-    internal const int MaximumDepth = 64;
+    internal const int MaxJsonDepth = 64;
 
-    /// <summary>The verdict of the rules. Never throws for what is in the review: what cannot be read is answered with 400 or 413.</summary>
-    public AdmissionAnswer Answer(ReadOnlySequence<byte> review)
+    /// <summary>
+    /// Validates the object in a review. It never throws because of the review's content: an unreadable review gets
+    /// status 400 or 413.
+    /// </summary>
+    public ReviewResponse Review(ReadOnlySequence<byte> review)
     {
-        var known = neighbours();
-        return Answer(review, known, request => Decide(request, known));
+        var known = getRelated();
+        return Review(review, known, request => Decide(request, known));
     }
 
-    /// <summary>What is added to the object before it is judged and stored; else as <see cref="Answer(ReadOnlySequence{byte})"/>.</summary>
-    public static AdmissionAnswer AnswerWithDefaults(ReadOnlySequence<byte> review) => Answer(review, NoNeighbours.Instance, AddDefaults);
+    /// <summary>
+    /// Returns the defaults to add to the object before it is validated and persisted. Errors are handled as in
+    /// <see cref="Review(ReadOnlySequence{byte})"/>.
+    /// </summary>
+    public static ReviewResponse ReviewForDefaults(ReadOnlySequence<byte> review) =>
+        Review(review, NoRelatedResources.Instance, AddDefaults);
 
-    /// <summary>A refusal that carries the uid where the first bytes hold it: a bare error would count as a failed call, which policy may let pass.</summary>
+    /// <summary>
+    /// Rejects a review that is too large. If the first bytes contain the UID, the response is a regular denial,
+    /// because an HTTP error counts as a failed call, which the failure policy may ignore.
+    /// </summary>
     /// <param name="start">The first bytes of the review.</param>
-    public static AdmissionAnswer TooLarge(ReadOnlySequence<byte> start)
+    public static ReviewResponse RejectTooLarge(ReadOnlySequence<byte> start)
     {
         const string Message = "the AdmissionReview is larger than 7 MiB";
-        return ReviewParser.Uid(start.Slice(0, Math.Min(start.Length, 4096))) is { Length: > 0 } uid
-            ? new AdmissionAnswer(200, ResponseWriter.WriteTooLarge(uid, Message), null)
-            : Refuse(413, Message);
+        return ReviewParser.ReadUid(start.Slice(0, Math.Min(start.Length, 4096))) is { Length: > 0 } uid
+            ? new ReviewResponse(200, ResponseWriter.WriteTooLarge(uid, Message), null)
+            : Reject(413, Message);
     }
 
-    private static AdmissionAnswer Answer(ReadOnlySequence<byte> review, INeighbours neighbours, Func<ReviewRequest, AdmissionAnswer> answer)
+    private static ReviewResponse Review(
+        ReadOnlySequence<byte> review,
+        IRelatedResources related,
+        Func<ReviewRequest, ReviewResponse> handle
+    )
     {
-        if (review.Length > MaximumBytes)
-            return TooLarge(review);
+        if (review.Length > MaxReviewBytes)
+            return RejectTooLarge(review);
         var buffer = ArrayPool<byte>.Shared.Rent((int)review.Length);
         try
         {
-            var known = KnownParts.LeaveOut(review, neighbours, buffer, out var length);
-            using var document = JsonDocument.Parse(buffer.AsMemory(0, length), new JsonDocumentOptions { MaxDepth = MaximumDepth });
+            var known = PreparsedObjects.Extract(review, related, buffer, out var length);
+            using var document = JsonDocument.Parse(
+                buffer.AsMemory(0, length),
+                new JsonDocumentOptions { MaxDepth = MaxJsonDepth }
+            );
             var (request, problem) = ReviewParser.Read(document.RootElement, known);
-            return request is null ? Refuse(400, problem!) : answer(request);
+            return request is null ? Reject(400, problem!) : handle(request);
         }
-        catch (JsonException failure)
+        catch (JsonException exception)
         {
-            return Refuse(400, $"malformed AdmissionReview: no JSON at line {failure.LineNumber + 1}, byte {failure.BytePositionInLine + 1}");
+            return Reject(
+                400,
+                $"malformed AdmissionReview: invalid JSON at line {exception.LineNumber + 1}, byte "
+                    + $"{exception.BytePositionInLine + 1}"
+            );
         }
-        catch (InvalidOperationException failure) when (failure.InnerException is DecoderFallbackException || failure.Source == "System.Text.Json.Rethrowable")
+        catch (InvalidOperationException exception)
+            when (exception.InnerException is DecoderFallbackException
+                || exception.Source == "System.Text.Json.Rethrowable"
+            )
         {
-            return Refuse(400, "malformed AdmissionReview: it holds text that is not Unicode");
+            return Reject(400, "malformed AdmissionReview: it contains invalid Unicode");
         }
         finally
         {
@@ -62,24 +93,49 @@ public sealed class AdmissionReviewer(Func<INeighbours> neighbours, UpdatePrevie
         }
     }
 
-    private AdmissionAnswer Decide(ReviewRequest request, INeighbours known)
+    private ReviewResponse Decide(ReviewRequest request, IRelatedResources related)
     {
-        var decision = new Judge(known, preview, time).Decide(request);
-        var facts = new AdmissionFacts(
-            request.Operation, KindLabel(request), request.Namespace, request.Name, decision.IsAllowed, request.IsDryRun,
-            [.. decision.Violations.Select(violation => (violation.RuleId, violation.Severity))])
-        { Event = JudgedEvent.Of(request, decision) };
-        return new AdmissionAnswer(200, ResponseWriter.Write(request, decision), facts);
+        var decision = new AdmissionValidator(related, preview, time).Decide(request);
+        var summary = new ReviewSummary(
+            request.Operation,
+            KindLabel(request),
+            request.Namespace,
+            request.Name,
+            decision.IsAllowed,
+            request.IsDryRun,
+            [.. decision.Violations.Select(violation => (violation.RuleId, violation.Severity))]
+        )
+        {
+            Event = AdmissionAuditEvent.Create(request, decision),
+        };
+        return new ReviewResponse(200, ResponseWriter.Write(request, decision), summary);
     }
 
-    private static AdmissionAnswer AddDefaults(ReviewRequest request)
+    private static ReviewResponse AddDefaults(ReviewRequest request)
     {
-        var facts = new AdmissionFacts(request.Operation, KindLabel(request), request.Namespace, request.Name, IsAllowed: true, request.IsDryRun, []) { IsDefaulting = true };
-        return new AdmissionAnswer(200, ResponseWriter.WriteDefaults(request.Uid, Defaults.PatchFor(request)), facts);
+        var summary = new ReviewSummary(
+            request.Operation,
+            KindLabel(request),
+            request.Namespace,
+            request.Name,
+            IsAllowed: true,
+            request.IsDryRun,
+            []
+        )
+        {
+            IsDefaulting = true,
+        };
+        return new ReviewResponse(
+            200,
+            ResponseWriter.WriteDefaults(request.Uid, AdmissionDefaults.PatchFor(request)),
+            summary
+        );
     }
 
-    /// <summary>Kinds become labels of metrics: only those we know.</summary>
-    private static string KindLabel(ReviewRequest request) => request.SubResource == "scale" ? "Scale" : request.KnownKind?.Type.Kind ?? "other";
+    /// <summary>Returns the kind for metric labels. Unknown kinds share one label value.</summary>
+    private static string KindLabel(ReviewRequest request) =>
+        request.SubResource == "scale" ? "Scale" : request.KnownKind?.Type.Kind ?? "other";
 
-    private static AdmissionAnswer Refuse(int statusCode, string line) => new(statusCode, Encoding.UTF8.GetBytes(line), null);
+    private static ReviewResponse Reject(int statusCode, string line) =>
+        new(statusCode, Encoding.UTF8.GetBytes(line), null);
 }

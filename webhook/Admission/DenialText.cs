@@ -4,13 +4,13 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>
-/// The message of a refusal, as the API server writes its own:
-/// <c>KafkaTopic.gitopskafka.io "orders" is invalid: spec.partitions: Invalid value: 0: must be at least 1 [KT-07]</c>.
-/// Source: NewInvalid in https://github.com/kubernetes/apimachinery/blob/master/pkg/api/errors/errors.go.
+/// Formats the message of a denial in the style of the API server: <c>KafkaTopic.gitopskafka.io "orders" is invalid:
+/// spec.partitions: Invalid value: 0: must be at least 1 [KT-07]</c>. Source: NewInvalid in
+/// https://github.com/kubernetes/apimachinery/blob/master/pkg/api/errors/errors.go.
 /// </summary>
 internal static class DenialText
 {
-    public static string Of(ReviewRequest request, ImmutableArray<Violation> denials)
+    public static string Format(ReviewRequest request, ImmutableArray<Violation> denials)
     {
         var kind = request.Group.Length == 0 ? request.Kind : $"{request.Kind}.{request.Group}";
         return $"{kind} \"{request.Name}\" is invalid: {Aggregate(denials)}";
@@ -20,8 +20,8 @@ internal static class DenialText
     {
         if (denials.Length == 1)
             return denials[0].ToString();
-        var listed = denials.Take(ResponseWriter.MostCauses).Select(denial => denial.ToString());
-        var rest = denials.Length - ResponseWriter.MostCauses;
-        return $"[{string.Join(", ", rest > 0 ? listed.Append($"and {rest} more") : listed)}]";
+        var listed = denials.Take(ResponseWriter.MaxCauses).Select(denial => denial.ToString());
+        var omitted = denials.Length - ResponseWriter.MaxCauses;
+        return $"[{string.Join(", ", omitted > 0 ? listed.Append($"and {omitted} more") : listed)}]";
     }
 }

@@ -1,32 +1,43 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Webhook.Admission;
 
-/// <summary>Effects as warnings, one each, in the words of the plan. What would make one too long to be passed on whole is counted. Pure.</summary>
+/// <summary>
+/// Formats each effect as one warning, with the same wording as the plan. Items that would make a warning too long for
+/// the API server are only counted. Pure.
+/// </summary>
 internal static class PreviewText
 {
-    /// <summary>Characters.</summary>
-    private const int LongestReasons = 90;
+    /// <summary>The limit in characters.</summary>
+    private const int MaxReasonsLength = 90;
 
-    // "this change will restart … and 999 more because of … and 99 more"
-    private const int Rest = 65;
+    // The length of "this change will restart … and 999 more because of … and 99 more"
+    private const int FixedTextLength = 65;
 
-    public static ImmutableArray<string> Of(ImmutableArray<Effect> effects) =>
-        [.. effects.Select((effect, index) => (index == 0 ? "this change will " : "then ") + Short(effect).Describe())];
+    public static ImmutableArray<string> ToWarnings(ImmutableArray<Effect> effects) =>
+        [
+            .. effects.Select(
+                (effect, index) => (index == 0 ? "this change will " : "then ") + Shorten(effect).Describe()
+            ),
+        ];
 
-    private static Effect Short(Effect effect)
+    private static Effect Shorten(Effect effect)
     {
-        if (effect is not Effect.RestartNodes restart)
+        if (effect is not ClusterEffect.RestartNodes restart)
             return effect;
-        var because = List(restart.Because, LongestReasons);
-        return new Effect.RestartNodes([List(restart.Pods, WarningList.LongestWarning - Rest - because.Length)], [because]);
+        var reasons = JoinWithin(restart.Reasons, MaxReasonsLength);
+        return new ClusterEffect.RestartNodes(
+            [JoinWithin(restart.Pods, WarningList.MaxWarningLength - FixedTextLength - reasons.Length)],
+            [reasons]
+        );
     }
 
-    /// <summary>As many as there is room for, one at least.</summary>
-    private static string List(ImmutableArray<string> names, int room)
+    /// <summary>Joins as many names as fit, and at least one.</summary>
+    private static string JoinWithin(ImmutableArray<string> names, int maxLength)
     {
-        var shown = names.TakeWhile((name, index) => (room -= name.Length + 2) >= 0 || index == 0).ToArray();
+        var shown = names.TakeWhile((name, index) => (maxLength -= name.Length + 2) >= 0 || index == 0).ToArray();
         var list = string.Join(", ", shown);
         return shown.Length == names.Length ? list : $"{list} and {names.Length - shown.Length} more";
     }

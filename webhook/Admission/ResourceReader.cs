@@ -1,53 +1,77 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Topics.Rules;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.Topics;
 
 namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>
-/// JSON of a request → resource. The one place where structure is checked, with the words that files are checked with: the API server
-/// has held the object against the schema before it asks us, so what fails here was sent by someone else, or the schema in the
-/// cluster is older than we are.
+/// Parses the JSON of a request into a resource. This is the only place that checks the structure, and it uses the same
+/// messages as for files. The API server validates the object against the schema before it calls the webhook, so a
+/// failure here means that another client sent the request or that the installed CRD is outdated.
 /// </summary>
 internal static class ResourceReader
 {
     public const string RuleId = "SCHEMA";
 
-    /// <summary>The resource as it will be, and the violations of its structure: null when they are such that nothing can be read.</summary>
-    public static (Resource? Resource, ImmutableArray<Violation> Violations) ReadNew(ResourceKind kind, ReviewRequest request) =>
-        request.Known.New is { } read ? (Named(read, kind, request), []) : Read(kind, request, request.Object);
+    /// <summary>
+    /// Returns the new resource and its schema violations. The resource is null if the violations prevent parsing.
+    /// </summary>
+    public static (Resource? Resource, ImmutableArray<Violation> Violations) ReadNew(
+        ResourceKind kind,
+        ReviewRequest request
+    ) =>
+        request.Preparsed.New is { } parsed
+            ? (WithRequestIdentity(parsed, kind, request), [])
+            : Read(kind, request, request.Object);
 
     /// <inheritdoc cref="ReadNew"/>
-    public static (Resource? Resource, ImmutableArray<Violation> Violations) Read(ResourceKind kind, ReviewRequest request, JsonElement json)
+    public static (Resource? Resource, ImmutableArray<Violation> Violations) Read(
+        ResourceKind kind,
+        ReviewRequest request,
+        JsonElement json
+    )
     {
         try
         {
-            var problems = ScalarSettings.Replace(JsonManifest.Check(kind, json), json);
-            if (ResourceJson.TryRead(kind, json, out var misfit) is { } resource)
-                return (Named(resource, kind, request), problems);
-            return (null, problems.IsEmpty ? [Refusal(misfit, "does not fit the schema of the kind")] : problems);
+            var problems = ScalarSettings.ReplaceSchemaViolations(JsonManifest.Check(kind, json), json);
+            if (ResourceJson.TryRead(kind, json, out var errorPath) is { } resource)
+                return (WithRequestIdentity(resource, kind, request), problems);
+            return (
+                null,
+                problems.IsEmpty ? [SchemaViolation(errorPath, "does not match the schema of the kind")] : problems
+            );
         }
         catch (InvalidOperationException)
         {
-            // The reader's way to say that a string is no UTF-16: a lone surrogate.
-            return (null, [Refusal("", "holds text that is not Unicode")]);
+            // The JSON reader throws this exception for a string that is not valid UTF-16, such as a lone surrogate.
+            return (null, [SchemaViolation("", "contains invalid Unicode")]);
         }
     }
 
-    /// <summary>The resource as it was, whatever its structure; null when there was none, or nothing can be read.</summary>
+    /// <summary>
+    /// Returns the old resource without checking its schema, or null if there is none or it cannot be parsed.
+    /// </summary>
     public static Resource? ReadOld(ResourceKind kind, ReviewRequest request) =>
-        request.Known.Old is { Resource: var stored } ? Named(stored, kind, request)
-        : request.OldObject.ValueKind == JsonValueKind.Object && ResourceJson.TryRead(kind, request.OldObject, out _) is { } old ? Named(old, kind, request) : null;
+        request.Preparsed.Old is { Resource: var live } ? WithRequestIdentity(live, kind, request)
+        : request.OldObject.ValueKind == JsonValueKind.Object
+        && ResourceJson.TryRead(kind, request.OldObject, out _) is { } old
+            ? WithRequestIdentity(old, kind, request)
+        : null;
 
-    /// <summary>The request says kind and namespace for sure; an object need not.</summary>
-    private static Resource Named(Resource resource, ResourceKind kind, ReviewRequest request) => resource with
-    {
-        Kind = kind.Type.Kind,
-        Metadata = resource.Metadata with { Namespace = resource.Metadata.Namespace.Length > 0 ? resource.Metadata.Namespace : request.Namespace },
-    };
+    /// <summary>Fills in the kind and namespace from the request, because the object may omit them.</summary>
+    private static Resource WithRequestIdentity(Resource resource, ResourceKind kind, ReviewRequest request) =>
+        resource with
+        {
+            Kind = kind.Type.Kind,
+            Metadata = resource.Metadata with
+            {
+                Namespace = resource.Metadata.Namespace.Length > 0 ? resource.Metadata.Namespace : request.Namespace,
+            },
+        };
 
-    private static Violation Refusal(string path, string detail) => new(RuleId, Severity.Deny, JsonFieldPath.Parse(path), FieldErrorType.Invalid, null, detail);
+    private static Violation SchemaViolation(string path, string detail) =>
+        new(RuleId, Severity.Deny, JsonFieldPath.Parse(path), FieldErrorType.Invalid, null, detail);
 }

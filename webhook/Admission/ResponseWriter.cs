@@ -7,45 +7,57 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Webhook.Admission;
 
-/// <summary>Decision → AdmissionReview with its response only. Refusals read as the API server's own.</summary>
+/// <summary>
+/// Serializes a decision as an AdmissionReview that contains only the response. Denials have the same format as those
+/// of the API server.
+/// </summary>
 internal static class ResponseWriter
 {
-    /// <summary>Refusals beyond this many are counted, not listed: an answer stays small whatever was sent.</summary>
-    public const int MostCauses = 50;
+    /// <summary>
+    /// The maximum number of denials to list. The rest are only counted, so that the response stays small for any
+    /// input.
+    /// </summary>
+    public const int MaxCauses = 50;
 
-    // The answer is read by the API server, never put into HTML; ≥ and → stay readable.
+    // Only the API server reads the response, and it is never embedded in HTML, so characters such as ≥ and → can stay
+    // unescaped.
     private static readonly JsonWriterOptions Options = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    public static byte[] Write(ReviewRequest request, Decision decision) => Write(request.Uid, decision.IsAllowed, json =>
-    {
-        if (!decision.IsAllowed)
-            WriteStatus(json, request, [.. decision.Violations.Where(violation => violation.Severity == Severity.Deny)]);
-        WriteWarnings(json, decision);
-        WriteAudit(json, decision);
-    });
+    public static byte[] Write(ReviewRequest request, AdmissionDecision decision) =>
+        Write(request.Uid, decision.IsAllowed, json =>
+        {
+            if (!decision.IsAllowed)
+                WriteStatus(
+                    json,
+                    request,
+                    [.. decision.Violations.Where(violation => violation.Severity == Severity.Deny)]
+                );
+            WriteWarnings(json, decision);
+            WriteAuditAnnotations(json, decision);
+        });
 
-    /// <summary>An allowance, with what is to be added to the object.</summary>
+    /// <summary>Writes a response that allows the request and carries the patch with the defaults.</summary>
     public static byte[] WriteDefaults(string uid, JsonArray? patch) => Write(uid, isAllowed: true, json =>
-    {
-        if (patch is null)
-            return;
-        json.WriteString("patchType"u8, "JSONPatch"u8);
-        json.WriteBase64String("patch"u8, JsonSerializer.SerializeToUtf8Bytes(patch));
-    });
+        {
+            if (patch is null)
+                return;
+            json.WriteString("patchType"u8, "JSONPatch"u8);
+            json.WriteBase64String("patch"u8, JsonSerializer.SerializeToUtf8Bytes(patch));
+        });
 
-    /// <summary>A refusal for a review that was not read beyond its uid.</summary>
+    /// <summary>Writes a denial for a review of which only the UID was read.</summary>
     public static byte[] WriteTooLarge(string uid, string message) => Write(uid, isAllowed: false, json =>
-    {
-        json.WriteStartObject("status"u8);
-        json.WriteString("status"u8, "Failure"u8);
-        json.WriteString("message"u8, message);
-        json.WriteString("reason"u8, "RequestEntityTooLarge"u8);
-        json.WriteNumber("code"u8, 413);
-        json.WriteEndObject();
-    });
+        {
+            json.WriteStartObject("status"u8);
+            json.WriteString("status"u8, "Failure"u8);
+            json.WriteString("message"u8, message);
+            json.WriteString("reason"u8, "RequestEntityTooLarge"u8);
+            json.WriteNumber("code"u8, 413);
+            json.WriteEndObject();
+        });
 
-    /// <param name="rest">Writes what follows the verdict.</param>
-    private static byte[] Write(string uid, bool isAllowed, Action<Utf8JsonWriter> rest)
+    /// <param name="writeDetails">Writes the fields that follow <c>allowed</c>.</param>
+    private static byte[] Write(string uid, bool isAllowed, Action<Utf8JsonWriter> writeDetails)
     {
         var output = new ArrayBufferWriter<byte>(1024);
         using (var json = new Utf8JsonWriter(output, Options))
@@ -56,7 +68,7 @@ internal static class ResponseWriter
             json.WriteStartObject("response"u8);
             json.WriteString("uid"u8, uid);
             json.WriteBoolean("allowed"u8, isAllowed);
-            rest(json);
+            writeDetails(json);
             json.WriteEndObject();
             json.WriteEndObject();
         }
@@ -68,14 +80,14 @@ internal static class ResponseWriter
     {
         json.WriteStartObject("status"u8);
         json.WriteString("status"u8, "Failure"u8);
-        json.WriteString("message"u8, DenialText.Of(request, denials));
+        json.WriteString("message"u8, DenialText.Format(request, denials));
         json.WriteString("reason"u8, "Invalid"u8);
         json.WriteStartObject("details"u8);
         json.WriteString("name"u8, request.Name);
         json.WriteString("group"u8, request.Group);
         json.WriteString("kind"u8, request.Kind);
         json.WriteStartArray("causes"u8);
-        foreach (var denial in denials.Take(MostCauses))
+        foreach (var denial in denials.Take(MaxCauses))
             WriteCause(json, denial);
         json.WriteEndArray();
         json.WriteEndObject();
@@ -92,11 +104,16 @@ internal static class ResponseWriter
         json.WriteEndObject();
     }
 
-    private static void WriteWarnings(Utf8JsonWriter json, Decision decision)
+    private static void WriteWarnings(Utf8JsonWriter json, AdmissionDecision decision)
     {
-        if (decision is { Violations: [], Notes: [] })
+        if (decision is { Violations: [], Warnings: [] })
             return;
-        var warnings = WarningList.Fit(decision.Violations.Where(violation => violation.Severity == Severity.Warn).Select(violation => violation.ToString()).Concat(decision.Notes));
+        var warnings = WarningList.Fit(
+            decision
+                .Violations.Where(violation => violation.Severity == Severity.Warn)
+                .Select(violation => violation.ToString())
+                .Concat(decision.Warnings)
+        );
         if (warnings.IsEmpty)
             return;
         json.WriteStartArray("warnings"u8);
@@ -105,7 +122,7 @@ internal static class ResponseWriter
         json.WriteEndArray();
     }
 
-    private static void WriteAudit(Utf8JsonWriter json, Decision decision)
+    private static void WriteAuditAnnotations(Utf8JsonWriter json, AdmissionDecision decision)
     {
         json.WriteStartObject("auditAnnotations"u8);
         WriteRules(json, "rules-failed", decision, Severity.Deny);
@@ -114,11 +131,15 @@ internal static class ResponseWriter
         json.WriteEndObject();
     }
 
-    private static void WriteRules(Utf8JsonWriter json, string name, Decision decision, Severity severity)
+    private static void WriteRules(Utf8JsonWriter json, string name, AdmissionDecision decision, Severity severity)
     {
         if (decision.Violations.IsEmpty)
             return;
-        var ids = decision.Violations.Where(violation => violation.Severity == severity).Select(violation => violation.RuleId).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
+        var ids = decision
+            .Violations.Where(violation => violation.Severity == severity)
+            .Select(violation => violation.RuleId)
+            .Distinct(StringComparer.Ordinal)
+            .Order(StringComparer.Ordinal);
         if (string.Join(',', ids) is { Length: > 0 } text)
             json.WriteString(name, text);
     }

@@ -5,8 +5,9 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>
-/// The request of an AdmissionReview, as far as we look at it. Valid only as long as the document it was read from.
-/// Source: https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#request.
+/// The fields of an AdmissionReview request that the webhook uses. An instance is valid only as long as the JSON
+/// document that it was read from. Source:
+/// https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#request.
 /// </summary>
 internal sealed record ReviewRequest
 {
@@ -14,54 +15,62 @@ internal sealed record ReviewRequest
 
     public required Operation Operation { get; init; }
 
-    /// <summary>Group, version and kind of the object: those of <c>autoscaling/v1 Scale</c> for the scale subresource.</summary>
+    /// <summary>
+    /// The API group of the object. For the scale subresource, the group and kind are those of <c>autoscaling/v1
+    /// Scale</c>.
+    /// </summary>
     public required string Group { get; init; }
 
     public required string Kind { get; init; }
 
-    /// <summary>Plural name of the resource that is written to.</summary>
+    /// <summary>The plural name of the target resource.</summary>
     public required string Resource { get; init; }
 
-    /// <summary>Empty when the resource itself is written.</summary>
+    /// <summary>The subresource, or empty if the request targets the resource itself.</summary>
     public required string SubResource { get; init; }
 
     public required string Namespace { get; init; }
 
     /// <summary>
-    /// That of the object where the request has none: the API server asks so about one whose name it made up, and about each of a collection that is deleted, as
-    /// with a namespace. Empty where there is no name yet.
+    /// The name from the request, or else from the object. The request has no name if the API server generated it, or
+    /// for an item of a collection deletion, such as when a namespace is deleted. Empty if the object has no name yet.
     /// </summary>
     public required string Name { get; init; }
 
-    /// <summary>Who asks, as the API server knows them.</summary>
+    /// <summary>The username that the API server authenticated.</summary>
     public required string User { get; init; }
 
     public required ImmutableArray<string> Groups { get; init; }
 
     public required bool IsDryRun { get; init; }
 
-    /// <summary>A deletion that takes what the object owns first: <c>kubectl delete --cascade=foreground</c>.</summary>
-    public required bool IsForeground { get; init; }
+    /// <summary>
+    /// Whether the request deletes the object's dependents first, as with <c>kubectl delete --cascade=foreground</c>.
+    /// </summary>
+    public required bool IsForegroundDeletion { get; init; }
 
-    /// <summary>By what name the writer owns fields; empty where the request has none.</summary>
+    /// <summary>The field manager of the write, or empty if the request has none.</summary>
     public required string FieldManager { get; init; }
 
-    /// <summary>Undefined where there is none, and where it is among the known parts.</summary>
+    /// <summary>The new object. Undefined if there is none or if it is in <see cref="Preparsed"/>.</summary>
     public required JsonElement Object { get; init; }
 
-    /// <summary>Undefined where there is none.</summary>
+    /// <summary>The old object. Undefined if there is none.</summary>
     public required JsonElement OldObject { get; init; }
 
-    public KnownParts Known { get; init; } = KnownParts.None;
+    public PreparsedObjects Preparsed { get; init; } = PreparsedObjects.None;
 
-    /// <summary>Null where the object is of none of our kinds.</summary>
+    /// <summary>The kind of the object, or null if it is not a GitOpsKafka kind.</summary>
     public ResourceKind? KnownKind => Group == ResourceKinds.Group ? ResourceKinds.Find(Kind) : null;
 
-    /// <summary>Of the resource whose scale is written, which <see cref="Kind"/> does not tell; null where it is none of ours.</summary>
+    /// <summary>
+    /// The kind of the resource that a scale request targets, which <see cref="Kind"/> does not identify. Null if it is
+    /// not a GitOpsKafka kind.
+    /// </summary>
     public ResourceKind? ScaledKind => ResourceKinds.All.FirstOrDefault(kind => kind.Type.Plural == Resource);
 }
 
-/// <summary>Operations of admission.</summary>
+/// <summary>The operation of an admission request.</summary>
 public enum Operation
 {
     Create,

@@ -3,73 +3,106 @@ using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Clusters;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Webhook.Admission;
 
-/// <summary>Tells who updates a cluster which nodes restart for it and what moves, as warnings. Thread-safe.</summary>
-/// <param name="observe">What is known of Kubernetes; null while that is not enough.</param>
+/// <summary>
+/// Warns the user who updates a cluster about the nodes that will restart and the data that will move. Thread-safe.
+/// </summary>
+/// <param name="observe">Returns the cached Kubernetes state, or null while it is insufficient for a preview.</param>
 public sealed class UpdatePreview(Func<ObservedState?> observe, ILogger<UpdatePreview> logger)
 {
-    /// <summary>In bytes of JSON, ten times what a large cluster has. Of a larger one the write would wait too long for the plan.</summary>
-    private const int LargestCluster = 256 << 10;
+    /// <summary>
+    /// The size limit in bytes of JSON, which is ten times the size of a large cluster. Planning a larger cluster would
+    /// delay the write for too long.
+    /// </summary>
+    private const int MaxClusterBytes = 256 << 10;
 
-    private static readonly ImmutableArray<string> TooLarge = ["the cluster is too large to tell beforehand what restarts and moves"];
+    private static readonly ImmutableArray<string> TooLargeWarning =
+    [
+        "the KafkaCluster is too large to preview restarts and data movement",
+    ];
 
-    /// <summary>Knows nothing, and tells nothing.</summary>
+    /// <summary>A preview that has no state and returns no warnings.</summary>
     public static UpdatePreview None { get; } = new(static () => null, NullLogger<UpdatePreview>.Instance);
 
-    /// <summary>Of the update of a cluster. A worker is told nothing: it writes what was planned.</summary>
-    internal ImmutableArray<string> Of(ReviewRequest request) => request.FieldManager == Marks.FieldManager || IsSameDesired(request.Known)
-        ? []
-        : Tell(observed => Size(request) > LargestCluster ? TooLarge : Between(Stored(request), Wanted(request), observed));
+    /// <summary>
+    /// Returns the warnings for an update of a cluster. A worker gets none, because it applies what was already
+    /// planned.
+    /// </summary>
+    internal ImmutableArray<string> ForUpdate(ReviewRequest request) =>
+        request.FieldManager == MetadataKeys.FieldManager || IsDesiredStateUnchanged(request.Preparsed)
+            ? []
+            : TryPreview(observed =>
+                Size(request) > MaxClusterBytes
+                    ? TooLargeWarning
+                    : PreviewChange(LiveObject(request), DesiredObject(request), observed)
+            );
 
-    /// <summary>Of another number of brokers.</summary>
-    internal ImmutableArray<string> OfScale(ResourceKey cluster, int brokers) => Tell(observed => observed.Find(ResourceKinds.ObjectOf(cluster)) switch
-    {
-        null => [],
-        var live when Size(live.Json) > LargestCluster => TooLarge,
-        var live => Between(live, Scaled(live, brokers), observed),
-    });
+    /// <summary>Returns the warnings for a change of the broker count.</summary>
+    internal ImmutableArray<string> ForScale(ResourceKey cluster, int brokers) =>
+        TryPreview(observed =>
+            observed.Find(ResourceKinds.ObjectOf(cluster)) switch
+            {
+                null => [],
+                var live when Size(live.Json) > MaxClusterBytes => TooLargeWarning,
+                var live => PreviewChange(live, WithBrokers(live, brokers), observed),
+            }
+        );
 
-    /// <summary>A preview that fails must refuse nobody.</summary>
-    private ImmutableArray<string> Tell(Func<ObservedState, ImmutableArray<string>> preview)
+    /// <summary>Runs a preview and logs any exception, because a failed preview must not deny the request.</summary>
+    private ImmutableArray<string> TryPreview(Func<ObservedState, ImmutableArray<string>> preview)
     {
         try
         {
             return observe() is { } observed ? preview(observed) : [];
         }
-        catch (Exception failure)
+        catch (Exception exception)
         {
-            logger.PreviewFailed(failure);
+            logger.PreviewFailed(exception);
             return [];
         }
     }
 
-    private static ImmutableArray<string> Between(KubeObject old, KubeObject wanted, ObservedState observed) => PreviewText.Of(UpdateForecast.Of(old, wanted, observed));
+    private static ImmutableArray<string> PreviewChange(KubeObject old, KubeObject desired, ObservedState observed) =>
+        PreviewText.ToWarnings(UpdateForecast.Of(old, desired, observed));
 
-    /// <summary>In bytes, of the larger of the two objects; known before either is copied.</summary>
-    private static long Size(ReviewRequest request) => Math.Max(Size(request.OldObject), request.Known.New is null ? Size(request.Object) : request.Known.NewJson.Length);
+    /// <summary>Returns the size in bytes of the larger of the two objects, without copying either.</summary>
+    private static long Size(ReviewRequest request) =>
+        Math.Max(
+            Size(request.OldObject),
+            request.Preparsed.New is null ? Size(request.Object) : request.Preparsed.NewJson.Length
+        );
 
     private static int Size(JsonElement cluster) => JsonMarshal.GetRawUtf8Value(cluster).Length;
 
-    /// <summary>A copy: the request lives no longer than its answer.</summary>
-    private static KubeObject Cluster(JsonElement json) => KubeObject.Of(ResourceKinds.Clusters, json.Clone());
+    /// <summary>Copies the JSON, because the request's buffer is released with the response.</summary>
+    private static KubeObject CloneCluster(JsonElement json) => KubeObject.Of(ResourceKinds.Clusters, json.Clone());
 
-    private static KubeObject Stored(ReviewRequest request) => request.Known.Old?.Object ?? Cluster(request.OldObject);
+    private static KubeObject LiveObject(ReviewRequest request) =>
+        request.Preparsed.Old?.Object ?? CloneCluster(request.OldObject);
 
-    private static KubeObject Wanted(ReviewRequest request) =>
-        request.Known.New is null ? Cluster(request.Object) : KubeObject.Of(ResourceKinds.Clusters, JsonElement.Parse(request.Known.NewJson.ToArray()));
+    private static KubeObject DesiredObject(ReviewRequest request) =>
+        request.Preparsed.New is null
+            ? CloneCluster(request.Object)
+            : KubeObject.Of(ResourceKinds.Clusters, JsonElement.Parse(request.Preparsed.NewJson.ToArray()));
 
-    /// <summary>What <see cref="UpdateReader"/> found unchanged is one object in both.</summary>
-    private static bool IsSameDesired(KnownParts known) =>
-        known is { Old.Resource: KafkaCluster old, New: KafkaCluster wanted } && ReferenceEquals(old.Spec, wanted.Spec) && HandApplied.HaveSameWishes(old.Metadata, wanted.Metadata);
+    /// <summary>
+    /// Returns whether the update leaves the desired state unchanged. <see cref="UpdateReader"/> shares unchanged
+    /// values between both resources, so reference equality is enough.
+    /// </summary>
+    private static bool IsDesiredStateUnchanged(PreparsedObjects preparsed) =>
+        preparsed is { Old.Resource: KafkaCluster old, New: KafkaCluster desired }
+        && ReferenceEquals(old.Spec, desired.Spec)
+        && UnmanagedResources.HaveSameSpecAnnotations(old.Metadata, desired.Metadata);
 
-    private static KubeObject Scaled(KubeObject live, int brokers)
+    private static KubeObject WithBrokers(KubeObject live, int brokers)
     {
         var json = live.ToNode();
         var spec = json["spec"]!.AsObject();

@@ -9,55 +9,80 @@ using GitOpsKafka.Platform.Schemas;
 namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>
-/// Reads the new object of an update beside the stored one. A field whose bytes are the same is not read: both resources share its value. Gives up at
-/// anything amiss, of which <see cref="ResourceReader"/> tells. Pure and thread-safe.
+/// Parses the new object of an update by comparing it with the live object. A field with identical bytes is not parsed,
+/// and both resources share its value. On any problem, the reader gives up and leaves the error reporting to
+/// <see cref="ResourceReader"/>. Pure and thread-safe.
 /// </summary>
 internal static class UpdateReader
 {
-    private static readonly ConcurrentDictionary<JsonTypeInfo, FrozenDictionary<string, JsonPropertyInfo>> Properties = [];
+    private static readonly ConcurrentDictionary<JsonTypeInfo, FrozenDictionary<string, JsonPropertyInfo>> Properties =
+    [];
 
-    /// <param name="json">Before the object; afterwards behind it, unless it gave up.</param>
-    /// <returns>Null when it gave up.</returns>
-    /// <exception cref="JsonException">There is no JSON, or a value of metadata or status does not fit its type.</exception>
-    public static Resource? Read(ref JsonStepper json, ResourceKind kind, StoredResource stored) =>
-        ReadValue(ref json, kind.ClrType, KindSchema.Of(kind).Stored, stored.Object.Json, stored.Resource) as Resource;
+    /// <param name="json">Positioned before the object. On success, it is positioned after the object.</param>
+    /// <returns>Null if the object needs a full parse.</returns>
+    /// <exception cref="JsonException">
+    /// The JSON is invalid, or a value in the metadata or status does not match its type.
+    /// </exception>
+    public static Resource? Read(ref JsonCursor json, ResourceKind kind, CachedResource live) =>
+        ReadValue(ref json, kind.ClrType, KindSchema.Of(kind).Live, live.Object.Json, live.Resource) as Resource;
 
-    /// <param name="storedJson">Undefined where nothing is stored.</param>
-    /// <param name="stored">What was read from that.</param>
-    private static object? ReadValue(ref JsonStepper json, Type type, SchemaNode schema, JsonElement storedJson, object? stored)
+    /// <param name="liveJson">The JSON of the live value, or undefined if there is none.</param>
+    /// <param name="live">The value that was parsed from that JSON.</param>
+    private static object? ReadValue(
+        ref JsonCursor json,
+        Type type,
+        SchemaNode schema,
+        JsonElement liveJson,
+        object? live
+    )
     {
-        if (storedJson.ValueKind != JsonValueKind.Undefined && json.StepOver(storedJson))
-            return stored;
-        var contract = ResourceJson.WithoutNulls.GetTypeInfo(type);
-        if (contract is { Kind: JsonTypeInfoKind.Object, CreateObject: not null } && storedJson.ValueKind == JsonValueKind.Object && stored is not null && json.EnterObject())
-            return ReadFields(ref json, contract, schema, storedJson, stored);
+        if (liveJson.ValueKind != JsonValueKind.Undefined && json.SkipIfEqual(liveJson))
+            return live;
+        var contract = ResourceJson.NonNullableOptions.GetTypeInfo(type);
+        if (
+            contract is { Kind: JsonTypeInfoKind.Object, CreateObject: not null }
+            && liveJson.ValueKind == JsonValueKind.Object
+            && live is not null
+            && json.EnterObject()
+        )
+            return ReadFields(ref json, contract, schema, liveJson, live);
         using var value = json.ReadValue();
         return SchemaCheck.Check(schema, value.RootElement).IsEmpty ? value.RootElement.Deserialize(contract) : null;
     }
 
-    /// <param name="schema">Of an object, or one that takes anything: metadata and status are the API server's.</param>
-    private static object? ReadFields(ref JsonStepper json, JsonTypeInfo contract, SchemaNode schema, JsonElement storedJson, object stored)
+    /// <param name="schema">
+    /// An object schema, or a schema that accepts anything for the metadata and status, which the API server validates.
+    /// </param>
+    private static object? ReadFields(
+        ref JsonCursor json,
+        JsonTypeInfo contract,
+        SchemaNode schema,
+        JsonElement liveJson,
+        object live
+    )
     {
-        var (read, fields) = (contract.CreateObject!(), schema as SchemaNode.Object);
-        var properties = Properties.GetOrAdd(contract, static type => type.Properties.ToFrozenDictionary(property => property.Name, StringComparer.Ordinal));
+        var (result, fields) = (contract.CreateObject!(), schema as SchemaNode.Object);
+        var properties = Properties.GetOrAdd(contract, static type =>
+            type.Properties.ToFrozenDictionary(property => property.Name, StringComparer.Ordinal)
+        );
         List<string> missing = [.. fields?.Required ?? []];
         while (json.ReadName() is { } name)
         {
             if ((fields is null ? schema : fields.Find(name)?.Node) is not { } node)
                 return null;
             missing.Remove(name);
-            var wasThere = storedJson.TryGetProperty(name, out var before);
+            var existsInLive = liveJson.TryGetProperty(name, out var liveValue);
             if (properties.GetValueOrDefault(name) is not { Get: { } get, Set: { } set } property)
             {
-                if (!wasThere || !json.StepOver(before))
+                if (!existsInLive || !json.SkipIfEqual(liveValue))
                     json.Skip();
             }
-            else if (ReadValue(ref json, property.PropertyType, node, before, get(stored)) is { } value)
-                set(read, value);
+            else if (ReadValue(ref json, property.PropertyType, node, liveValue, get(live)) is { } value)
+                set(result, value);
             else
                 return null;
         }
 
-        return missing.Count == 0 ? read : null;
+        return missing.Count == 0 ? result : null;
     }
 }

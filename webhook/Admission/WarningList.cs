@@ -3,38 +3,48 @@ using System.Collections.Immutable;
 namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>
-/// Warnings within what the API server passes on: 256 characters each and 4096 in total.
-/// Source: https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#response.
+/// Fits warnings into the limits of the API server: 256 characters each and 4096 in total. Source:
+/// https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#response.
 /// </summary>
 internal static class WarningList
 {
-    public const int LongestWarning = 256;
-    public const int LongestTotal = 4096;
+    public const int MaxWarningLength = 256;
+    public const int MaxTotalLength = 4096;
 
-    // "+12345 more; run gitopskafka validate to see all"
-    private const int Tail = 64;
+    // Leaves space for "+12345 more; run gitopskafka validate to see all"
+    private const int SummaryLength = 64;
 
     public static ImmutableArray<string> Fit(IEnumerable<string> warnings)
     {
-        var all = warnings.Distinct(StringComparer.Ordinal).Select(warning => Split(Clean(warning)).ToArray()).ToArray();
-        if (all.Sum(pieces => pieces.Sum(piece => piece.Length)) <= LongestTotal)
+        var all = warnings
+            .Distinct(StringComparer.Ordinal)
+            .Select(warning => Split(ReplaceControlCharacters(warning)).ToArray())
+            .ToArray();
+        if (all.Sum(pieces => pieces.Sum(piece => piece.Length)) <= MaxTotalLength)
             return [.. all.SelectMany(pieces => pieces)];
-        var room = LongestTotal - Tail;
-        var kept = all.TakeWhile(pieces => (room -= pieces.Sum(piece => piece.Length)) >= 0).ToArray();
-        return [.. kept.SelectMany(pieces => pieces), $"+{all.Length - kept.Length} more; run gitopskafka validate to see all"];
+        var remaining = MaxTotalLength - SummaryLength;
+        var kept = all.TakeWhile(pieces => (remaining -= pieces.Sum(piece => piece.Length)) >= 0).ToArray();
+        return
+        [
+            .. kept.SelectMany(pieces => pieces),
+            $"+{all.Length - kept.Length} more; run gitopskafka validate to see all",
+        ];
     }
 
-    /// <summary>A warning travels in an HTTP header: no line breaks.</summary>
-    private static string Clean(string warning) => string.Concat(warning.Select(c => char.IsControl(c) ? ' ' : c));
+    /// <summary>
+    /// Replaces control characters, because a warning is sent in an HTTP header, which cannot contain line breaks.
+    /// </summary>
+    private static string ReplaceControlCharacters(string warning) =>
+        string.Concat(warning.Select(c => char.IsControl(c) ? ' ' : c));
 
-    /// <summary>What is too long is told in several warnings, each but the last broken off before a word where there is one.</summary>
+    /// <summary>Splits a long warning into several warnings, at word boundaries where possible.</summary>
     private static IEnumerable<string> Split(string warning)
     {
-        while (warning.Length > LongestWarning)
+        while (warning.Length > MaxWarningLength)
         {
-            var end = warning.LastIndexOf(' ', LongestWarning - 1);
-            if (end < LongestWarning / 2)
-                end = char.IsHighSurrogate(warning[LongestWarning - 2]) ? LongestWarning - 2 : LongestWarning - 1;
+            var end = warning.LastIndexOf(' ', MaxWarningLength - 1);
+            if (end < MaxWarningLength / 2)
+                end = char.IsHighSurrogate(warning[MaxWarningLength - 2]) ? MaxWarningLength - 2 : MaxWarningLength - 1;
             yield return $"{warning[..end]}…";
             warning = $"…{warning[end..]}";
         }

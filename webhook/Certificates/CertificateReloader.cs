@@ -3,14 +3,20 @@ using Microsoft.Extensions.Options;
 namespace GitOpsKafka.Webhook.Certificates;
 
 /// <summary>
-/// Looks at the files now and then and takes a new certificate into use. Polling, because a mounted Secret changes by a swap of
-/// symbolic links that file watchers miss. A new pair that is unusable is logged once, and the old one stays.
+/// Polls the certificate files and starts to serve a new certificate when they change. It polls because a mounted
+/// Secret is updated by swapping symbolic links, which file watchers miss. If the new files are unusable, the error is
+/// logged once and the old certificate stays in use.
 /// </summary>
-internal sealed class CertificateReloader(IOptions<WebhookOptions> options, ServingCertificate serving, TimeProvider time, ILogger<CertificateReloader> logger) : BackgroundService
+internal sealed class CertificateReloader(
+    IOptions<WebhookOptions> options,
+    ServingCertificate serving,
+    TimeProvider time,
+    ILogger<CertificateReloader> logger
+) : BackgroundService
 {
     private string? _lastReason;
 
-    /// <summary>Before the server opens its port.</summary>
+    /// <summary>Loads the certificate before the server opens its port.</summary>
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         Reload();
@@ -24,20 +30,27 @@ internal sealed class CertificateReloader(IOptions<WebhookOptions> options, Serv
             Reload();
     }
 
-    /// <summary>Reads the files and takes them into use if they have changed and are usable.</summary>
+    /// <summary>Reads the files, and serves their certificate if it has changed and is usable.</summary>
     internal void Reload()
     {
-        switch (CertificateFiles.Read(options.Value.CertificateFile, options.Value.KeyFile, time.GetUtcNow(), serving.Current))
+        switch (
+            CertificateFileReader.Read(
+                options.Value.CertificateFile,
+                options.Value.KeyFile,
+                time.GetUtcNow(),
+                serving.Current
+            )
+        )
         {
-            case CertificateReading.Usable usable when usable.Digest != serving.Current?.Digest:
+            case CertificateReadResult.Usable usable when usable.Digest != serving.Current?.Digest:
                 serving.Replace(usable);
                 logger.CertificateLoaded(usable.Certificate.Subject, usable.Certificate.Thumbprint, usable.NotAfter);
                 break;
-            case CertificateReading.Unusable unusable when unusable.Reason != _lastReason:
+            case CertificateReadResult.Unusable unusable when unusable.Reason != _lastReason:
                 _lastReason = unusable.Reason;
                 logger.CertificateKept(serving.Current?.NotAfter ?? default, unusable.Reason);
                 return;
-            case CertificateReading.Unusable:
+            case CertificateReadResult.Unusable:
                 return;
         }
 

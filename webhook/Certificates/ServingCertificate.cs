@@ -4,40 +4,47 @@ using System.Security.Authentication;
 namespace GitOpsKafka.Webhook.Certificates;
 
 /// <summary>
-/// The certificate that new connections get. Swapped at once and as a whole; connections keep what they began with. Thread-safe.
+/// The certificate that is served on new connections. It is replaced atomically, and existing connections keep their
+/// certificate. Thread-safe.
 /// </summary>
 internal sealed class ServingCertificate(TimeProvider time)
 {
-    private volatile CertificateReading.Usable? _current;
+    private volatile CertificateReadResult.Usable? _current;
     private volatile bool _isTrusted = true;
 
-    /// <summary>Null until the first one is read.</summary>
-    public CertificateReading.Usable? Current => _current;
+    /// <summary>The current certificate, or null until the first one is loaded.</summary>
+    public CertificateReadResult.Usable? Current => _current;
 
-    /// <summary>API servers accept it, as far as is known. Of certificates in files nobody asks.</summary>
+    /// <summary>
+    /// Whether API servers trust the certificate, as far as is known. This is not checked for certificates from files.
+    /// </summary>
     public bool IsTrusted
     {
         get => _isTrusted;
         set => _isTrusted = value;
     }
 
-    /// <summary>What keeps API servers from speaking to us; null when nothing does.</summary>
-    public string? WhyNotReady =>
-        _current is not { } current ? "there is no certificate yet"
-        : current.NotAfter <= time.GetUtcNow() ? "the certificate has expired"
+    /// <summary>The reason why API servers cannot connect, or null if they can.</summary>
+    public string? NotReadyReason =>
+        _current is not { } current ? "no serving certificate is loaded yet"
+        : current.NotAfter <= time.GetUtcNow() ? "the serving certificate has expired"
         : _isTrusted ? null
-        : "API servers do not trust the certificate: it is not in the caBundle";
+        : "API servers do not trust the serving certificate: its CA is not in the caBundle";
 
-    // The old one is not disposed of: a handshake may still hold it.
-    public void Replace(CertificateReading.Usable next) => _current = next;
+    // The old certificate is not disposed, because a handshake may still be using it.
+    public void Replace(CertificateReadResult.Usable next) => _current = next;
 
-    /// <summary>For each handshake: today's certificate.</summary>
-    /// <exception cref="AuthenticationException">There is none yet.</exception>
-    public SslServerAuthenticationOptions Tls() => new()
-    {
-        ServerCertificateContext = (_current ?? throw new AuthenticationException("there is no certificate yet")).Context,
-        EnabledSslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13,
-        // The API server speaks HTTP/1.1 to webhooks, and only there can a draining server ask for the end of a connection by a header.
-        ApplicationProtocols = [SslApplicationProtocol.Http11],
-    };
+    /// <summary>Returns the TLS options for one handshake, with the current certificate.</summary>
+    /// <exception cref="AuthenticationException">No certificate is loaded yet.</exception>
+    public SslServerAuthenticationOptions CreateTlsOptions() =>
+        new()
+        {
+            ServerCertificateContext = (
+                _current ?? throw new AuthenticationException("No serving certificate is loaded yet.")
+            ).Context,
+            EnabledSslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13,
+            // The API server uses HTTP/1.1 for webhooks, and only HTTP/1.1 lets a draining server close a connection
+            // with a header.
+            ApplicationProtocols = [SslApplicationProtocol.Http11],
+        };
 }

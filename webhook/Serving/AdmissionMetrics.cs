@@ -5,7 +5,9 @@ using GitOpsKafka.Webhook.Certificates;
 
 namespace GitOpsKafka.Webhook.Serving;
 
-/// <summary>What the webhook counts. Labels hold words of ours only, never names or values of objects. Thread-safe.</summary>
+/// <summary>
+/// The metrics of the webhook. Labels have only fixed values, never names or field values of objects. Thread-safe.
+/// </summary>
 internal sealed class AdmissionMetrics
 {
     public const string MeterName = "GitOpsKafka.Webhook";
@@ -16,40 +18,90 @@ internal sealed class AdmissionMetrics
     private readonly Histogram<double> _duration;
     private long _overloads;
 
-    public AdmissionMetrics(IMeterFactory meters, ServingCertificate certificate, VerdictTrail trail)
+    public AdmissionMetrics(IMeterFactory meters, ServingCertificate certificate, AdmissionAuditQueue auditLog)
     {
         var meter = meters.Create(MeterName);
-        _requests = meter.CreateCounter<long>("gitopskafka.webhook.requests", "{request}", "Reviews that were answered, by what was asked for: a verdict or defaults.");
-        _unreadable = meter.CreateCounter<long>("gitopskafka.webhook.unreadable", "{request}", "Reviews that could not be read, by status code.");
-        _violations = meter.CreateCounter<long>("gitopskafka.webhook.violations", "{violation}", "Violations by rule and severity.");
-        // The API server's own histogram begins with 5 ms: every answer should fall into the first bucket.
-        _duration = meter.CreateHistogram("gitopskafka.webhook.duration", "s", "From the head of the request to the answer.",
-            advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5] });
-        // Told from the start: Prometheus sees a counter grow only from a value that it knows.
-        meter.CreateObservableCounter("gitopskafka.webhook.overloaded", () => Interlocked.Read(ref _overloads), "{request}", "Reviews that were turned away because too many waited.");
-        meter.CreateObservableCounter("gitopskafka.webhook.events.dropped", () => trail.Dropped, "{event}", "Verdicts that are not on the trail.");
-        meter.CreateObservableGauge("gitopskafka.webhook.certificate.expiry", () => certificate.Current?.NotAfter.ToUnixTimeSeconds() ?? 0, "s", "When the certificate in use expires, as Unix time.");
-        meter.CreateObservableGauge("gitopskafka.webhook.certificate.trusted", () => certificate.IsTrusted ? 1 : 0, description: "1 while the caBundle has the authority of the certificate in use.");
+        _requests = meter.CreateCounter<long>(
+            "gitopskafka.webhook.requests",
+            "{request}",
+            "Number of admission requests that were handled, by webhook (validate or default)."
+        );
+        _unreadable = meter.CreateCounter<long>(
+            "gitopskafka.webhook.unreadable",
+            "{request}",
+            "Number of admission requests that could not be read, by status code."
+        );
+        _violations = meter.CreateCounter<long>(
+            "gitopskafka.webhook.violations",
+            "{violation}",
+            "Number of violations, by rule and severity."
+        );
+        // The API server's own histogram starts at 5 ms. Every response should fall into the first bucket.
+        _duration = meter.CreateHistogram(
+            "gitopskafka.webhook.duration",
+            "s",
+            "Time from receiving the request headers until the response is ready.",
+            advice: new InstrumentAdvice<double>
+            {
+                HistogramBucketBoundaries = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5],
+            }
+        );
+        // An observable counter is exported from startup, because Prometheus detects an increase only from a value that
+        // it has scraped.
+        meter.CreateObservableCounter(
+            "gitopskafka.webhook.overloaded",
+            () => Interlocked.Read(ref _overloads),
+            "{request}",
+            "Number of requests that were rejected because the queue was full."
+        );
+        meter.CreateObservableCounter(
+            "gitopskafka.webhook.events.dropped",
+            () => auditLog.Dropped,
+            "{event}",
+            "Number of admission events that were not written to the audit log."
+        );
+        meter.CreateObservableGauge(
+            "gitopskafka.webhook.certificate.expiry",
+            () => certificate.Current?.NotAfter.ToUnixTimeSeconds() ?? 0,
+            "s",
+            "Unix time at which the serving certificate expires."
+        );
+        meter.CreateObservableGauge(
+            "gitopskafka.webhook.certificate.trusted",
+            () => certificate.IsTrusted ? 1 : 0,
+            description: "1 if the caBundle contains the CA of the serving certificate, otherwise 0."
+        );
     }
 
-    public void Record(AdmissionAnswer answer, TimeSpan elapsed)
+    public void Record(ReviewResponse response, TimeSpan elapsed)
     {
-        if (answer.Facts is not { } facts)
+        if (response.Summary is not { } summary)
         {
-            _unreadable.Add(1, new KeyValuePair<string, object?>("code", answer.StatusCode));
+            _unreadable.Add(1, new KeyValuePair<string, object?>("code", response.StatusCode));
             return;
         }
 
-        _requests.Add(1, new("operation", Name(facts.Operation)), new("kind", facts.Kind), new("allowed", facts.IsAllowed), new("dry_run", facts.IsDryRun), new("webhook", Webhook(facts)));
-        _duration.Record(elapsed.TotalSeconds, new("operation", Name(facts.Operation)), new("webhook", Webhook(facts)));
-        foreach (var (rule, severity) in facts.Rules)
+        _requests.Add(
+            1,
+            new("operation", OperationLabel(summary.Operation)),
+            new("kind", summary.Kind),
+            new("allowed", summary.IsAllowed),
+            new("dry_run", summary.IsDryRun),
+            new("webhook", WebhookLabel(summary))
+        );
+        _duration.Record(
+            elapsed.TotalSeconds,
+            new("operation", OperationLabel(summary.Operation)),
+            new("webhook", WebhookLabel(summary))
+        );
+        foreach (var (rule, severity) in summary.Rules)
             _violations.Add(1, new("rule", rule), new("severity", severity == Severity.Deny ? "deny" : "warn"));
     }
 
-    /// <summary>A review was turned away unread.</summary>
+    /// <summary>Counts a request that was rejected without being read.</summary>
     public void RecordOverload() => Interlocked.Increment(ref _overloads);
 
-    private static string Webhook(AdmissionFacts facts) => facts.IsDefaulting ? "default" : "validate";
+    private static string WebhookLabel(ReviewSummary summary) => summary.IsDefaulting ? "default" : "validate";
 
-    private static string Name(Operation operation) => operation.ToString().ToUpperInvariant();
+    private static string OperationLabel(Operation operation) => operation.ToString().ToUpperInvariant();
 }

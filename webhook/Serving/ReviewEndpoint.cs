@@ -4,86 +4,107 @@ using GitOpsKafka.Webhook.Admission;
 
 namespace GitOpsKafka.Webhook.Serving;
 
-/// <summary>POST /validate and /default: HTTP around the <see cref="AdmissionReviewer"/>.</summary>
-internal sealed class ReviewEndpoint(AdmissionReviewer reviewer, AnswerRecord answers, Drain drain, TimeProvider time, ILogger<ReviewEndpoint> logger)
+/// <summary>
+/// Serves POST /validate and POST /default by passing the request body to the <see cref="AdmissionReviewer"/>.
+/// </summary>
+internal sealed class ReviewEndpoint(
+    AdmissionReviewer reviewer,
+    ResponseRecorder recorder,
+    ShutdownDrain drain,
+    TimeProvider time,
+    ILogger<ReviewEndpoint> logger
+)
 {
-    // Enough for the uid of a review that is refused unread.
-    private const int LeastRead = 4096;
+    // Enough to find the UID of a review that is rejected without being read.
+    private const int MinReadBytes = 4096;
 
-    public Task ValidateAsync(HttpContext context) => HandleAsync(context, reviewer.Answer);
+    public Task ValidateAsync(HttpContext context) => HandleAsync(context, reviewer.Review);
 
-    public Task AddDefaultsAsync(HttpContext context) => HandleAsync(context, AdmissionReviewer.AnswerWithDefaults);
+    public Task AddDefaultsAsync(HttpContext context) => HandleAsync(context, AdmissionReviewer.ReviewForDefaults);
 
-    private async Task HandleAsync(HttpContext context, Func<ReadOnlySequence<byte>, AdmissionAnswer> reading)
+    private async Task HandleAsync(HttpContext context, Func<ReadOnlySequence<byte>, ReviewResponse> handleReview)
     {
         var start = time.GetTimestamp();
-        if (drain.HasBegun)
+        if (drain.IsDraining)
             context.Response.Headers.Connection = "close";
         if (!context.Request.IsHttps)
-            await WriteAsync(context, Line(404, "reviews are answered over HTTPS only"));
+            await WriteAsync(context, TextResponse(404, "AdmissionReviews are accepted only over HTTPS"));
         else if (!IsJson(context.Request))
-            await WriteAsync(context, Line(415, "the Content-Type must be application/json"));
+            await WriteAsync(context, TextResponse(415, "the Content-Type must be application/json"));
         else
-            await AnswerAsync(context, reading, start);
+            await RespondAsync(context, handleReview, start);
     }
 
-    private async Task AnswerAsync(HttpContext context, Func<ReadOnlySequence<byte>, AdmissionAnswer> reading, long start)
+    private async Task RespondAsync(
+        HttpContext context,
+        Func<ReadOnlySequence<byte>, ReviewResponse> handleReview,
+        long start
+    )
     {
-        AdmissionAnswer answer;
+        ReviewResponse response;
         try
         {
-            answer = await ReadAndAnswerAsync(context, reading);
+            response = await ReadAndReviewAsync(context, handleReview);
         }
-        catch (Exception failure) when (failure is not (OperationCanceledException or IOException))
+        catch (Exception exception) when (exception is not (OperationCanceledException or IOException))
         {
-            // Told apart from a verdict: the failure policy of the webhook decides about it, and the log holds the rest.
-            logger.ReviewFailed(failure, context.TraceIdentifier);
-            answer = Line(500, $"internal error {context.TraceIdentifier}; the webhook's log says more");
+            // An internal error is not a denial. The webhook's failure policy decides the outcome, and the log has the
+            // details.
+            logger.ReviewFailed(exception, context.TraceIdentifier);
+            response = TextResponse(
+                500,
+                $"internal error {context.TraceIdentifier}; see the webhook's log for details"
+            );
         }
 
-        answers.Add(answer, time.GetElapsedTime(start));
-        await WriteAsync(context, answer);
+        recorder.Record(response, time.GetElapsedTime(start));
+        await WriteAsync(context, response);
     }
 
-    private static async Task<AdmissionAnswer> ReadAndAnswerAsync(HttpContext context, Func<ReadOnlySequence<byte>, AdmissionAnswer> reading)
+    private static async Task<ReviewResponse> ReadAndReviewAsync(
+        HttpContext context,
+        Func<ReadOnlySequence<byte>, ReviewResponse> handleReview
+    )
     {
         var (body, length) = (context.Request.BodyReader, context.Request.ContentLength);
-        var least = length is > LeastRead and <= AdmissionReviewer.MaximumBytes ? (int)length : LeastRead;
+        var minBytes = length is > MinReadBytes and <= AdmissionReviewer.MaxReviewBytes ? (int)length : MinReadBytes;
         while (true)
         {
-            var read = await body.ReadAtLeastAsync(least, context.RequestAborted);
-            if (read.Buffer.Length > AdmissionReviewer.MaximumBytes || length > AdmissionReviewer.MaximumBytes)
-                return TooLarge(context, read.Buffer);
+            var read = await body.ReadAtLeastAsync(minBytes, context.RequestAborted);
+            if (read.Buffer.Length > AdmissionReviewer.MaxReviewBytes || length > AdmissionReviewer.MaxReviewBytes)
+                return RejectTooLarge(context, read.Buffer);
             if (read.IsCompleted)
             {
-                var answer = reading(read.Buffer);
+                var response = handleReview(read.Buffer);
                 body.AdvanceTo(read.Buffer.End);
-                return answer;
+                return response;
             }
 
             body.AdvanceTo(read.Buffer.Start, read.Buffer.End);
         }
     }
 
-    private static AdmissionAnswer TooLarge(HttpContext context, ReadOnlySequence<byte> start)
+    private static ReviewResponse RejectTooLarge(HttpContext context, ReadOnlySequence<byte> start)
     {
-        var answer = AdmissionReviewer.TooLarge(start);
+        var response = AdmissionReviewer.RejectTooLarge(start);
         context.Request.BodyReader.AdvanceTo(start.End);
-        // The rest of the body is not worth reading.
+        // Close the connection instead of reading the rest of the body.
         context.Response.Headers.Connection = "close";
-        return answer;
+        return response;
     }
 
     private static bool IsJson(HttpRequest request) =>
-        request.ContentType is { } type && type.Split(';')[0].Trim().Equals("application/json", StringComparison.OrdinalIgnoreCase);
+        request.ContentType is { } type
+        && type.Split(';')[0].Trim().Equals("application/json", StringComparison.OrdinalIgnoreCase);
 
-    private static AdmissionAnswer Line(int statusCode, string line) => new(statusCode, Encoding.UTF8.GetBytes(line), null);
+    private static ReviewResponse TextResponse(int statusCode, string line) =>
+        new(statusCode, Encoding.UTF8.GetBytes(line), null);
 
-    private static async Task WriteAsync(HttpContext context, AdmissionAnswer answer)
+    private static async Task WriteAsync(HttpContext context, ReviewResponse response)
     {
-        context.Response.StatusCode = answer.StatusCode;
-        context.Response.ContentType = answer.ContentType;
-        context.Response.ContentLength = answer.Body.Length;
-        await context.Response.Body.WriteAsync(answer.Body, context.RequestAborted);
+        context.Response.StatusCode = response.StatusCode;
+        context.Response.ContentType = response.ContentType;
+        context.Response.ContentLength = response.Body.Length;
+        await context.Response.Body.WriteAsync(response.Body, context.RequestAborted);
     }
 }

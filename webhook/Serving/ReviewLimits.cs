@@ -3,23 +3,34 @@ using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Webhook.Serving;
 
-/// <summary>How many reviews are judged at once, and how many wait.</summary>
+/// <summary>Limits how many reviews are processed concurrently and how many are queued.</summary>
 internal static class ReviewLimits
 {
     public const string Policy = "reviews";
 
-    /// <summary>In bytes. One that is larger takes several times its size in memory: dozens at once would end the process.</summary>
-    private const long LargestUsualReview = 1 << 20;
+    /// <summary>
+    /// The size in bytes above which a review counts as large. A review needs several times its size in memory, so
+    /// dozens of concurrent large reviews would exhaust the memory of the process.
+    /// </summary>
+    private const long MaxRegularReviewBytes = 1 << 20;
 
-    private const int MostLargeReviews = 2;
+    private const int MaxConcurrentLargeReviews = 2;
 
     public static void AddReviewLimits(this IServiceCollection services)
     {
         services.AddRateLimiter(_ => { });
-        services.AddOptions<Microsoft.AspNetCore.RateLimiting.RateLimiterOptions>().Configure<IOptions<WebhookOptions>, AdmissionMetrics>((limits, webhook, metrics) => Limit(limits, webhook.Value, metrics));
+        services
+            .AddOptions<Microsoft.AspNetCore.RateLimiting.RateLimiterOptions>()
+            .Configure<IOptions<WebhookOptions>, AdmissionMetrics>(
+                (limits, webhook, metrics) => ConfigureLimits(limits, webhook.Value, metrics)
+            );
     }
 
-    private static void Limit(Microsoft.AspNetCore.RateLimiting.RateLimiterOptions limits, WebhookOptions options, AdmissionMetrics metrics)
+    private static void ConfigureLimits(
+        Microsoft.AspNetCore.RateLimiting.RateLimiterOptions limits,
+        WebhookOptions options,
+        AdmissionMetrics metrics
+    )
     {
         limits.RejectionStatusCode = StatusCodes.Status503ServiceUnavailable;
         limits.OnRejected = (_, _) =>
@@ -27,16 +38,22 @@ internal static class ReviewLimits
             metrics.RecordOverload();
             return ValueTask.CompletedTask;
         };
-        // API servers always say how long a review is.
-        limits.AddPolicy(Policy, context => context.Request.ContentLength is <= LargestUsualReview
-            ? AtOnce("usual", options.MaximumConcurrency, options.MaximumConcurrency * 2)
-            : AtOnce("large", MostLargeReviews, options.MaximumConcurrency * 2));
+        // API servers always send a Content-Length.
+        limits.AddPolicy(Policy, context =>
+            context.Request.ContentLength is <= MaxRegularReviewBytes
+                ? ConcurrencyPartition("usual", options.MaximumConcurrency, options.MaximumConcurrency * 2)
+                : ConcurrencyPartition("large", MaxConcurrentLargeReviews, options.MaximumConcurrency * 2)
+        );
     }
 
-    private static RateLimitPartition<string> AtOnce(string reviews, int most, int waiting) => RateLimitPartition.GetConcurrencyLimiter(reviews, _ => new ConcurrencyLimiterOptions
-    {
-        PermitLimit = most,
-        QueueLimit = waiting,
-        QueueProcessingOrder = QueueProcessingOrder.OldestFirst,
-    });
+    private static RateLimitPartition<string> ConcurrencyPartition(
+        string partitionKey,
+        int permitLimit,
+        int queueLimit
+    ) => RateLimitPartition.GetConcurrencyLimiter(partitionKey, _ => new ConcurrencyLimiterOptions
+        {
+            PermitLimit = permitLimit,
+            QueueLimit = queueLimit,
+            QueueProcessingOrder = QueueProcessingOrder.OldestFirst,
+        });
 }

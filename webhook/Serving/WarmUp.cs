@@ -1,32 +1,36 @@
 namespace GitOpsKafka.Webhook.Serving;
 
 /// <summary>
-/// Has the rules compiled before the first review comes: that one would wait for it for hundreds of milliseconds, and somebody with it. Thread-safe.
+/// Triggers JIT compilation of the rules before the first review, which would otherwise delay a user's request by
+/// hundreds of milliseconds. Thread-safe.
 /// </summary>
-/// <param name="rehearse">Runs what is to be compiled. Called once.</param>
-internal sealed class WarmUp(Action rehearse, ILogger<WarmUp> logger) : BackgroundService
+/// <param name="runReviews">Runs the code to compile. It is called once.</param>
+internal sealed class WarmUp(Action runReviews, ILogger<WarmUp> logger) : BackgroundService
 {
-    private volatile bool _isOver;
-
-    /// <summary>Null once it is over, however it went: a slow answer is better than none.</summary>
-    public string? WhyNotReady => _isOver ? null : "the rules are not compiled yet";
+    private volatile bool _isComplete;
 
     /// <summary>
-    /// Holds up neither the start of the process nor other services, though it awaits nothing.
-    /// Source: https://learn.microsoft.com/dotnet/core/compatibility/extensions/10.0/backgroundservice-executeasync-task.
+    /// Null after the warm-up has ended, even if it failed, because a slow response is better than none.
+    /// </summary>
+    public string? NotReadyReason => _isComplete ? null : "the rules are not compiled yet";
+
+    /// <summary>
+    /// Runs the warm-up. Although this method is synchronous, it blocks neither the startup of the process nor other
+    /// services. Source:
+    /// https://learn.microsoft.com/dotnet/core/compatibility/extensions/10.0/backgroundservice-executeasync-task.
     /// </summary>
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
         try
         {
-            rehearse();
+            runReviews();
         }
-        catch (Exception failure)
+        catch (Exception exception)
         {
-            logger.WarmUpFailed(failure);
+            logger.WarmUpFailed(exception);
         }
 
-        _isOver = true;
+        _isComplete = true;
         return Task.CompletedTask;
     }
 }

@@ -1,22 +1,30 @@
-using GitOpsKafka.Cluster.Hosting;
+using GitOpsKafka.Adapters.Hosting;
 using Microsoft.Extensions.Configuration.Memory;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Webhook.Serving;
 
-/// <summary>Builds the process.</summary>
+/// <summary>Builds the host of the webhook process.</summary>
 internal static class WebhookHost
 {
-    /// <param name="configure">For tests: what to set before the application is built.</param>
+    /// <param name="configure">Lets tests customize the builder before the application is built.</param>
     public static WebApplication Create(string[] args, Action<WebApplicationBuilder>? configure = null)
     {
         var builder = WebApplication.CreateSlimBuilder();
-        // First of all sources, so that each later one can say otherwise: a line for each request of the framework's would drown ours.
-        builder.Configuration.Sources.Insert(0, new MemoryConfigurationSource { InitialData = [new("Logging:LogLevel:Microsoft.AspNetCore", nameof(LogLevel.Warning))] });
+        // The framework's per-request log lines would bury the webhook's own. This source comes first, so that any
+        // other source can override it.
+        builder.Configuration.Sources.Insert(
+            0,
+            new MemoryConfigurationSource
+            {
+                InitialData = [new("Logging:LogLevel:Microsoft.AspNetCore", nameof(LogLevel.Warning))],
+            }
+        );
         builder.Configuration.AddProcessSettings(args, WebhookSwitches.Table);
-        // Probes come every few seconds, and a review has a line of its own.
+        // Probes arrive every few seconds, and each review already has its own log line.
         builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
-        // It tells nothing but begin and end of requests. While it may tell anything, each request gets an activity and a scope.
+        // This category logs only the start and end of requests. While it is enabled at any level, each request gets an
+        // activity and a logging scope.
         builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
         builder.AddWebhook();
         configure?.Invoke(builder);

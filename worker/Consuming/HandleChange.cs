@@ -1,6 +1,8 @@
-using GitOpsKafka.Cluster.Bus;
+using GitOpsKafka.Adapters.Bus;
 
 namespace GitOpsKafka.Worker.Consuming;
 
-/// <summary>A requested change, or news of a blocked one, on its way from the bus to its handler.</summary>
+/// <summary>
+/// The mediator message that carries a requested, blocked or unblocked change from the event topic to its handler.
+/// </summary>
 public sealed record HandleChange(ChangeDelivery Delivery);

@@ -15,7 +15,7 @@ namespace GitOpsKafka.Platform.Planning.Diffing;
 public static class AdmissionMutations
 {
     /// <summary>Annotation with one line per mutated field: a hash of both values, a space, and the path.</summary>
-    public const string Annotation = Marks.Prefix + "admission-mutations";
+    public const string Annotation = MetadataKeys.Prefix + "admission-mutations";
 
     private const int HashLength = 16;
 
@@ -24,7 +24,8 @@ public static class AdmissionMutations
     /// <param name="response">The object that the API server returned for it.</param>
     public static KubeObject? Record(KubeObject applied, KubeObject response)
     {
-        var lines = ObjectDiff.Between(applied, response, Marks.FieldManager, Marks.Provenance)
+        var lines = ObjectDiff
+            .Between(applied, response, MetadataKeys.FieldManager, MetadataKeys.Provenance)
             .Where(delta => FieldPattern.TryParse(delta.Path) is not { } path || !ProtectedFields.Contain(path))
             .Select(Line);
         var record = string.Join('\n', lines);

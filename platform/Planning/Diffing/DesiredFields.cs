@@ -5,146 +5,175 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
-/// <summary>Compares what is desired, leaf by leaf, with what is live. What only the live object has is not looked at. Immutable.</summary>
+/// <summary>
+/// Compares each desired leaf with the live object. Fields that only the live object has are ignored. Immutable.
+/// </summary>
 internal readonly struct DesiredFields(ResourceType type, ImmutableArray<string> ignoredKeys)
 {
-    // Atomic for the API server, but live claims carry defaults (volumeMode, status): told apart by name they compare like any entry.
-    private static readonly ImmutableArray<MergeKey> ClaimKeys = [new MergeKey("name", "metadata")];
+    // The API server treats this list as atomic, but the live templates contain defaults (volumeMode, status). Matching
+    // them by name lets them be compared like the entries of a keyed list.
+    private static readonly ImmutableArray<MergeKey> VolumeClaimTemplateKeys = [new MergeKey("name", "metadata")];
 
     private readonly bool _isOwnKind = type.Group == ResourceKinds.Group;
 
-    public void CompareObject(JsonElement desired, JsonElement live, Place place, ref Differences found)
+    public void CompareObject(JsonElement desired, JsonElement live, FieldContext context, ref DeltaCollector deltas)
     {
         foreach (var field in desired.EnumerateObject())
         {
-            var name = Fields.Name(field);
-            if (place.IsIdentity(name) || (place == Place.Marks && ignoredKeys.IsIgnored(field)))
+            var name = JsonFields.Name(field);
+            if (
+                context.IsIdentity(name)
+                || (context == FieldContext.LabelsOrAnnotations && ignoredKeys.IsIgnored(field))
+            )
                 continue;
-            var before = found.Count;
-            CompareField(name, field.Value, Fields.Find(live, name), place, ref found);
-            if (found.Count > before)
-                found.Prefix(before, PathText.Field(place, name));
+            var countBefore = deltas.Count;
+            CompareField(name, field.Value, JsonFields.Find(live, name), context, ref deltas);
+            if (deltas.Count > countBefore)
+                deltas.Prefix(countBefore, PathText.Field(context, name));
         }
     }
 
-    private void CompareField(ReadOnlySpan<byte> name, JsonElement desired, JsonElement live, Place place, ref Differences found)
+    private void CompareField(
+        ReadOnlySpan<byte> name,
+        JsonElement desired,
+        JsonElement live,
+        FieldContext context,
+        ref DeltaCollector deltas
+    )
     {
         if (ExactFields.Contain(type, name))
-            CompareExactly(desired, live, ref found);
+            CompareExactly(desired, live, ref deltas);
         else if (desired.ValueKind == JsonValueKind.Array)
-            CompareList(name, desired, live, place.Into(name, _isOwnKind), ref found);
+            CompareList(name, desired, live, context.Enter(name, _isOwnKind), ref deltas);
         else
-            CompareValue(desired, live, place.Into(name, _isOwnKind), ref found);
+            CompareValue(desired, live, context.Enter(name, _isOwnKind), ref deltas);
     }
 
-    private static void CompareExactly(JsonElement desired, JsonElement live, ref Differences found)
+    private static void CompareExactly(JsonElement desired, JsonElement live, ref DeltaCollector deltas)
     {
         if (live.IsMissing() || !JsonElement.DeepEquals(desired, live))
-            found.Add(live, desired);
+            deltas.Add(live, desired);
     }
 
-    private void CompareValue(JsonElement desired, JsonElement live, Place place, ref Differences found)
+    private void CompareValue(JsonElement desired, JsonElement live, FieldContext context, ref DeltaCollector deltas)
     {
         if (desired.ValueKind == JsonValueKind.Null)
             return;
         if (desired.ValueKind == JsonValueKind.Object && (live.ValueKind == JsonValueKind.Object || live.IsMissing()))
-            CompareObject(desired, live, place, ref found);
+            CompareObject(desired, live, context, ref deltas);
         else if (desired.ValueKind == JsonValueKind.Array)
-            CompareAtomic(desired, live, place, ref found);
+            CompareAtomic(desired, live, context, ref deltas);
         else if (live.IsMissing() || !JsonElement.DeepEquals(desired, live))
-            CompareMeaning(desired, live, place, ref found);
+            CompareSemantically(desired, live, context, ref deltas);
     }
 
-    private static void CompareMeaning(JsonElement desired, JsonElement live, Place place, ref Differences found)
+    private static void CompareSemantically(
+        JsonElement desired,
+        JsonElement live,
+        FieldContext context,
+        ref DeltaCollector deltas
+    )
     {
-        if (!Leaves.MeanTheSame(desired, live, place))
-            found.Add(live, desired);
+        if (!LeafValues.AreEquivalent(desired, live, context))
+            deltas.Add(live, desired);
     }
 
-    private void CompareList(ReadOnlySpan<byte> name, JsonElement desired, JsonElement live, Place place, ref Differences found)
+    private void CompareList(
+        ReadOnlySpan<byte> name,
+        JsonElement desired,
+        JsonElement live,
+        FieldContext context,
+        ref DeltaCollector deltas
+    )
     {
         if (name.SequenceEqual("volumeClaimTemplates"u8))
         {
-            CompareEntries(desired, live, ClaimKeys, place, ref found);
-            AddSurplus(desired, live, ref found);
+            CompareEntries(desired, live, VolumeClaimTemplateKeys, context, ref deltas);
+            AddExtraEntries(desired, live, ref deltas);
         }
         else if (MergeKeys.Of(type, name) is { IsEmpty: false } keys)
         {
-            CompareEntries(desired, live, keys, place, ref found);
+            CompareEntries(desired, live, keys, context, ref deltas);
         }
         else if (name.SequenceEqual("finalizers"u8))
         {
-            CompareSet(desired, live, ref found);
+            CompareSet(desired, live, ref deltas);
         }
         else
         {
-            CompareAtomic(desired, live, place, ref found);
+            CompareAtomic(desired, live, context, ref deltas);
         }
     }
 
-    private void CompareEntries(JsonElement desired, JsonElement live, ImmutableArray<MergeKey> keys, Place place, ref Differences found)
+    private void CompareEntries(
+        JsonElement desired,
+        JsonElement live,
+        ImmutableArray<MergeKey> keys,
+        FieldContext context,
+        ref DeltaCollector deltas
+    )
     {
         foreach (var entry in desired.EnumerateArray())
         {
-            var before = found.Count;
-            var counterpart = Fields.FindEntry(live, entry, keys);
-            if (counterpart.IsMissing())
-                found.Add(default, entry);
+            var countBefore = deltas.Count;
+            var liveEntry = JsonFields.FindEntry(live, entry, keys);
+            if (liveEntry.IsMissing())
+                deltas.Add(default, entry);
             else
-                CompareValue(entry, counterpart, place, ref found);
-            if (found.Count > before)
-                found.Prefix(before, PathText.Entry(entry, keys));
+                CompareValue(entry, liveEntry, context, ref deltas);
+            if (deltas.Count > countBefore)
+                deltas.Prefix(countBefore, PathText.Entry(entry, keys));
         }
     }
 
-    private static void AddSurplus(JsonElement desired, JsonElement live, ref Differences found)
+    private static void AddExtraEntries(JsonElement desired, JsonElement live, ref DeltaCollector deltas)
     {
         if (live.ValueKind != JsonValueKind.Array)
             return;
         foreach (var entry in live.EnumerateArray())
         {
-            if (!Fields.FindEntry(desired, entry, ClaimKeys).IsMissing())
+            if (!JsonFields.FindEntry(desired, entry, VolumeClaimTemplateKeys).IsMissing())
                 continue;
-            found.Add(entry, default);
-            found.Prefix(found.Count - 1, PathText.Entry(entry, ClaimKeys));
+            deltas.Add(entry, default);
+            deltas.Prefix(deltas.Count - 1, PathText.Entry(entry, VolumeClaimTemplateKeys));
         }
     }
 
-    private static void CompareSet(JsonElement desired, JsonElement live, ref Differences found)
+    private static void CompareSet(JsonElement desired, JsonElement live, ref DeltaCollector deltas)
     {
         foreach (var entry in desired.EnumerateArray())
         {
-            if (Fields.Contains(live, entry))
+            if (JsonFields.Contains(live, entry))
                 continue;
-            found.Add(default, entry);
-            found.Prefix(found.Count - 1, PathText.Member(entry));
+            deltas.Add(default, entry);
+            deltas.Prefix(deltas.Count - 1, PathText.Member(entry));
         }
     }
 
     /// <summary>
-    /// Entries stand by position. Fields that only live entries have are passed over here too: the API server fills in defaults
-    /// inside atomic lists as well, and would otherwise seem to drift for ever.
+    /// Compares the entries by position. Fields that only the live entries have are ignored here too, because the API
+    /// server also sets defaults inside atomic lists, which would otherwise look like permanent drift.
     /// </summary>
-    private void CompareAtomic(JsonElement desired, JsonElement live, Place place, ref Differences found)
+    private void CompareAtomic(JsonElement desired, JsonElement live, FieldContext context, ref DeltaCollector deltas)
     {
         if (desired.GetArrayLength() == 0 && live.IsEmpty())
             return;
-        if (!AreAllSame(desired, live, place))
-            found.Add(live, desired);
+        if (!AreEntriesEqual(desired, live, context))
+            deltas.Add(live, desired);
     }
 
-    private bool AreAllSame(JsonElement desired, JsonElement live, Place place)
+    private bool AreEntriesEqual(JsonElement desired, JsonElement live, FieldContext context)
     {
         if (live.ValueKind != JsonValueKind.Array || desired.GetArrayLength() != live.GetArrayLength())
             return false;
-        var within = default(Differences);
-        var counterparts = live.EnumerateArray();
+        var nested = default(DeltaCollector);
+        var liveEntries = live.EnumerateArray();
         foreach (var entry in desired.EnumerateArray())
         {
-            counterparts.MoveNext();
-            CompareValue(entry, counterparts.Current, place, ref within);
+            liveEntries.MoveNext();
+            CompareValue(entry, liveEntries.Current, context, ref nested);
         }
 
-        return within.Count == 0;
+        return nested.Count == 0;
     }
 }

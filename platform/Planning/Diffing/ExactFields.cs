@@ -4,8 +4,9 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
 /// <summary>
-/// Fields that are atomic for the API server and that have every default already, or none: what only the live one has was added by someone. In
-/// other atomic fields an addition and a default of the server look the same.
+/// Identifies the atomic fields that are compared exactly. They have no server defaults or already contain all of them,
+/// so anything that only the live value has was added by another writer. In other atomic fields, an addition is
+/// indistinguishable from a server default.
 /// </summary>
 internal static class ExactFields
 {

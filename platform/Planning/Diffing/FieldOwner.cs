@@ -1,8 +1,8 @@
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
-/// <summary>Who wrote a field. Immutable.</summary>
-/// <param name="Manager">Name of the field manager: <c>kubectl-edit</c>.</param>
-/// <param name="Operation"><c>Apply</c> (server-side apply) or <c>Update</c> (any other write).</param>
+/// <summary>The field manager that wrote a field. Immutable.</summary>
+/// <param name="Manager">The name of the field manager, such as <c>kubectl-edit</c>.</param>
+/// <param name="Operation"><c>Apply</c> for server-side apply, or <c>Update</c> for any other write.</param>
 public sealed record FieldOwner(string Manager, string Operation)
 {
     public override string ToString() => $"{Manager} ({Operation})";

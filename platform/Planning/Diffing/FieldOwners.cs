@@ -5,27 +5,47 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
-/// <summary>Says who owns fields of a live object, from its <c>metadata.managedFields</c>: the answer to "who changed this". Thread-safe.</summary>
+/// <summary>
+/// Reads from <c>metadata.managedFields</c> which field managers own the fields of a live object, in order to identify
+/// who changed them. Thread-safe.
+/// </summary>
 public static class FieldOwners
 {
     /// <summary>
-    /// The field managers, other than <see cref="Marks.OwnManagers"/>, that own any of the fields. Distinct, sorted by manager and operation.
-    /// Empty when nobody can be named, as for a field that somebody removed.
+    /// Returns the field managers, other than <see cref="MetadataKeys.AutomatedManagers"/>, that own any of the fields.
+    /// The result is distinct, and sorted by manager and operation. It is empty if no owner can be identified, as for a
+    /// field that was removed.
     /// </summary>
-    public static ImmutableArray<FieldOwner> Of(KubeObject live, IEnumerable<FieldDelta> deltas) => Of(live, deltas, since: "");
+    public static ImmutableArray<FieldOwner> Of(KubeObject live, IEnumerable<FieldDelta> deltas) =>
+        Of(live, deltas, since: "");
 
-    /// <summary>As <see cref="Of(KubeObject, IEnumerable{FieldDelta})"/>, but only those who wrote after we did, or in the same second.</summary>
-    public static ImmutableArray<FieldOwner> SinceOurs(KubeObject live, IEnumerable<FieldDelta> deltas) =>
-        Of(live, deltas, ManagedFields.Of(live).Where(entry => ManagedFields.IsBy(entry, Marks.FieldManager)).Select(entry => Text(entry, "time"u8)).Max(StringComparer.Ordinal) ?? "");
+    /// <summary>
+    /// Like <see cref="Of(KubeObject, IEnumerable{FieldDelta})"/>, but returns only the field managers that wrote after
+    /// GitOpsKafka did, or in the same second.
+    /// </summary>
+    public static ImmutableArray<FieldOwner> SinceLastApply(KubeObject live, IEnumerable<FieldDelta> deltas) =>
+        Of(
+            live,
+            deltas,
+            ManagedFields
+                .Of(live)
+                .Where(entry => ManagedFields.HasManager(entry, MetadataKeys.FieldManager))
+                .Select(entry => Text(entry, "time"u8))
+                .Max(StringComparer.Ordinal)
+                ?? ""
+        );
 
-    /// <param name="since">As the API server writes times: they are in order as text.</param>
+    /// <param name="since">A timestamp in the format of the API server, which sorts chronologically as text.</param>
     private static ImmutableArray<FieldOwner> Of(KubeObject live, IEnumerable<FieldDelta> deltas, string since)
     {
         var paths = deltas.Select(delta => delta.Path).ToList();
         return
         [
-            .. ManagedFields.Of(live)
-                .Where(entry => !Marks.OwnManagers.Any(manager => ManagedFields.IsBy(entry, manager)))
+            .. ManagedFields
+                .Of(live)
+                .Where(entry =>
+                    !MetadataKeys.AutomatedManagers.Any(manager => ManagedFields.HasManager(entry, manager))
+                )
                 .Where(entry => string.CompareOrdinal(Text(entry, "time"u8), since) >= 0)
                 .Where(entry => paths.Exists(path => OwnedPaths.Overlap(entry, live.Key.Type, path)))
                 .Select(entry => new FieldOwner(Text(entry, "manager"u8), Text(entry, "operation"u8)))
@@ -35,18 +55,41 @@ public static class FieldOwners
         ];
     }
 
-    /// <summary>When an owner of the field wrote last, as the API server writes times; empty when nobody can be named.</summary>
-    internal static string LastWrite(KubeObject live, string path) =>
-        ManagedFields.Of(live).Where(entry => OwnedPaths.Overlap(entry, live.Key.Type, path)).Select(entry => Text(entry, "time"u8)).Max(StringComparer.Ordinal) ?? "";
+    /// <summary>
+    /// Returns the time of the last write by an owner of the field, in the format of the API server. Empty if the field
+    /// has no owner.
+    /// </summary>
+    internal static string LastWriteTime(KubeObject live, string path) =>
+        ManagedFields
+            .Of(live)
+            .Where(entry => OwnedPaths.Overlap(entry, live.Key.Type, path))
+            .Select(entry => Text(entry, "time"u8))
+            .Max(StringComparer.Ordinal)
+        ?? "";
 
-    /// <summary>Whether the field would stay when the field manager gives it up, because another one owns it too.</summary>
+    /// <summary>
+    /// Returns whether another field manager also owns the field, so that it would remain if the given manager released
+    /// it.
+    /// </summary>
     internal static bool IsSharedBy(KubeObject live, string path, string fieldManager) =>
-        ManagedFields.Of(live).Any(entry => !ManagedFields.IsAppliedBy(entry, fieldManager) && OwnedPaths.Overlap(entry, live.Key.Type, path));
+        ManagedFields
+            .Of(live)
+            .Any(entry =>
+                !ManagedFields.IsAppliedBy(entry, fieldManager) && OwnedPaths.Overlap(entry, live.Key.Type, path)
+            );
 
-    /// <summary>Whether we applied the field as it is now: who changes a value becomes its owner.</summary>
-    internal static bool IsOurs(KubeObject live, string path) =>
-        ManagedFields.Of(live).Any(entry => ManagedFields.IsAppliedBy(entry, Marks.FieldManager) && OwnedPaths.Overlap(entry, live.Key.Type, path));
+    /// <summary>
+    /// Returns whether GitOpsKafka applied the current value of the field. A field manager that changes a value becomes
+    /// its owner.
+    /// </summary>
+    internal static bool IsAppliedByUs(KubeObject live, string path) =>
+        ManagedFields
+            .Of(live)
+            .Any(entry =>
+                ManagedFields.IsAppliedBy(entry, MetadataKeys.FieldManager)
+                && OwnedPaths.Overlap(entry, live.Key.Type, path)
+            );
 
     private static string Text(JsonElement entry, ReadOnlySpan<byte> name) =>
-        Fields.Find(entry, name) is { ValueKind: JsonValueKind.String } value ? value.GetString()! : "";
+        JsonFields.Find(entry, name) is { ValueKind: JsonValueKind.String } value ? value.GetString()! : "";
 }

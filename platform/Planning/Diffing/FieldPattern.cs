@@ -40,8 +40,12 @@ internal sealed partial class FieldPattern
 
     private void CopyFields(ResourceType type, JsonObject? source, JsonObject target, int depth)
     {
-        var names = target.Concat(source ?? []).Select(field => field.Key)
-            .Where(name => Matches(Steps[depth], name)).Distinct(StringComparer.Ordinal).ToList();
+        var names = target
+            .Concat(source ?? [])
+            .Select(field => field.Key)
+            .Where(name => Matches(Steps[depth], name))
+            .Distinct(StringComparer.Ordinal)
+            .ToList();
         foreach (var name in names)
         {
             var value = source?[name];
@@ -74,7 +78,12 @@ internal sealed partial class FieldPattern
     }
 
     private void CopyEntries(
-        ResourceType type, JsonArray source, JsonArray target, ImmutableArray<MergeKey> keys, int depth)
+        ResourceType type,
+        JsonArray source,
+        JsonArray target,
+        ImmutableArray<MergeKey> keys,
+        int depth
+    )
     {
         bool IsSelected(JsonNode? entry) => entry is JsonObject && Matches(Steps[depth], Selector(entry, keys));
 
@@ -104,6 +113,7 @@ internal sealed partial class FieldPattern
 
     [GeneratedRegex(
         @"^(?<step>[A-Za-z0-9_-]+)(\.(?<step>[A-Za-z0-9_-]+)|\[(?<step>[^\[\]*\s""']+\*?|\*)\])*\z",
-        RegexOptions.ExplicitCapture)]
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Syntax();
 }

@@ -15,8 +15,8 @@ internal static class IgnoredFields
         if (detection is null)
             return rendered;
         // A live resource can predate the validation rule, so paths that the rule denies are skipped here too.
-        var patterns = detection.Ignore
-            .Where(rule => AppliesTo(rule.Target, rendered.Key))
+        var patterns = detection
+            .Ignore.Where(rule => AppliesTo(rule.Target, rendered.Key))
             .SelectMany(rule => rule.Paths)
             .Select(FieldPattern.TryParse)
             .OfType<FieldPattern>()
@@ -40,13 +40,15 @@ internal static class IgnoredFields
     /// Returns whether an ignore rule may name the path. ConfigMap data and claim templates are excluded, because a
     /// configuration change or a volume expansion would be reported as applied without taking effect.
     /// </summary>
-    public static bool CanIgnore(FieldPattern pattern) => !ProtectedFields.Contain(pattern) && pattern.Steps switch
-    {
-        ["metadata", "labels" or "annotations", ..] => true,
-        ["spec", var field, ..] => field != "volumeClaimTemplates" && !field.EndsWith('*'),
-        ["automountServiceAccountToken"] => true,
-        _ => false,
-    };
+    public static bool CanIgnore(FieldPattern pattern) =>
+        !ProtectedFields.Contain(pattern)
+        && pattern.Steps switch
+        {
+            ["metadata", "labels" or "annotations", ..] => true,
+            ["spec", var field, ..] => field != "volumeClaimTemplates" && !field.EndsWith('*'),
+            ["automountServiceAccountToken"] => true,
+            _ => false,
+        };
 
     private static bool AppliesTo(DriftIgnoreTarget? target, ObjectKey key) =>
         (target?.Kind is null || target.Kind == key.Type.Kind) && (target?.Name is null || target.Name == key.Name);

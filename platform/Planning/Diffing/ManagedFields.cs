@@ -8,29 +8,38 @@ namespace GitOpsKafka.Platform.Planning.Diffing;
 internal static class ManagedFields
 {
     public static JsonElement.ArrayEnumerator Of(KubeObject live) =>
-        Fields.Find(Fields.Find(live.Json, "metadata"u8), "managedFields"u8) is { ValueKind: JsonValueKind.Array } entries ? entries.EnumerateArray() : default;
+        JsonFields.Find(JsonFields.Find(live.Json, "metadata"u8), "managedFields"u8)
+            is { ValueKind: JsonValueKind.Array } entries
+            ? entries.EnumerateArray()
+            : default;
 
-    public static JsonElement Owned(JsonElement entry) => Fields.Find(entry, "fieldsV1"u8);
+    public static JsonElement OwnedFields(JsonElement entry) => JsonFields.Find(entry, "fieldsV1"u8);
 
     public static bool IsAppliedBy(JsonElement entry, string fieldManager) =>
-        IsBy(entry, fieldManager) && Fields.Find(entry, "subresource"u8).IsMissing() && Fields.Find(entry, "operation"u8) is { ValueKind: JsonValueKind.String } operation && operation.ValueEquals("Apply"u8);
+        HasManager(entry, fieldManager)
+        && JsonFields.Find(entry, "subresource"u8).IsMissing()
+        && JsonFields.Find(entry, "operation"u8) is { ValueKind: JsonValueKind.String } operation
+        && operation.ValueEquals("Apply"u8);
 
-    public static bool IsBy(JsonElement entry, string fieldManager) =>
-        Fields.Find(entry, "manager"u8) is { ValueKind: JsonValueKind.String } manager && manager.ValueEquals(fieldManager);
+    public static bool HasManager(JsonElement entry, string fieldManager) =>
+        JsonFields.Find(entry, "manager"u8) is { ValueKind: JsonValueKind.String } manager
+        && manager.ValueEquals(fieldManager);
 
-    /// <summary>Owned as a whole: a scalar, an atomic list or an empty object.</summary>
-    public static bool IsLeaf(JsonElement owned) => owned.ValueKind != JsonValueKind.Object || owned.GetPropertyCount() == (IsItself(owned) ? 1 : 0);
+    /// <summary>Returns whether the value is owned as a whole: a scalar, an atomic list or an empty object.</summary>
+    public static bool IsLeaf(JsonElement owned) =>
+        owned.ValueKind != JsonValueKind.Object || owned.GetPropertyCount() == (OwnsNodeItself(owned) ? 1 : 0);
 
-    /// <summary>Whether not only fields of it are owned, but that it exists.</summary>
-    public static bool IsItself(JsonElement owned) => owned.ValueKind == JsonValueKind.Object && owned.TryGetProperty("."u8, out _);
+    /// <summary>Returns whether the manager owns the existence of the node, and not only fields inside it.</summary>
+    public static bool OwnsNodeItself(JsonElement owned) =>
+        owned.ValueKind == JsonValueKind.Object && owned.TryGetProperty("."u8, out _);
 
-    /// <summary>From <c>k:{"name":"kafka"}</c>.</summary>
-    public static (JsonElement Key, ImmutableArray<MergeKey> Keys) Key(string name)
+    /// <summary>Parses a list key such as <c>k:{"name":"kafka"}</c>.</summary>
+    public static (JsonElement ParseKey, ImmutableArray<MergeKey> Keys) ParseKey(string name)
     {
         var key = JsonElement.Parse(name.AsSpan(2));
         return (key, [.. key.EnumerateObject().Select(property => new MergeKey(property.Name))]);
     }
 
-    /// <summary>From <c>v:"kubernetes.io/pvc-protection"</c>.</summary>
-    public static JsonElement Value(string name) => JsonElement.Parse(name.AsSpan(2));
+    /// <summary>Parses a set member such as <c>v:"kubernetes.io/pvc-protection"</c>.</summary>
+    public static JsonElement ParseValue(string name) => JsonElement.Parse(name.AsSpan(2));
 }

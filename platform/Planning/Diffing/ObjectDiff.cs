@@ -5,39 +5,63 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
 /// <summary>
-/// What server-side apply of the desired object would change in the live one, found without asking the API server. Thread-safe.
-/// Follows Kubernetes' own rules: quantities are equal by amount; entries of keyed lists (<see cref="MergeKeys"/>) are found by key, other
-/// lists are replaced as a whole; an empty object or list is as good as none; a desired null says nothing; defaults that the
-/// server filled in and fields of others are left alone; a field that we applied and no longer give is removed, unless another manager
-/// owns it as well. Nothing is allocated while nothing differs, except for entries of keyed lists that we own.
+/// Computes what a server-side apply of the desired object would change in the live object, without calling the API
+/// server. Thread-safe.
 /// </summary>
+/// <remarks>
+/// The comparison follows the rules of Kubernetes. Quantities are compared by amount. Entries of keyed lists
+/// (<see cref="MergeKeys"/>) are matched by key, and other lists are replaced as a whole. An empty object or list
+/// equals an absent one, and a desired null is ignored. Server defaults and the fields of other managers are left
+/// unchanged. A field that was applied earlier and is no longer desired is removed, unless another manager also owns
+/// it. Nothing is allocated while nothing differs, except for owned entries of keyed lists.
+/// </remarks>
 public static class ObjectDiff
 {
-    /// <summary>Sorted by path (ordinal). Empty when nothing would change.</summary>
-    /// <param name="live">Null when there is no such object: then every desired leaf is a difference.</param>
-    /// <param name="fieldManager">In whose name the desired object is applied.</param>
-    /// <param name="ignoredKeys">Labels and annotations of the object itself that are not compared; <see cref="Marks.Provenance"/> as a rule.</param>
-    public static ImmutableArray<FieldDelta> Between(KubeObject desired, KubeObject? live, string fieldManager, ImmutableArray<string> ignoredKeys)
+    /// <summary>Returns the deltas, sorted by path (ordinal). Empty if nothing would change.</summary>
+    /// <param name="live">Null if the object does not exist. Every desired leaf is then a delta.</param>
+    /// <param name="fieldManager">The field manager that applies the desired object.</param>
+    /// <param name="ignoredKeys">
+    /// The labels and annotations of the object itself that are not compared, usually
+    /// <see cref="MetadataKeys.Provenance"/>.
+    /// </param>
+    public static ImmutableArray<FieldDelta> Between(
+        KubeObject desired,
+        KubeObject? live,
+        string fieldManager,
+        ImmutableArray<string> ignoredKeys
+    )
     {
-        var found = default(Differences);
-        new DesiredFields(desired.Key.Type, ignoredKeys).CompareObject(desired.Json, live?.Json ?? default, Place.Root, ref found);
+        var deltas = default(DeltaCollector);
+        new DesiredFields(desired.Key.Type, ignoredKeys).CompareObject(
+            desired.Json,
+            live?.Json ?? default,
+            FieldContext.Root,
+            ref deltas
+        );
         if (live is not null)
-            AddReleased(desired, live, fieldManager, ignoredKeys, ref found);
-        return found.ByPath();
+            AddReleased(desired, live, fieldManager, ignoredKeys, ref deltas);
+        return deltas.SortedByPath();
     }
 
     /// <inheritdoc cref="Between(KubeObject, KubeObject?, string, ImmutableArray{string})"/>
-    public static ImmutableArray<FieldDelta> Between(KubeObject desired, KubeObject? live, string fieldManager) => Between(desired, live, fieldManager, []);
+    public static ImmutableArray<FieldDelta> Between(KubeObject desired, KubeObject? live, string fieldManager) =>
+        Between(desired, live, fieldManager, []);
 
-    private static void AddReleased(KubeObject desired, KubeObject live, string fieldManager, ImmutableArray<string> ignoredKeys, ref Differences found)
+    private static void AddReleased(
+        KubeObject desired,
+        KubeObject live,
+        string fieldManager,
+        ImmutableArray<string> ignoredKeys,
+        ref DeltaCollector deltas
+    )
     {
-        var before = found.Count;
-        new ReleasedFields(live, ignoredKeys).Collect(desired, fieldManager, ref found);
-        if (found.Count > before)
-            DropShared(live, fieldManager, before, ref found);
+        var countBefore = deltas.Count;
+        new ReleasedFields(live, ignoredKeys).Collect(desired, fieldManager, ref deltas);
+        if (deltas.Count > countBefore)
+            RemoveShared(live, fieldManager, countBefore, ref deltas);
     }
 
-    // On its own: a closure in the method above would be allocated on every call.
-    private static void DropShared(KubeObject live, string fieldManager, int from, ref Differences found) =>
-        found.Drop(from, path => FieldOwners.IsSharedBy(live, path, fieldManager));
+    // This is a separate method because a closure in the caller would be allocated on every call.
+    private static void RemoveShared(KubeObject live, string fieldManager, int startIndex, ref DeltaCollector deltas) =>
+        deltas.RemoveWhere(startIndex, path => FieldOwners.IsSharedBy(live, path, fieldManager));
 }

@@ -5,24 +5,30 @@ using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
-/// <summary>Writes the steps of paths: <c>.replicas</c>, <c>[log.dirs]</c> for the key of a map, <c>[name=kafka]</c> for an entry of a list. Thread-safe.</summary>
+/// <summary>
+/// Formats the steps of a path: <c>.replicas</c> for a field, <c>[log.dirs]</c> for a map key and <c>[name=kafka]</c>
+/// for a list entry. Thread-safe.
+/// </summary>
 internal static class PathText
 {
-    public static string Field(Place place, ReadOnlySpan<byte> name)
+    public static string Field(FieldContext context, ReadOnlySpan<byte> name)
     {
         var text = Encoding.UTF8.GetString(name);
-        return place.IsMap() || !text.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_') ? $"[{text}]" : "." + text;
+        return context.IsMap() || !text.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_')
+            ? $"[{text}]"
+            : "." + text;
     }
 
     public static string Entry(JsonElement entry, ImmutableArray<MergeKey> keys) =>
-        $"[{string.Join(',', keys.Select(key => $"{key.Name}={(key.In(entry) is { ValueKind: not JsonValueKind.Undefined } value ? value.ToString() : key.Default)}"))}]";
+        $"[{string.Join(',', keys.Select(key => $"{key.Name}={(key.ValueIn(entry) is { ValueKind: not JsonValueKind.Undefined } value ? value.ToString() : key.Default)}"))}]";
 
-    /// <summary>Entry of a set, named by its value.</summary>
+    /// <summary>Formats a member of a set, which is identified by its value.</summary>
     public static string Member(JsonElement value) => $"[{value}]";
 
-    public static string Whole(string steps) => steps.TrimStart('.');
+    public static string Complete(string steps) => steps.TrimStart('.');
 
-    /// <summary>Whether the one is the other, or lies in it.</summary>
+    /// <summary>Returns whether the path equals the outer path or is inside it.</summary>
     public static bool IsWithin(string path, string outer) =>
-        path.StartsWith(outer, StringComparison.Ordinal) && (path.Length == outer.Length || path[outer.Length] is '.' or '[');
+        path.StartsWith(outer, StringComparison.Ordinal)
+        && (path.Length == outer.Length || path[outer.Length] is '.' or '[');
 }

@@ -11,14 +11,14 @@ internal static class ProtectedFields
 {
     public static ImmutableArray<FieldPattern> All { get; } =
     [
-        FieldPattern.Parse($"metadata.labels[{Marks.Prefix}*]"),
-        FieldPattern.Parse($"metadata.annotations[{Marks.Prefix}*]"),
+        FieldPattern.Parse($"metadata.labels[{MetadataKeys.Prefix}*]"),
+        FieldPattern.Parse($"metadata.annotations[{MetadataKeys.Prefix}*]"),
         FieldPattern.Parse("spec.replicas"),
         FieldPattern.Parse("spec.selector"),
         FieldPattern.Parse("spec.serviceName"),
         FieldPattern.Parse("spec.updateStrategy"),
-        FieldPattern.Parse($"spec.template.metadata.labels[{Marks.Prefix}*]"),
-        FieldPattern.Parse($"spec.template.metadata.annotations[{Marks.Prefix}*]"),
+        FieldPattern.Parse($"spec.template.metadata.labels[{MetadataKeys.Prefix}*]"),
+        FieldPattern.Parse($"spec.template.metadata.annotations[{MetadataKeys.Prefix}*]"),
     ];
 
     public static bool Contain(FieldPattern path) => All.Any(field => field.Covers(path));

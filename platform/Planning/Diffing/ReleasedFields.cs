@@ -6,77 +6,123 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
 /// <summary>
-/// Finds what our field manager applied before and desired no longer gives: server-side apply would remove it. Immutable.
-/// Source: https://kubernetes.io/docs/reference/using-api/server-side-apply/#field-management; names of owned fields (<c>f:</c> field,
-/// <c>k:</c> entry by key, <c>v:</c> entry by value) as in sigs.k8s.io/structured-merge-diff/v4/fieldpath.
+/// Finds the fields that a field manager applied earlier and that are no longer desired. A server-side apply would
+/// remove them. Immutable. Source: https://kubernetes.io/docs/reference/using-api/server-side-apply/#field-management.
+/// The names of owned fields (<c>f:</c> for a field, <c>k:</c> for an entry by key, <c>v:</c> for an entry by value)
+/// follow sigs.k8s.io/structured-merge-diff/v4/fieldpath.
 /// </summary>
 internal readonly struct ReleasedFields(KubeObject live, ImmutableArray<string> ignoredKeys)
 {
     private readonly bool _isOwnKind = live.Key.Type.Group == ResourceKinds.Group;
 
-    public void Collect(KubeObject desired, string fieldManager, ref Differences found)
+    public void Collect(KubeObject desired, string fieldManager, ref DeltaCollector deltas)
     {
         foreach (var entry in ManagedFields.Of(live))
         {
             if (ManagedFields.IsAppliedBy(entry, fieldManager))
-                Walk(ManagedFields.Owned(entry), desired.Json, live.Json, Place.Root, ref found);
+                Walk(ManagedFields.OwnedFields(entry), desired.Json, live.Json, FieldContext.Root, ref deltas);
         }
     }
 
-    /// <summary>Finds what is owned and live, but not desired.</summary>
-    /// <param name="place">Where all three stand.</param>
-    public void Walk(JsonElement owned, JsonElement desired, JsonElement current, Place place, ref Differences found)
+    /// <summary>Collects the fields that are owned and live, but not desired.</summary>
+    /// <param name="context">The context of all three elements.</param>
+    public void Walk(
+        JsonElement owned,
+        JsonElement desired,
+        JsonElement current,
+        FieldContext context,
+        ref DeltaCollector deltas
+    )
     {
         if (owned.ValueKind != JsonValueKind.Object)
             return;
         foreach (var child in owned.EnumerateObject())
         {
-            var name = Fields.Name(child);
+            var name = JsonFields.Name(child);
             if (name.StartsWith("f:"u8))
-                WalkField(name[2..], child, desired, current, place, ref found);
+                WalkField(name[2..], child, desired, current, context, ref deltas);
             else if (name.StartsWith("k:"u8))
-                WalkEntry(child, desired, current, place, ref found);
+                WalkEntry(child, desired, current, context, ref deltas);
             else if (name.StartsWith("v:"u8))
-                WalkMember(child, desired, current, ref found);
+                WalkMember(child, desired, current, ref deltas);
         }
     }
 
-    private void WalkField(ReadOnlySpan<byte> name, JsonProperty owned, JsonElement desired, JsonElement current, Place place, ref Differences found)
+    private void WalkField(
+        ReadOnlySpan<byte> name,
+        JsonProperty owned,
+        JsonElement desired,
+        JsonElement current,
+        FieldContext context,
+        ref DeltaCollector deltas
+    )
     {
-        if (place == Place.Marks && IsIgnored(name))
+        if (context == FieldContext.LabelsOrAnnotations && IsIgnored(name))
             return;
-        var before = found.Count;
-        Compare(owned.Value, Fields.Find(desired, name), Fields.Find(current, name), ManagedFields.IsLeaf(owned.Value), place.Into(name, _isOwnKind), ref found);
-        if (found.Count > before)
-            found.Prefix(before, PathText.Field(place, name));
+        var countBefore = deltas.Count;
+        Compare(
+            owned.Value,
+            JsonFields.Find(desired, name),
+            JsonFields.Find(current, name),
+            ManagedFields.IsLeaf(owned.Value),
+            context.Enter(name, _isOwnKind),
+            ref deltas
+        );
+        if (deltas.Count > countBefore)
+            deltas.Prefix(countBefore, PathText.Field(context, name));
     }
 
-    private void WalkEntry(JsonProperty owned, JsonElement desired, JsonElement current, Place place, ref Differences found)
+    private void WalkEntry(
+        JsonProperty owned,
+        JsonElement desired,
+        JsonElement current,
+        FieldContext context,
+        ref DeltaCollector deltas
+    )
     {
-        var (key, keys) = ManagedFields.Key(owned.Name);
-        var before = found.Count;
-        Compare(owned.Value, Fields.FindEntry(desired, key, keys), Fields.FindEntry(current, key, keys), ManagedFields.IsItself(owned.Value), place, ref found);
-        if (found.Count > before)
-            found.Prefix(before, PathText.Entry(key, keys));
+        var (key, keys) = ManagedFields.ParseKey(owned.Name);
+        var countBefore = deltas.Count;
+        Compare(
+            owned.Value,
+            JsonFields.FindEntry(desired, key, keys),
+            JsonFields.FindEntry(current, key, keys),
+            ManagedFields.OwnsNodeItself(owned.Value),
+            context,
+            ref deltas
+        );
+        if (deltas.Count > countBefore)
+            deltas.Prefix(countBefore, PathText.Entry(key, keys));
     }
 
-    private void Compare(JsonElement owned, JsonElement desired, JsonElement current, bool isWhole, Place place, ref Differences found)
+    private void Compare(
+        JsonElement owned,
+        JsonElement desired,
+        JsonElement current,
+        bool isWhole,
+        FieldContext context,
+        ref DeltaCollector deltas
+    )
     {
         if (current.IsEmpty())
             return;
         if (isWhole && desired.IsMissing())
-            found.Add(current, default);
+            deltas.Add(current, default);
         else
-            Walk(owned, desired, current, place, ref found);
+            Walk(owned, desired, current, context, ref deltas);
     }
 
-    private static void WalkMember(JsonProperty owned, JsonElement desired, JsonElement current, ref Differences found)
+    private static void WalkMember(
+        JsonProperty owned,
+        JsonElement desired,
+        JsonElement current,
+        ref DeltaCollector deltas
+    )
     {
-        var value = ManagedFields.Value(owned.Name);
-        if (!Fields.Contains(current, value) || Fields.Contains(desired, value))
+        var value = ManagedFields.ParseValue(owned.Name);
+        if (!JsonFields.Contains(current, value) || JsonFields.Contains(desired, value))
             return;
-        found.Add(value, default);
-        found.Prefix(found.Count - 1, PathText.Member(value));
+        deltas.Add(value, default);
+        deltas.Prefix(deltas.Count - 1, PathText.Member(value));
     }
 
     private bool IsIgnored(ReadOnlySpan<byte> name)

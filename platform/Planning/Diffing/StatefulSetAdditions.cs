@@ -6,47 +6,67 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
 /// <summary>
-/// What others put into a StatefulSet and an apply alone would not take away: in its pod template, which every node has from its next restart on, and settings by which
-/// Kubernetes itself restarts nodes. Thread-safe.
+/// Finds what other field managers added to a StatefulSet and an apply alone would not remove. This covers additions to
+/// the pod template, which each node gets at its next restart, and the settings that make Kubernetes itself restart
+/// nodes. Thread-safe.
 /// </summary>
 internal static class StatefulSetAdditions
 {
-    /// <summary>Annotation of <c>kubectl rollout restart</c>: nodes restart for it, in order, and it stays.</summary>
+    /// <summary>
+    /// The annotation of <c>kubectl rollout restart</c>. It triggers an orderly rolling restart, and it is not removed.
+    /// </summary>
     public const string RestartedAt = "kubectl.kubernetes.io/restartedAt";
 
-    private const string Restart = $"spec.template.metadata.annotations[{RestartedAt}]";
+    private const string RestartedAtPath = $"spec.template.metadata.annotations[{RestartedAt}]";
 
-    /// <summary>Sorted by path (ordinal). Empty for other types.</summary>
+    /// <summary>Returns the additions, sorted by path (ordinal). Empty for objects of other types.</summary>
     public static ImmutableArray<FieldDelta> Of(KubeObject desired, KubeObject live)
     {
         if (live.Key.Type != ResourceType.StatefulSets)
             return [];
-        var template = OfTemplate(desired, live);
-        return RollingUpdate(desired) is null && RollingUpdate(live) is { } settings ? template.Add(new FieldDelta("spec.updateStrategy.rollingUpdate", settings, null)) : template;
+        var template = FindTemplateAdditions(desired, live);
+        return RollingUpdateOf(desired) is null && RollingUpdateOf(live) is { } settings
+            ? template.Add(new FieldDelta("spec.updateStrategy.rollingUpdate", settings, null))
+            : template;
     }
 
-    /// <summary>Settings that the server refuses beside <c>OnDelete</c>, whoever owns them; null when there are none. One that Kubernetes itself rolls has some of its own.</summary>
-    public static JsonElement? RollingUpdate(KubeObject live) => live.At("spec", "updateStrategy", "rollingUpdate");
+    /// <summary>
+    /// Returns the rolling update settings, or null if there are none. The API server rejects them together with
+    /// <c>OnDelete</c>, regardless of their owner. A StatefulSet that Kubernetes itself updates has such settings by
+    /// design.
+    /// </summary>
+    public static JsonElement? RollingUpdateOf(KubeObject live) => live.At("spec", "updateStrategy", "rollingUpdate");
 
-    /// <summary>What the API server and admission fill in belongs to nobody, and is none of it.</summary>
-    private static ImmutableArray<FieldDelta> OfTemplate(KubeObject desired, KubeObject live)
+    /// <summary>
+    /// Finds additions to the pod template. Values that the API server or admission set have no owner and are not
+    /// included.
+    /// </summary>
+    private static ImmutableArray<FieldDelta> FindTemplateAdditions(KubeObject desired, KubeObject live)
     {
-        var found = default(Differences);
+        var deltas = default(DeltaCollector);
         var fields = new ReleasedFields(live, []);
         foreach (var entry in ManagedFields.Of(live))
         {
-            if (!ManagedFields.IsBy(entry, Marks.FieldManager))
-                fields.Walk(Below(ManagedFields.Owned(entry), "f:spec"u8, "f:template"u8), Template(desired), Template(live), Place.Spec, ref found);
+            if (!ManagedFields.HasManager(entry, MetadataKeys.FieldManager))
+                fields.Walk(
+                    FindNested(ManagedFields.OwnedFields(entry), "f:spec"u8, "f:template"u8),
+                    TemplateOf(desired),
+                    TemplateOf(live),
+                    FieldContext.Spec,
+                    ref deltas
+                );
         }
 
-        if (found.Count == 0)
+        if (deltas.Count == 0)
             return [];
-        found.Prefix(0, ".spec.template");
-        found.Drop(0, path => path == Restart);
-        return [.. found.ByPath().DistinctBy(delta => delta.Path)];
+        deltas.Prefix(0, ".spec.template");
+        deltas.RemoveWhere(0, path => path == RestartedAtPath);
+        return [.. deltas.SortedByPath().DistinctBy(delta => delta.Path)];
     }
 
-    private static JsonElement Template(KubeObject statefulSet) => Below(statefulSet.Json, "spec"u8, "template"u8);
+    private static JsonElement TemplateOf(KubeObject statefulSet) =>
+        FindNested(statefulSet.Json, "spec"u8, "template"u8);
 
-    private static JsonElement Below(JsonElement owner, ReadOnlySpan<byte> outer, ReadOnlySpan<byte> inner) => Fields.Find(Fields.Find(owner, outer), inner);
+    private static JsonElement FindNested(JsonElement parent, ReadOnlySpan<byte> outer, ReadOnlySpan<byte> inner) =>
+        JsonFields.Find(JsonFields.Find(parent, outer), inner);
 }

@@ -1,3 +1,7 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
@@ -8,13 +12,20 @@ internal static class DriftDetectionRules
 {
     private const string Example = "spec.template.spec.containers[name=kafka].resources";
 
-    private static readonly FieldPattern Image = FieldPattern.Parse("spec.template.spec.containers[name=kafka].image");
+    private static readonly FieldPattern ImagePattern = FieldPattern.Parse(
+        "spec.template.spec.containers[name=kafka].image"
+    );
 
     public static IEnumerable<Rule> All { get; } =
     [
-        Rule.State<Resource>("GEN-132", Severity.Deny, "Ignore rules name fields that can be ignored",
-            "A malformed path matches nothing, and scaling and rolling restarts depend on some fields.",
-            (resource, _) => Check(resource)).For(PodGroup.Kinds),
+        Rule.State<Resource>(
+                "GEN-132",
+                Severity.Deny,
+                "Ignore rules name fields that can be ignored",
+                "A malformed path matches nothing, and scaling and rolling restarts depend on some fields.",
+                (resource, _) => Check(resource)
+            )
+            .For(PodGroup.Kinds),
     ];
 
     private static IEnumerable<Finding> Check(Resource resource)
@@ -49,18 +60,25 @@ internal static class DriftDetectionRules
             return Finding.Invalid(path, Print.Value(text), $"must be a field path such as {Example}");
         if (!IgnoredFields.CanIgnore(pattern))
         {
-            return Finding.Invalid(path, Print.Value(text),
+            return Finding.Invalid(
+                path,
+                Print.Value(text),
                 "cannot be ignored; name a label, an annotation or a field below spec that GitOpsKafka does not need "
-                + "for scaling and restarts");
+                    + "for scaling and restarts"
+            );
         }
 
         if (pattern.Steps.Skip(1).Any(step => step.All(char.IsAsciiDigit)))
             return Finding.Invalid(path, Print.Value(text), $"must select list entries by key, as in {Example}");
-        if (pattern.Covers(Image))
+        if (pattern.Covers(ImagePattern))
         {
-            return Finding.FieldRemark(path,
-                "covers the container image, so changes of spec.version and spec.image do not reach the pods; "
-                + "an image that an admission policy rewrites needs no ignore rule").AsWarning();
+            return Finding
+                .FieldRemark(
+                    path,
+                    "covers the container image, so changes of spec.version and spec.image do not reach the pods; "
+                        + "an image that an admission policy rewrites needs no ignore rule"
+                )
+                .AsWarning();
         }
 
         return null;

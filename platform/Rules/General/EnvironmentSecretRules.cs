@@ -11,8 +11,13 @@ internal static class EnvironmentSecretRules
 
     public static IEnumerable<Rule> All { get; } =
     [
-        Rule.State<Resource>("GEN-14", Severity.Deny, "Environment variables contain no literal secrets",
-            "The manifest is written to the audit log, from which a secret cannot be removed.", Check)
+        Rule.State<Resource>(
+                "GEN-14",
+                Severity.Deny,
+                "Environment variables contain no literal secrets",
+                "The manifest is written to the audit log, from which a secret cannot be removed.",
+                Check
+            )
             .For(PodGroup.Kinds),
     ];
 
@@ -21,17 +26,19 @@ internal static class EnvironmentSecretRules
         where pods.Template is not null
         from variable in Variables(pods.Path.Field("template"), pods.Template!)
         where variable is { Name: not null, Value: not null } && IsSecret(variable.Name, variable.Value)
-        select Finding.InvalidUnseen(variable.Path.Field("value"), Remedy).Hiding(variable.Value!);
+        select Finding.InvalidWithoutValue(variable.Path.Field("value"), Remedy).WithHiddenValue(variable.Value!);
 
     /// <summary>
-    /// <c>$(NAME)</c> refers to another variable. A name such as <c>TLS_SECRET</c> often holds the name of a
-    /// Kubernetes Secret, and a value that starts with a slash is the path of a mounted file.
+    /// Returns whether the value is a literal secret. <c>$(NAME)</c> refers to another variable. A name such as
+    /// <c>TLS_SECRET</c> often holds the name of a Kubernetes Secret, and a value that starts with a slash is the path
+    /// of a mounted file.
     /// </summary>
     private static bool IsSecret(string name, string value)
     {
         if (value.Contains("$(", StringComparison.Ordinal) || value.StartsWith('/'))
             return false;
-        var mayNameSecret = name.EndsWith("SECRET", StringComparison.OrdinalIgnoreCase)
+        var mayNameSecret =
+            name.EndsWith("SECRET", StringComparison.OrdinalIgnoreCase)
             && !name.EndsWith("CLIENT_SECRET", StringComparison.OrdinalIgnoreCase);
         return mayNameSecret ? LiteralSecrets.IsEmbeddedIn(value) : LiteralSecrets.IsCertain(name, value);
     }

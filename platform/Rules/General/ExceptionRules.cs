@@ -1,8 +1,12 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules.General;
 
-/// <summary>GEN-11: exceptions from rules, which <see cref="Strictness"/> takes into account.</summary>
+/// <summary>
+/// GEN-11: the rule exceptions in <c>spec.exceptions</c>, which <see cref="SeverityPolicy"/> applies.
+/// </summary>
 internal static class ExceptionRules
 {
     private const string Title = "Exceptions name a rule that can be waived and have a valid end date";
@@ -13,17 +17,33 @@ internal static class ExceptionRules
 
     public static IEnumerable<Rule> All { get; } =
     [
-        Rule.State<KafkaCluster>("GEN-11", Severity.Deny, Title, Why, Seen),
-        Rule.State<KafkaTopic>("GEN-11", Severity.Deny, Title, Why, Seen),
+        Rule.State<KafkaCluster>("GEN-11", Severity.Deny, Title, Why, Check),
+        Rule.State<KafkaTopic>("GEN-11", Severity.Deny, Title, Why, Check),
     ];
 
-    private static IEnumerable<Finding> Seen(Resource resource, RuleInput input) => Strictness.ExceptionsOf(resource)
-        .Select(entry => Seen(entry.Exception, FieldPath.Spec.Field("exceptions").Index(entry.Index), input.Time));
+    private static IEnumerable<Finding> Check(Resource resource, RuleInput input) =>
+        SeverityPolicy
+            .ExceptionsOf(resource)
+            .Select(entry => Check(entry.Exception, FieldPath.Spec.Field("exceptions").Index(entry.Index), input.Time));
 
-    private static Finding Seen(RuleException exception, FieldPath path, DateTimeOffset? time) =>
-        !Strictness.Excusable.Contains(exception.Rule) ? Finding.Unsupported(path.Field("rule"), Print.Value(exception.Rule ?? ""), Strictness.Excusable)
-        : exception.LastDay is null ? Finding.Invalid(path.Field("until"), Print.Value(exception.Until ?? ""), "must be a day such as 2027-03-31")
-        : Finding.Remark(path, Strictness.HasEnded(exception, time)
-            ? $"the exception from rule {exception.Rule} ended on {exception.Until}; mend what it excused and take it out, or ask {Print.Value(exception.Owner ?? "")} for another day"
-            : $"rule {exception.Rule} is waived until {exception.Until}; {Print.Value(exception.Owner ?? "")} answers for it").AsWarning();
+    private static Finding Check(RuleException exception, FieldPath path, DateTimeOffset? time) =>
+        !SeverityPolicy.WaivableRules.Contains(exception.Rule)
+            ? Finding.Unsupported(path.Field("rule"), Print.Value(exception.Rule ?? ""), SeverityPolicy.WaivableRules)
+        : exception.LastDay is null
+            ? Finding.Invalid(
+                path.Field("until"),
+                Print.Value(exception.Until ?? ""),
+                "must be a date such as 2027-03-31"
+            )
+        : Finding
+            .Remark(
+                path,
+                SeverityPolicy.HasExpired(exception, time)
+                    ? $"the exception for rule {exception.Rule} expired on {exception.Until}; "
+                        + "fix the violation and remove the exception, or ask "
+                        + $"{Print.Value(exception.Owner ?? "")} to extend it"
+                    : $"rule {exception.Rule} is waived until {exception.Until}; "
+                        + $"the owner is {Print.Value(exception.Owner ?? "")}"
+            )
+            .AsWarning();
 }

@@ -5,22 +5,30 @@ namespace GitOpsKafka.Platform.Rules.General;
 /// <summary>Checks of <c>spec.image</c> for the kinds whose pods run Apache Kafka.</summary>
 internal static class ImageChecks
 {
-    /// <summary>The reason that the documentation gives for the rules that use <see cref="Layout"/>.</summary>
-    public const string WhyLayout = "Pods run the scripts in /opt/kafka/bin, and cannot start without them.";
+    /// <summary>The reason that the documentation gives for the rules that use <see cref="CheckLayout"/>.</summary>
+    public const string LayoutRationale = "Pods run the scripts in /opt/kafka/bin, and cannot start without them.";
 
     /// <summary>Distributions that install Kafka in a directory other than <c>/opt/kafka</c>.</summary>
     private static readonly string[] OtherLayouts =
     [
-        "bitnami/kafka", "bitnamilegacy/kafka", "confluentinc/cp-kafka", "confluentinc/cp-server",
-        "confluentinc/confluent-local", "confluentinc/cp-kafka-connect", "confluentinc/cp-kafka-connect-base",
-        "confluentinc/cp-server-connect", "debezium/connect", "debezium/kafka", "redpandadata/redpanda",
+        "bitnami/kafka",
+        "bitnamilegacy/kafka",
+        "confluentinc/cp-kafka",
+        "confluentinc/cp-server",
+        "confluentinc/confluent-local",
+        "confluentinc/cp-kafka-connect",
+        "confluentinc/cp-kafka-connect-base",
+        "confluentinc/cp-server-connect",
+        "debezium/connect",
+        "debezium/kafka",
+        "redpandadata/redpanda",
     ];
 
     private static FieldPath Path => FieldPath.Spec.Field("image");
 
     /// <summary>Reports a tag that can move, or that names a Kafka version other than the expected one.</summary>
     /// <param name="version">The expected version. With null, only a moving tag is reported.</param>
-    public static IEnumerable<Finding> Tag(string? reference, string? version)
+    public static IEnumerable<Finding> CheckTag(string? reference, string? version)
     {
         if (reference is null)
             return [];
@@ -34,14 +42,15 @@ internal static class ImageChecks
             Path,
             Print.Value(reference),
             $"is Kafka {tagged}, but spec.version is {version}; change one of them. "
-            + "If the tag is not a Kafka version, replace it with the image's digest");
+                + "If the tag is not a Kafka version, replace it with the image's digest"
+        );
 
         // A digest marks a custom image as deliberate, and the tag beside it may be the team's own version number.
         return [image is { HasDigest: true, IsOfficial: false } ? finding.AsWarning() : finding];
     }
 
     /// <summary>Reports a well-known image that the start script cannot run.</summary>
-    public static IEnumerable<Finding> Layout(string? reference)
+    public static IEnumerable<Finding> CheckLayout(string? reference)
     {
         const string Remedy = "use apache/kafka or an image built from it";
         if (reference is null)
@@ -57,7 +66,7 @@ internal static class ImageChecks
             return [];
 
         // Only a warning: a private registry may hold an adapted image under the same name.
-        var other = $"this distribution does not install Kafka in /opt/kafka; {Remedy}";
-        return [Finding.Invalid(Path, Print.Value(reference), other).AsWarning()];
+        var warning = $"this distribution does not install Kafka in /opt/kafka; {Remedy}";
+        return [Finding.Invalid(Path, Print.Value(reference), warning).AsWarning()];
     }
 }

@@ -28,7 +28,7 @@ internal static class KubernetesTypeCheck
         if (json.ValueKind == JsonValueKind.Null)
             return;
         var type = Nullable.GetUnderlyingType(declared) ?? declared;
-        if (Mismatch(json, type) is { } expected)
+        if (DescribeMismatch(json, type) is { } expected)
         {
             findings.Add(Finding.FieldRemark(path, $"must be {expected}; the API server rejects other values"));
         }
@@ -59,7 +59,8 @@ internal static class KubernetesTypeCheck
                 continue;
             }
 
-            var remedy = Nearest.To(field.Name, fields.Keys.Order(StringComparer.Ordinal)) is { } nearest
+            var remedy = WordSuggestion.FindClosest(field.Name, fields.Keys.Order(StringComparer.Ordinal))
+                is { } nearest
                 ? $"did you mean {Print.Value(nearest)}?"
                 : "remove it unless your Kubernetes version supports it";
             var name = model.Name.StartsWith("V1", StringComparison.Ordinal) ? model.Name[2..] : model.Name;
@@ -68,7 +69,7 @@ internal static class KubernetesTypeCheck
     }
 
     /// <returns>A description of the expected value; null when the value has that type.</returns>
-    private static string? Mismatch(JsonElement json, Type type)
+    private static string? DescribeMismatch(JsonElement json, Type type)
     {
         var kind = json.ValueKind;
         if (type == typeof(object))

@@ -8,67 +8,95 @@ namespace GitOpsKafka.Platform.Rules.General;
 internal static class PodTemplateRules
 {
     /// <summary>The service accounts of the installation. They can read the Secrets of all namespaces.</summary>
-    private static readonly string[] OwnAccounts =
-        ["gitopskafka-worker", "gitopskafka-reconciler", "gitopskafka-webhook"];
+    private static readonly string[] OperatorServiceAccounts =
+    [
+        "gitopskafka-worker",
+        "gitopskafka-reconciler",
+        "gitopskafka-webhook",
+    ];
 
-    private static readonly string[] RequiredInSpread = ["maxSkew", "topologyKey", "whenUnsatisfiable"];
+    private static readonly string[] RequiredSpreadFields = ["maxSkew", "topologyKey", "whenUnsatisfiable"];
 
     public static IEnumerable<Rule> All { get; } =
     [
-        Rule.State<Resource>("GEN-130", Severity.Warn, "Kubernetes types in a pod template have only known fields",
-            "The API server rejects a misspelled field. "
-            + "This is a warning because newer Kubernetes versions add fields.",
-            (resource, _) => ForEachTemplate(resource, UnknownFields)).For(PodGroup.Kinds),
-        Rule.State<Resource>("GEN-131", Severity.Deny,
-            "The service account, user and topology spread constraints of a pod template are usable",
-            "Otherwise the pods cannot start, or they run with the permissions of GitOpsKafka itself.",
-            (resource, _) => ForEachTemplate(resource, UnusableSettings)).For(PodGroup.Kinds),
+        Rule.State<Resource>(
+                "GEN-130",
+                Severity.Warn,
+                "Kubernetes types in a pod template have only known fields",
+                "The API server rejects a misspelled field. "
+                    + "This is a warning because newer Kubernetes versions add fields.",
+                (resource, _) => ForEachTemplate(resource, CheckKubernetesTypes)
+            )
+            .For(PodGroup.Kinds),
+        Rule.State<Resource>(
+                "GEN-131",
+                Severity.Deny,
+                "The service account, user and topology spread constraints of a pod template are usable",
+                "Otherwise the pods cannot start, or they run with the permissions of GitOpsKafka itself.",
+                (resource, _) => ForEachTemplate(resource, CheckPodSettings)
+            )
+            .For(PodGroup.Kinds),
     ];
 
     private static IEnumerable<Finding> ForEachTemplate(
-        Resource resource, Func<FieldPath, PodTemplate, IEnumerable<Finding>> check) =>
-        Array.FindAll(PodGroup.Of(resource), pods => pods.Template is not null)
+        Resource resource,
+        Func<FieldPath, PodTemplate, IEnumerable<Finding>> check
+    ) =>
+        Array
+            .FindAll(PodGroup.Of(resource), pods => pods.Template is not null)
             .SelectMany(pods => check(pods.Path.Field("template"), pods.Template!));
 
-    private static IEnumerable<Finding> UnknownFields(FieldPath path, PodTemplate template) =>
-    [
-        .. Check<V1Affinity>(path.Field("affinity"), template.Affinity),
-        .. Check<V1PodSecurityContext>(path.Field("securityContext"), template.SecurityContext),
-        .. Check<V1SecurityContext>(path.Field("containerSecurityContext"), template.ContainerSecurityContext),
-        .. CheckEach<V1TopologySpreadConstraint>(
-            path.Field("topologySpreadConstraints"), template.TopologySpreadConstraints),
-        .. CheckEach<V1Container>(path.Field("sidecars"), template.Sidecars),
-        .. CheckEach<V1Volume>(path.Field("extraVolumes"), template.ExtraVolumes),
-        .. CheckEach<V1VolumeMount>(path.Field("extraVolumeMounts"), template.ExtraVolumeMounts),
-        .. (template.ExtraEnv ?? []).Index().SelectMany(entry =>
-            Check<V1EnvVarSource>(path.Field("extraEnv").Index(entry.Index).Field("valueFrom"), entry.Item?.ValueFrom)),
-    ];
+    private static IEnumerable<Finding> CheckKubernetesTypes(FieldPath path, PodTemplate template) =>
+        [
+            .. Check<V1Affinity>(path.Field("affinity"), template.Affinity),
+            .. Check<V1PodSecurityContext>(path.Field("securityContext"), template.SecurityContext),
+            .. Check<V1SecurityContext>(path.Field("containerSecurityContext"), template.ContainerSecurityContext),
+            .. CheckEach<V1TopologySpreadConstraint>(
+                path.Field("topologySpreadConstraints"),
+                template.TopologySpreadConstraints
+            ),
+            .. CheckEach<V1Container>(path.Field("sidecars"), template.Sidecars),
+            .. CheckEach<V1Volume>(path.Field("extraVolumes"), template.ExtraVolumes),
+            .. CheckEach<V1VolumeMount>(path.Field("extraVolumeMounts"), template.ExtraVolumeMounts),
+            .. (template.ExtraEnv ?? [])
+                .Index()
+                .SelectMany(entry =>
+                    Check<V1EnvVarSource>(
+                        path.Field("extraEnv").Index(entry.Index).Field("valueFrom"),
+                        entry.Item?.ValueFrom
+                    )
+                ),
+        ];
 
-    private static IEnumerable<Finding> Check<TModel>(FieldPath path, FreeObject? value) =>
+    private static IEnumerable<Finding> Check<TModel>(FieldPath path, FreeFormObject? value) =>
         value is null ? [] : KubernetesTypeCheck.Check(path, value.Json, typeof(TModel));
 
-    private static IEnumerable<Finding> CheckEach<TModel>(FieldPath path, IReadOnlyList<FreeObject>? values) =>
+    private static IEnumerable<Finding> CheckEach<TModel>(FieldPath path, IReadOnlyList<FreeFormObject>? values) =>
         (values ?? []).Index().SelectMany(entry => Check<TModel>(path.Index(entry.Index), entry.Item));
 
-    private static IEnumerable<Finding> UnusableSettings(FieldPath path, PodTemplate template) =>
-    [
-        .. ServiceAccount(path, template),
-        .. RootUser(path, template),
-        .. SpreadConstraints(path.Field("topologySpreadConstraints"), template.TopologySpreadConstraints ?? []),
-    ];
+    private static IEnumerable<Finding> CheckPodSettings(FieldPath path, PodTemplate template) =>
+        [
+            .. CheckServiceAccount(path, template),
+            .. CheckRootUser(path, template),
+            .. CheckSpreadConstraints(
+                path.Field("topologySpreadConstraints"),
+                template.TopologySpreadConstraints ?? []
+            ),
+        ];
 
-    private static IEnumerable<Finding> ServiceAccount(FieldPath path, PodTemplate template)
+    private static IEnumerable<Finding> CheckServiceAccount(FieldPath path, PodTemplate template)
     {
-        if (template.ServiceAccountName is { } name && OwnAccounts.Contains(name, StringComparer.Ordinal))
+        if (template.ServiceAccountName is { } name && OperatorServiceAccounts.Contains(name, StringComparer.Ordinal))
         {
             yield return Finding.Forbidden(
                 path.Field("serviceAccountName"),
-                $"{Print.Value(name)} is a service account of GitOpsKafka; create a separate one for the pods");
+                $"{Print.Value(name)} is a service account of GitOpsKafka; create a separate one for the pods"
+            );
         }
     }
 
     /// <summary>The kubelet does not start a container with user 0 while runAsNonRoot, our default, is true.</summary>
-    private static IEnumerable<Finding> RootUser(FieldPath path, PodTemplate template)
+    private static IEnumerable<Finding> CheckRootUser(FieldPath path, PodTemplate template)
     {
         var containerUser = Field(template.ContainerSecurityContext, "runAsUser");
         var user = containerUser ?? Field(template.SecurityContext, "runAsUser");
@@ -80,23 +108,30 @@ internal static class PodTemplateRules
             yield return Finding.Invalid(
                 context.Field("runAsUser"),
                 0,
-                "the pods must not run as root; use another ID or set runAsNonRoot: false");
+                "the pods must not run as root; use another ID or set runAsNonRoot: false"
+            );
         }
     }
 
-    private static IEnumerable<Finding> SpreadConstraints(FieldPath path, IReadOnlyList<FreeObject> constraints)
+    private static IEnumerable<Finding> CheckSpreadConstraints(
+        FieldPath path,
+        IReadOnlyList<FreeFormObject> constraints
+    )
     {
         var seen = new HashSet<(string, string?)>();
         foreach (var (index, constraint) in constraints.Index().Where(entry => entry.Item is not null))
         {
-            foreach (var field in RequiredInSpread.Where(field => Field(constraint, field) is null))
+            foreach (var field in RequiredSpreadFields.Where(field => Field(constraint, field) is null))
                 yield return Finding.Required(path.Index(index).Field(field));
-            if (constraint.Text("topologyKey") is { } key && !seen.Add((key, constraint.Text("whenUnsatisfiable"))))
+            if (
+                constraint.GetString("topologyKey") is { } key
+                && !seen.Add((key, constraint.GetString("whenUnsatisfiable")))
+            )
                 yield return Finding.Duplicate(path.Index(index).Field("topologyKey"), Print.Value(key));
         }
     }
 
-    private static JsonElement? Field(FreeObject? owner, string name) =>
+    private static JsonElement? Field(FreeFormObject? owner, string name) =>
         owner is not null && owner.Json.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null
             ? value
             : null;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Kinds.Clusters;
 
 namespace GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -27,18 +27,18 @@ internal sealed class BrokerConfig(KafkaCluster cluster)
     /// <summary>Returns the value without the spaces around it.</summary>
     public string? Text(string name)
     {
-        if (SettingTable.Find(SettingScope.Broker, _catalog, name) is not { } fact)
+        if (SettingTable.Find(SettingScope.Broker, _catalog, name) is not { } definition)
             return null;
         if (cluster.Settings().Text(name) is null)
-            return fact.Default;
+            return definition.Default;
         var text = Literal(name);
-        return text is not null && SettingCheck.Of(fact, Settings.Path(name), text) is null ? text : null;
+        return text is not null && SettingCheck.Check(definition, Settings.Path(name), text) is null ? text : null;
     }
 
     /// <summary>Returns the value in <c>spec.config</c>, also for a setting that no catalog lists.</summary>
     public string? Literal(string name)
     {
-        if (cluster.Settings().Text(name) is not { } text || Settings.HasControl(text))
+        if (cluster.Settings().Text(name) is not { } text || Settings.HasControlCharacter(text))
             return null;
         var isProvided = text.Contains("${", StringComparison.Ordinal) && IsSet("config.providers");
         return isProvided ? null : text.Trim(' ');
@@ -52,12 +52,13 @@ internal sealed class BrokerConfig(KafkaCluster cluster)
     public bool IsTrue(string name) => string.Equals(Text(name), "true", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Returns the entries of a list, including empty entries.</summary>
-    public string[]? Items(string name) => Text(name) switch
-    {
-        null => null,
-        "" => [],
-        var text => [.. text.Split(',').Select(item => item.Trim(' '))],
-    };
+    public string[]? Items(string name) =>
+        Text(name) switch
+        {
+            null => null,
+            "" => [],
+            var text => [.. text.Split(',').Select(item => item.Trim(' '))],
+        };
 
     /// <summary>Names a setting with its value, for a message about another setting.</summary>
     public string Describe(string name) => $"{name} ({Text(name)}{(IsSet(name) ? "" : " by default")})";

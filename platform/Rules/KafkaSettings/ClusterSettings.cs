@@ -1,40 +1,59 @@
 using System.Globalization;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
 
 namespace GitOpsKafka.Platform.Rules.KafkaSettings;
 
-/// <summary>What the settings of a cluster come to: what it sets, else Kafka's default.</summary>
+/// <summary>Resolves the effective settings of a cluster: the configured value, or else Kafka's default.</summary>
 internal static class ClusterSettings
 {
     public static Settings Settings(this KafkaCluster cluster) => new(cluster.Spec.Config);
 
     public static Settings Settings(this KafkaTopic topic) => new(topic.Spec.Config);
 
-    public static KafkaVersion VersionOrNewest(this KafkaCluster cluster) => KafkaVersions.Find(cluster.Spec.Version) ?? KafkaVersions.Newest;
+    public static KafkaVersion VersionOrNewest(this KafkaCluster cluster) =>
+        KafkaVersions.Find(cluster.Spec.Version) ?? KafkaVersions.Newest;
 
-    public static long? Effective(this KafkaCluster cluster, string name) => cluster.Settings().Number(name) ?? Default(cluster, name);
+    public static long? EffectiveNumber(this KafkaCluster cluster, string name) =>
+        cluster.Settings().Number(name) ?? Default(cluster, name);
 
-    /// <summary>How long topics without a setting of their own keep records; -1 for ever. The finest unit that is set wins, as in Kafka's log.retention.ms.</summary>
+    /// <summary>
+    /// Returns the retention of topics that do not override it, or -1 for unlimited retention. As with Kafka's
+    /// <c>log.retention.ms</c>, the finest unit that is set takes precedence.
+    /// </summary>
     public static long RetentionMs(this KafkaCluster? cluster)
     {
         if (cluster is null)
             return 604_800_000;
         var settings = cluster.Settings();
-        return settings.Number("log.retention.ms") ?? Scaled(settings.Number("log.retention.minutes"), 60_000) ?? Scaled(cluster.Effective("log.retention.hours"), 3_600_000) ?? -1;
+        return settings.Number("log.retention.ms")
+            ?? ToMilliseconds(settings.Number("log.retention.minutes"), 60_000)
+            ?? ToMilliseconds(cluster.EffectiveNumber("log.retention.hours"), 3_600_000)
+            ?? -1;
     }
 
-    /// <summary>After how long topics without a setting of their own begin another segment.</summary>
+    /// <summary>Returns the time after which topics that do not override it roll a new segment.</summary>
     public static long SegmentMs(this KafkaCluster? cluster) =>
-        cluster?.Settings().Number("log.roll.ms") ?? Scaled(cluster?.Effective("log.roll.hours"), 3_600_000) ?? 604_800_000;
+        cluster?.Settings().Number("log.roll.ms")
+        ?? ToMilliseconds(cluster?.EffectiveNumber("log.roll.hours"), 3_600_000)
+        ?? 604_800_000;
 
     private static long? Default(KafkaCluster cluster, string name) =>
-        long.TryParse(SettingTable.Find(SettingScope.Broker, cluster.VersionOrNewest(), name)?.Default, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : null;
+        long.TryParse(
+            SettingTable.Find(SettingScope.Broker, cluster.VersionOrNewest(), name)?.Default,
+            NumberStyles.AllowLeadingSign,
+            CultureInfo.InvariantCulture,
+            out var number
+        )
+            ? number
+            : null;
 
-    private static long? Scaled(long? amount, long unit) => amount switch
-    {
-        null => null,
-        < 0 => -1,
-        { } some when some > long.MaxValue / unit => long.MaxValue,
-        { } some => some * unit,
-    };
+    private static long? ToMilliseconds(long? amount, long unitMs) =>
+        amount switch
+        {
+            null => null,
+            < 0 => -1,
+            { } value when value > long.MaxValue / unitMs => long.MaxValue,
+            { } value => value * unitMs,
+        };
 }

@@ -1,64 +1,107 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using System.Globalization;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Kinds.Clusters;
 
 namespace GitOpsKafka.Platform.Rules.KafkaSettings;
 
 /// <summary>
-/// The settings that running brokers take on without a restart, as far as users may set them: those that Kafka calls cluster-wide. Of the
-/// per-broker ones it takes those of listeners only under the listener's own prefix, which the operator manages, and passwords are none of
-/// Git's. Immutable and thread-safe. Source: the column update of <see cref="SettingTable"/>, which is Kafka's <c>DynamicBrokerConfig</c>.
+/// The user-configurable settings that running brokers apply without a restart: those that Kafka calls cluster-wide.
+/// Per-broker settings are excluded: Kafka updates listener settings only under the listener's own prefix, which
+/// GitOpsKafka manages, and passwords do not belong in Git. Immutable and thread-safe. Source: the update column of
+/// <see cref="SettingTable"/>, which comes from Kafka's <c>DynamicBrokerConfig</c>.
 /// </summary>
 public static class DynamicSettings
 {
-    /// <summary>Kafka takes a change of it, but looks at it only while it reads its file.</summary>
-    private const string Unheeded = "config.providers";
+    /// <summary>
+    /// Kafka accepts a dynamic update of this setting, but uses it only while it reads its configuration file.
+    /// </summary>
+    private const string StartupOnlySetting = "config.providers";
 
-    private static readonly FrozenDictionary<string, ImmutableArray<SettingFact>> ByMinor = KafkaVersions.All.ToFrozenDictionary(
-        version => version.Minor,
-        version => SettingTable.NamesOf(SettingScope.Broker, version).Select(name => SettingTable.Find(SettingScope.Broker, version, name)!).Where(IsDynamic).ToImmutableArray());
+    private static readonly FrozenDictionary<string, ImmutableArray<SettingDefinition>> ByMinor =
+        KafkaVersions.All.ToFrozenDictionary(
+            version => version.Minor,
+            version =>
+                SettingTable
+                    .NamesOf(SettingScope.Broker, version)
+                    .Select(name => SettingTable.Find(SettingScope.Broker, version, name)!)
+                    .Where(IsDynamic)
+                    .ToImmutableArray()
+        );
 
     /// <summary>
-    /// Kafka changes these thread counts at most by half or double at once.
-    /// Source: <c>DynamicThreadPool.validateReconfiguration</c>, <c>LogCleaner</c> and <c>DynamicRemoteLogConfig</c> of Kafka 4.2.
+    /// The thread counts that Kafka can at most halve or double in one update. Source:
+    /// <c>DynamicThreadPool.validateReconfiguration</c>, <c>LogCleaner</c> and <c>DynamicRemoteLogConfig</c> of Kafka
+    /// 4.2.
     /// </summary>
-    private static readonly FrozenSet<string> Pools = new[]
+    private static readonly FrozenSet<string> ThreadPoolSettings = new[]
     {
-        "num.io.threads", "num.network.threads", "num.replica.fetchers", "num.recovery.threads.per.data.dir", "background.threads", "log.cleaner.threads", "remote.log.reader.threads",
-        "remote.log.manager.copier.thread.pool.size", "remote.log.manager.expiration.thread.pool.size", "remote.log.manager.follower.thread.pool.size",
+        "num.io.threads",
+        "num.network.threads",
+        "num.replica.fetchers",
+        "num.recovery.threads.per.data.dir",
+        "background.threads",
+        "log.cleaner.threads",
+        "remote.log.reader.threads",
+        "remote.log.manager.copier.thread.pool.size",
+        "remote.log.manager.expiration.thread.pool.size",
+        "remote.log.manager.follower.thread.pool.size",
     }.ToFrozenSet(StringComparer.Ordinal);
 
-    /// <summary>Whether brokers of the cluster take the setting on while they run.</summary>
+    /// <summary>Returns whether the brokers of the cluster apply the setting without a restart.</summary>
     public static bool IsDynamic(KafkaCluster cluster, string name) => IsDynamic(cluster.VersionOrNewest(), name);
 
-    /// <summary>By name.</summary>
-    public static ImmutableArray<SettingFact> Of(KafkaVersion version) => ByMinor[version.Minor];
+    /// <summary>Returns the dynamic settings of a version, sorted by name.</summary>
+    public static ImmutableArray<SettingDefinition> Of(KafkaVersion version) => ByMinor[version.Minor];
 
-    public static bool IsDynamic(KafkaVersion version, string name) => SettingTable.Find(SettingScope.Broker, version, name) is { } fact && IsDynamic(fact);
+    public static bool IsDynamic(KafkaVersion version, string name) =>
+        SettingTable.Find(SettingScope.Broker, version, name) is { } definition && IsDynamic(definition);
 
     /// <summary>
-    /// Controllers heed it too, whose files nobody can ask for. And while Kafka tracks eligible leader replicas it refuses to let go of the one for
-    /// <c>min.insync.replicas</c>.
+    /// Returns whether the controllers also use the setting. Its dynamic value must be kept, because the configuration
+    /// files of controllers cannot be queried. In addition, Kafka rejects the removal of the dynamic
+    /// <c>min.insync.replicas</c> while it tracks eligible leader replicas.
     /// </summary>
-    internal static bool IsOfControllers(string name) => name is "min.insync.replicas" or "unclean.leader.election.enable";
+    internal static bool AppliesToControllers(string name) =>
+        name is "min.insync.replicas" or "unclean.leader.election.enable";
 
-    internal static bool IsPool(string name) => Pools.Contains(name);
+    internal static bool IsThreadPool(string name) => ThreadPoolSettings.Contains(name);
 
-    /// <summary>Whether Kafka makes the same of both texts; null means that nothing is set.</summary>
-    internal static bool MeanTheSame(SettingFact fact, string? left, string? right) =>
-        left is null || right is null ? left is null && right is null : string.Equals(Plain(fact, left), Plain(fact, right), fact.AnyCase ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal);
+    /// <summary>
+    /// Returns whether Kafka parses both strings to the same value. Null means that the setting is not set.
+    /// </summary>
+    internal static bool AreEquivalent(SettingDefinition definition, string? left, string? right) =>
+        left is null || right is null
+            ? left is null && right is null
+            : string.Equals(
+                Normalize(definition, left),
+                Normalize(definition, right),
+                definition.IgnoresCase ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal
+            );
 
-    private static bool IsDynamic(SettingFact fact) =>
-        fact.Update == SettingUpdate.ClusterWide && fact.Type != SettingType.Password && fact.Name != Unheeded && !ManagedSettings.IsManaged(fact.Name);
+    private static bool IsDynamic(SettingDefinition definition) =>
+        definition.Update == SettingUpdate.ClusterWide
+        && definition.Type != SettingType.Password
+        && definition.Name != StartupOnlySetting
+        && !ManagedSettings.IsManaged(definition.Name);
 
-    private static string Plain(SettingFact fact, string text) => fact.Type switch
-    {
-        SettingType.Boolean => text.Trim().ToLowerInvariant(),
-        SettingType.List => string.Join(',', text.Split(',', StringSplitOptions.TrimEntries)),
-        SettingType.Int or SettingType.Short or SettingType.Long when long.TryParse(text.Trim(), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var whole) =>
-            whole.ToString(CultureInfo.InvariantCulture),
-        SettingType.Double when double.TryParse(text.Trim(), NumberStyles.Float, CultureInfo.InvariantCulture, out var number) => number.ToString(CultureInfo.InvariantCulture),
-        _ => text.Trim(),
-    };
+    private static string Normalize(SettingDefinition definition, string text) =>
+        definition.Type switch
+        {
+            SettingType.Boolean => text.Trim().ToLowerInvariant(),
+            SettingType.List => string.Join(',', text.Split(',', StringSplitOptions.TrimEntries)),
+            SettingType.Int
+            or SettingType.Short
+            or SettingType.Long
+                when long.TryParse(
+                    text.Trim(),
+                    NumberStyles.AllowLeadingSign,
+                    CultureInfo.InvariantCulture,
+                    out var integer
+                ) => integer.ToString(CultureInfo.InvariantCulture),
+            SettingType.Double
+                when double.TryParse(text.Trim(), NumberStyles.Float, CultureInfo.InvariantCulture, out var number) =>
+                number.ToString(CultureInfo.InvariantCulture),
+            _ => text.Trim(),
+        };
 }

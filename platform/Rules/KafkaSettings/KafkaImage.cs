@@ -25,8 +25,8 @@ internal sealed partial record KafkaImage(string Repository, string? Tag, bool H
     public bool IsNamed(string path) => Repository == path || Repository.EndsWith($"/{path}", StringComparison.Ordinal);
 
     /// <summary>
-    /// Returns the Kafka version in the tag, or null. Other images have version numbers of their own, so their tag
-    /// counts only if it says <c>kafka-</c>, or starts with 3, 4 or the major version of the expected release.
+    /// Returns the Kafka version in the tag, or null. Other images have their own version numbers, so their tag counts
+    /// only if it contains <c>kafka-</c>, or starts with 3, 4 or the major version of the expected release.
     /// </summary>
     public string? VersionInTag(string? expected)
     {

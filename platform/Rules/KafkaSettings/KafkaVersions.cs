@@ -16,7 +16,7 @@ public static partial class KafkaVersions
     /// <summary>The oldest supported release.</summary>
     public const string Oldest = "3.9.0";
 
-    /// <summary>What a rule says about a version that <see cref="Find"/> does not accept.</summary>
+    /// <summary>The error message for a version that <see cref="Find"/> does not accept.</summary>
     internal const string Requirement = $"must be an Apache Kafka release from {Oldest} on, such as 4.2.1";
 
     /// <summary>
@@ -32,9 +32,7 @@ public static partial class KafkaVersions
 
     /// <summary>One release for each catalog, oldest first.</summary>
     public static ImmutableArray<KafkaVersion> All { get; } =
-    [
-        .. Catalogs().Where(catalog => !IsOlder(AppContext.GetData(NewestCatalogProperty) as string, catalog.Minor)),
-    ];
+    [.. Catalogs().Where(catalog => !IsOlder(AppContext.GetData(NewestCatalogProperty) as string, catalog.Minor))];
 
     /// <summary>The newest release that has a catalog.</summary>
     public static KafkaVersion Newest => All[^1];
@@ -54,11 +52,20 @@ public static partial class KafkaVersions
             return null;
         var line = LineOf(text);
         return All.FirstOrDefault(catalog => catalog.Minor == line) is { } known
-            ? known with { Text = text }
-            : Newest with { Text = text, IsKnown = false };
+            ? known with
+            {
+                Text = text,
+            }
+            : Newest with
+            {
+                Text = text,
+                IsKnown = false,
+            };
     }
 
-    /// <summary>Whether the left version comes before the right one; false when either is no version.</summary>
+    /// <summary>
+    /// Returns whether the left version is older than the right one. Returns false if either is not a version.
+    /// </summary>
     public static bool IsOlder(string? left, string? right) =>
         Version.TryParse(left, out var first) && Version.TryParse(right, out var second) && first < second;
 
@@ -67,18 +74,19 @@ public static partial class KafkaVersions
 
     private static KafkaVersion[] Catalogs()
     {
-        var of40 = ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal)
+        var features40 = ImmutableSortedDictionary
+            .Create<string, int>(StringComparer.Ordinal)
             .Add("group.version", 1)
             .Add("transaction.version", 2);
-        var of41 = of40.Add("eligible.leader.replicas.version", 1);
-        var of42 = of41.Add("share.version", 1).Add("streams.version", 1);
+        var features41 = features40.Add("eligible.leader.replicas.version", 1);
+        var features42 = features41.Add("share.version", 1).Add("streams.version", 1);
         return
         [
             new("3.9.2", "3.9", "3.9-IV0", 21),
-            new("4.0.2", "4.0", "4.0-IV3", 25) { OtherFeatures = of40 },
-            new("4.1.2", "4.1", "4.1-IV1", 27) { OtherFeatures = of41 },
-            new("4.2.1", "4.2", "4.2-IV1", 29) { OtherFeatures = of42 },
-            new("4.3.1", "4.3", "4.3-IV0", 30) { OtherFeatures = of42 },
+            new("4.0.2", "4.0", "4.0-IV3", 25) { OtherFeatures = features40 },
+            new("4.1.2", "4.1", "4.1-IV1", 27) { OtherFeatures = features41 },
+            new("4.2.1", "4.2", "4.2-IV1", 29) { OtherFeatures = features42 },
+            new("4.3.1", "4.3", "4.3-IV0", 30) { OtherFeatures = features42 },
         ];
     }
 

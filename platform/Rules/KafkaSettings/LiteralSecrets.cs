@@ -9,13 +9,23 @@ namespace GitOpsKafka.Platform.Rules.KafkaSettings;
 /// </summary>
 internal static partial class LiteralSecrets
 {
-    /// <summary>Stands for a reference while a value is searched. The rules reject control characters.</summary>
+    /// <summary>
+    /// Replaces each reference while a value is searched. It cannot occur otherwise, because the rules reject control
+    /// characters.
+    /// </summary>
     private const char Placeholder = '\u0001';
 
     /// <summary>Endings of names, without separators, whose value is certainly a secret.</summary>
     private static readonly string[] SecretEndings =
     [
-        "password", "passwd", "passphrase", "secret", "secretkey", "secretaccesskey", "privatekey", "keystorekey",
+        "password",
+        "passwd",
+        "passphrase",
+        "secret",
+        "secretkey",
+        "secretaccesskey",
+        "privatekey",
+        "keystorekey",
         "sessiontoken",
     ];
 
@@ -72,8 +82,9 @@ internal static partial class LiteralSecrets
         || (IsLiteral(masked) && !masked.Contains(Placeholder) && !JaasFlag().IsMatch(masked));
 
     private static bool JaasOptionsHaveSecret(string masked) =>
-        JaasOption().Matches(masked).Any(option =>
-            IsSecretOption(option.Groups["name"].Value) && IsLiteral(option.Groups["secret"].Value));
+        JaasOption()
+            .Matches(masked)
+            .Any(option => IsSecretOption(option.Groups["name"].Value) && IsLiteral(option.Groups["secret"].Value));
 
     /// <summary>PlainLoginModule lists the passwords that a broker accepts as <c>user_NAME</c>.</summary>
     private static bool IsSecretOption(string name) =>
@@ -112,32 +123,40 @@ internal static partial class LiteralSecrets
         @"(^|[?&;]\s{0,4}|/\w{1,128}:)[a-z0-9._-]{0,40}"
             + "(password|passwd|pwd|secret|accountkey|sharedaccesskey|access_token|api_?key)"
             + @"=[""'{]?(?<secret>[^&;""'}]*)",
-        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture)]
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex ConnectionStringSecret();
 
     /// <summary>A Java system property after other options, or a keyword of a libpq connection string.</summary>
     [GeneratedRegex(
         @"(\s-D[\w.-]{0,80}[Pp]|\b(host|port|user|dbname)=\S{1,256} p)assword=[""']?(?<secret>[^\s""']*)",
-        RegexOptions.ExplicitCapture)]
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex SpaceSeparatedPassword();
 
     [GeneratedRegex(
         @"""[a-z0-9._-]{0,40}(password|secret|private_key)""\s*:\s*""(?<secret>[^""]*)""",
-        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture)]
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex JsonSecret();
 
     [GeneratedRegex(
         @"authorization[""':= ]{1,6}(basic|bearer) (?<secret>[^\s,|""']+)",
-        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture)]
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex AuthorizationHeader();
 
     /// <summary>Kafka reads JAAS entries with Java's StreamTokenizer, which accepts both kinds of quotes.</summary>
     [GeneratedRegex(
         @"(?<![\w.$-])(?<name>[\w.$-]+)[""']?\s*=\s*"
             + @"(""(?<secret>(\\.|[^""\\])*)|'(?<secret>(\\.|[^'\\])*)|(?<secret>[^\s;]*))",
-        RegexOptions.ExplicitCapture)]
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex JaasOption();
 
-    [GeneratedRegex(@"\s(required|requisite|sufficient|optional)\b", RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"\s(required|requisite|sufficient|optional)\b",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex JaasFlag();
 }

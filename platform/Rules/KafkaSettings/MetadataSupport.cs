@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Kinds.Clusters;
 
 namespace GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -14,18 +14,19 @@ public static class MetadataSupport
     {
         if (version.IsKnown)
             return version.MetadataLevel;
-        return Levels(releases).Where(seen => seen.Line == version.Line).Min(seen => (int?)seen.Level);
+        return Levels(releases).Where(observed => observed.Line == version.Line).Min(observed => (int?)observed.Level);
     }
 
     /// <summary>Whether the release is known to start on metadata of this level.</summary>
-    public static bool IsProven(KafkaVersion version, int level, IReadOnlyList<ObservedRelease>? releases)
+    public static bool IsKnownToSupport(KafkaVersion version, int level, IReadOnlyList<ObservedRelease>? releases)
     {
         if (level <= version.MetadataLevel)
             return true;
 
         // A release reads all metadata that an older release supports.
         return !version.IsKnown
-            && Levels(releases).Any(seen => !KafkaVersions.IsOlder(version.Line, seen.Line) && level <= seen.Level);
+            && Levels(releases)
+                .Any(observed => !KafkaVersions.IsOlder(version.Line, observed.Line) && level <= observed.Level);
     }
 
     /// <summary>
@@ -35,9 +36,9 @@ public static class MetadataSupport
     /// <param name="metadataVersion">The cluster's metadata version. If it is not known, the result is false.</param>
     public static bool IsTooNew(KafkaVersion version, string? metadataVersion, IReadOnlyList<ObservedRelease>? releases)
     {
-        if (MetadataVersions.LevelOf(metadataVersion) is not { } level || IsProven(version, level, releases))
+        if (MetadataVersions.LevelOf(metadataVersion) is not { } level || IsKnownToSupport(version, level, releases))
             return false;
-        return version.IsKnown || Levels(releases).Any(seen => KafkaVersions.IsOlder(version.Line, seen.Line));
+        return version.IsKnown || Levels(releases).Any(observed => KafkaVersions.IsOlder(version.Line, observed.Line));
     }
 
     private static IEnumerable<(string Line, int Level)> Levels(IReadOnlyList<ObservedRelease>? releases)

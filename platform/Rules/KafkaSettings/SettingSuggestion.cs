@@ -1,24 +1,29 @@
 namespace GitOpsKafka.Platform.Rules.KafkaSettings;
 
-/// <summary>The known setting whose name is nearest to a mistyped one.</summary>
+/// <summary>Suggests the known setting whose name is closest to a mistyped name.</summary>
 internal static class SettingSuggestion
 {
-    // Longer than any name of Kafka's: bounds the work that a hostile manifest can ask for.
-    private const int LongestName = 80;
+    // This is longer than any Kafka setting name. It limits the work that a malicious manifest can cause.
+    private const int MaxNameLength = 80;
 
-    /// <summary>Null when nothing is near: more than two edits, or one in five characters.</summary>
+    /// <summary>
+    /// Returns the closest name, or null if none is close. A name may differ by two edits or by one edit in five
+    /// characters, whichever is more.
+    /// </summary>
     public static string? Nearest(SettingScope scope, KafkaVersion version, string name)
     {
-        if (name.Length is 0 or > LongestName)
+        if (name.Length is 0 or > MaxNameLength)
             return null;
         if (Counterpart(scope, version, name) is { } counterpart)
             return counterpart;
         var limit = Math.Max(2, name.Length / 5);
-        return SettingTable.NamesOf(scope, version)
+        return SettingTable
+            .NamesOf(scope, version)
             .Where(known => Math.Abs(known.Length - name.Length) <= limit)
             .Select(known => (Name: known, Distance: Distance(name, known, limit)))
             .Where(candidate => candidate.Distance <= limit)
-            .OrderBy(candidate => candidate.Distance).ThenBy(candidate => candidate.Name, StringComparer.Ordinal)
+            .OrderBy(candidate => candidate.Distance)
+            .ThenBy(candidate => candidate.Name, StringComparer.Ordinal)
             .Select(candidate => candidate.Name)
             .FirstOrDefault();
     }
@@ -35,11 +40,15 @@ internal static class SettingSuggestion
             "log.roll.jitter.hours" => "log.roll.jitter.ms",
             _ => name,
         };
-        return SettingTable.NamesOf(SettingScope.Topic, version)
+        return SettingTable
+            .NamesOf(SettingScope.Topic, version)
             .FirstOrDefault(known => SettingTable.Find(SettingScope.Topic, version, known)?.BrokerName == brokerName);
     }
 
-    /// <summary>Levenshtein's edit distance in one row; once all of a row is beyond the limit, the rest can only be worse.</summary>
+    /// <summary>
+    /// Computes the Levenshtein distance with a single row. It stops when a whole row exceeds the limit, because the
+    /// distance can only increase from there.
+    /// </summary>
     private static int Distance(string left, string right, int limit)
     {
         Span<int> row = stackalloc int[right.Length + 1];
@@ -48,17 +57,17 @@ internal static class SettingSuggestion
         for (var i = 1; i <= left.Length; i++)
         {
             var diagonal = row[0];
-            var least = row[0] = i;
+            var rowMinimum = row[0] = i;
             for (var j = 1; j <= right.Length; j++)
             {
                 var above = row[j];
                 row[j] = Math.Min(Math.Min(above, row[j - 1]) + 1, diagonal + (left[i - 1] == right[j - 1] ? 0 : 1));
                 diagonal = above;
-                least = Math.Min(least, row[j]);
+                rowMinimum = Math.Min(rowMinimum, row[j]);
             }
 
-            if (least > limit)
-                return least;
+            if (rowMinimum > limit)
+                return rowMinimum;
         }
 
         return row[right.Length];

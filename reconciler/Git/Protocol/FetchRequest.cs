@@ -8,12 +8,19 @@ namespace GitOpsKafka.Reconciler.Git.Protocol;
 /// <param name="Shallow">Commits in the local copy whose parents are missing.</param>
 /// <param name="Depth">How many commits of history to request; null for the whole history.</param>
 internal sealed record FetchRequest(
-    string Want, IReadOnlyList<string> Haves, IReadOnlyCollection<string> Shallow, int? Depth)
+    string Want,
+    IReadOnlyList<string> Haves,
+    IReadOnlyCollection<string> Shallow,
+    int? Depth
+)
 {
     // In each group, the first capability that the server offers is used. Azure DevOps requires multi_ack.
     private static readonly string[][] Preferences =
     [
-        ["multi_ack_detailed", "multi_ack"], ["side-band-64k", "side-band"], ["thin-pack"], ["ofs-delta"],
+        ["multi_ack_detailed", "multi_ack"],
+        ["side-band-64k", "side-band"],
+        ["thin-pack"],
+        ["ofs-delta"],
     ];
 
     public byte[] Encode(IReadOnlySet<string> offered)

@@ -55,8 +55,7 @@ internal sealed class PacketReader(Stream stream, Action<int> onReceived, Cancel
         {
             write(_buffer.AsSpan(_start.._end));
             _start = _end;
-        }
-        while (Fill());
+        } while (Fill());
     }
 
     [SuppressMessage("Usage", "VSTHRD002", Justification = "Only the asynchronous read can be canceled.")]

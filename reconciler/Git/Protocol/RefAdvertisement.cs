@@ -19,7 +19,7 @@ internal sealed record RefAdvertisement(RemoteRefs Refs, IReadOnlySet<string> Ca
     private static readonly SearchValues<char> HexDigits = SearchValues.Create("0123456789abcdef");
 
     /// <exception cref="FormatException">
-    /// The data is no advertisement, or the repository does not use SHA-1.
+    /// The data is not a reference advertisement, or the repository does not use SHA-1.
     /// </exception>
     /// <exception cref="EndOfStreamException">The server closed the connection.</exception>
     /// <exception cref="GitServerException">The server reported an error.</exception>

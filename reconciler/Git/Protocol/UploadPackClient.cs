@@ -9,12 +9,22 @@ namespace GitOpsKafka.Reconciler.Git.Protocol;
 /// for servers: it cannot fetch shallowly into an existing copy. Blocks. Not thread-safe.
 /// </summary>
 internal sealed class UploadPackClient(
-    GitUrl url, Func<IGitRemote> connect, StallTimer stall, CancellationToken cancellationToken) : IDisposable
+    GitUrl url,
+    Func<IGitRemote> connect,
+    StallTimer stall,
+    CancellationToken cancellationToken
+) : IDisposable
 {
     private const long MaxAdvertisementBytes = 1L << 30;
 
     private static readonly string[] NotFoundTexts =
-        ["not exported", "not found", "not be found", "no such", "not exist"];
+    [
+        "not exported",
+        "not found",
+        "not be found",
+        "no such",
+        "not exist",
+    ];
     private static readonly string[] DeniedTexts = ["denied", "permission", "unauthorized", "authenticat", "forbidden"];
 
     private IGitRemote? _remote;
@@ -22,25 +32,28 @@ internal sealed class UploadPackClient(
 
     /// <summary>Returns what the server advertises, and connects first if necessary.</summary>
     /// <exception cref="DesiredSourceException">
-    /// The server is unreachable, denies access or is no Git server.
+    /// The server is unreachable, denies access or is not a Git server.
     /// </exception>
-    public RefAdvertisement List() => _advertisement ??= Exchange(() =>
-    {
-        _remote = connect();
-        var reader = NewReader(_remote.Open(cancellationToken), MaxAdvertisementBytes, () =>
-            new FormatException($"the list of references is larger than {MaxAdvertisementBytes} bytes"));
-        try
+    public RefAdvertisement List() =>
+        _advertisement ??= Exchange(() =>
         {
-            return RefAdvertisement.Read(reader);
-        }
-        catch (EndOfStreamException failure) when (url.IsSsh)
-        {
-            throw Failure(
-                GitReason.RepositoryNotFound,
-                "the server shows no such repository: check the path, and that the key may read it",
-                failure);
-        }
-    });
+            _remote = connect();
+            var reader = NewReader(_remote.Open(cancellationToken), MaxAdvertisementBytes, () =>
+                new FormatException($"the list of references is larger than {MaxAdvertisementBytes} bytes")
+            );
+            try
+            {
+                return RefAdvertisement.Read(reader);
+            }
+            catch (EndOfStreamException failure) when (url.IsSsh)
+            {
+                throw Failure(
+                    GitReason.RepositoryNotFound,
+                    "the repository was not found: check the path, and that the SSH key has read access",
+                    failure
+                );
+            }
+        });
 
     /// <summary>Downloads a pack into a file and closes the connection. A later call connects again.</summary>
     /// <returns>The commits whose parents are missing once the pack is stored.</returns>
@@ -96,7 +109,8 @@ internal sealed class UploadPackClient(
             throw Failure(
                 GitReason.CacheUnusable,
                 $"the download cannot be stored: {failure.Message}: expand the volume of CacheDirectory",
-                failure);
+                failure
+            );
         }
     }
 
@@ -117,14 +131,16 @@ internal sealed class UploadPackClient(
             throw Failure(
                 ReasonOf(failure.Message),
                 $"the server reported \"{failure.Message}\": check the URL, the credentials and the server's log",
-                failure);
+                failure
+            );
         }
         catch (Exception failure) when (failure is FormatException or InvalidDataException)
         {
             throw Failure(
                 GitReason.RepositoryUnreadable,
                 $"the response cannot be read: {failure.Message}: check that git clone can read this URL",
-                failure);
+                failure
+            );
         }
         catch (Exception failure)
             when (failure is IOException or SocketException or SshException or ObjectDisposedException)
@@ -132,7 +148,8 @@ internal sealed class UploadPackClient(
             throw Failure(
                 GitReason.Unreachable,
                 $"the connection failed: {failure.Message}: check the server and the network if this persists",
-                failure);
+                failure
+            );
         }
         finally
         {

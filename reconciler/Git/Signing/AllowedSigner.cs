@@ -8,7 +8,7 @@ namespace GitOpsKafka.Reconciler.Git.Signing;
 /// <param name="Principals">A pattern list of the identities that may use the key.</param>
 internal sealed record AllowedSigner(string Principals, SshPublicKey Key)
 {
-    /// <summary>Whether the key is a CA, which vouches for certificates and does not sign commits.</summary>
+    /// <summary>Whether the key is a CA, which signs certificates and not commits.</summary>
     public bool IsCertificateAuthority { get; init; }
 
     /// <summary>A pattern list of the allowed signature namespaces; null for all.</summary>
@@ -53,7 +53,8 @@ internal sealed record AllowedSigner(string Principals, SshPublicKey Key)
         if (!IsCertificateAuthority)
             return Key.IsSameAs(signer);
         return signer.Certificate is { } certificate
-            && certificate.Issuer.IsSameAs(Key) && certificate.IsValidAt(seconds);
+            && certificate.Issuer.IsSameAs(Key)
+            && certificate.IsValidAt(seconds);
     }
 
     /// <summary>A pattern that starts with '!' excludes. See https://man.openbsd.org/ssh_config#PATTERNS.</summary>
@@ -67,5 +68,8 @@ internal sealed record AllowedSigner(string Principals, SshPublicKey Key)
     // OpenSSH has the wildcards * and ?, and no escape character.
     private static bool Matches(string name, string pattern) =>
         FileSystemName.MatchesSimpleExpression(
-            pattern.Replace(@"\", @"\\", StringComparison.Ordinal), name, ignoreCase: false);
+            pattern.Replace(@"\", @"\\", StringComparison.Ordinal),
+            name,
+            ignoreCase: false
+        );
 }

@@ -55,7 +55,9 @@ internal static partial class AllowedSignerParser
         if (!parsed.Success || options.EndsWith(','))
         {
             throw new FormatException(
-                "the options are invalid; use cert-authority, namespaces=\"…\", valid-after=\"…\" and valid-before=\"…\"");
+                "the options are invalid; use cert-authority, namespaces=\"…\", valid-after=\"…\" and "
+                    + "valid-before=\"…\""
+            );
         }
 
         signer = signer with { IsCertificateAuthority = parsed.Groups["ca"].Success };
@@ -81,8 +83,10 @@ internal static partial class AllowedSignerParser
     {
         var digits = UtcSuffix().Replace(text, "");
         var zone = digits.Length < text.Length ? DateTimeStyles.AssumeUniversal : DateTimeStyles.AssumeLocal;
-        if (!DateTimeOffset.TryParseExact(digits, TimeFormats, CultureInfo.InvariantCulture, zone, out var time)
-            || time <= DateTimeOffset.UnixEpoch)
+        if (
+            !DateTimeOffset.TryParseExact(digits, TimeFormats, CultureInfo.InvariantCulture, zone, out var time)
+            || time <= DateTimeOffset.UnixEpoch
+        )
         {
             throw new FormatException("a time is invalid; use YYYYMMDD, YYYYMMDDHHMM or YYYYMMDDHHMMSS, and Z for UTC");
         }
@@ -100,7 +104,8 @@ internal static partial class AllowedSignerParser
 
     [GeneratedRegex(
         """^(?>(?>(?<ca>cert-authority)|(?<name>namespaces|valid-after|valid-before)="(?<value>(?>\\"|[^"])*)")?(,|$))*$""",
-        RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
+        RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
+    )]
     private static partial Regex Options();
 
     [GeneratedRegex("(Z|UTC)$", RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]

@@ -5,27 +5,27 @@ using LibGit2Sharp;
 
 namespace GitOpsKafka.Reconciler.Git.Signing;
 
-/// <summary>Whose signatures on commits are accepted. Immutable, thread-safe.</summary>
+/// <summary>The keys that may sign commits. Immutable and thread-safe.</summary>
 internal sealed partial class CommitSigners
 {
-    private const string Begin = "-----BEGIN PGP PUBLIC KEY BLOCK-----";
+    private const string PgpBlockBegin = "-----BEGIN PGP PUBLIC KEY BLOCK-----";
 
-    private const string End = "-----END PGP PUBLIC KEY BLOCK-----";
+    private const string PgpBlockEnd = "-----END PGP PUBLIC KEY BLOCK-----";
 
-    private readonly List<AllowedSigner> _ssh = [];
-    private readonly List<OpenPgpKeys> _pgp = [];
+    private readonly List<AllowedSigner> _sshSigners = [];
+    private readonly List<OpenPgpKeys> _pgpKeys = [];
     private readonly List<string> _problems = [];
 
     private CommitSigners(string text)
     {
         Text = text;
-        var parts = text.Split(Begin);
+        var parts = text.Split(PgpBlockBegin);
         var rest = new StringBuilder(parts[0]);
-        foreach (var block in parts.Skip(1).Select(part => part.Split(End, 2)))
+        foreach (var block in parts.Skip(1).Select(part => part.Split(PgpBlockEnd, 2)))
         {
             if (block.Length != 2)
-                throw new FormatException("an OpenPGP key has no end");
-            _pgp.Add(new OpenPgpKeys(Begin + block[0] + End));
+                throw new FormatException("an OpenPGP key block has no END line");
+            _pgpKeys.Add(new OpenPgpKeys(PgpBlockBegin + block[0] + PgpBlockEnd));
             // Empty lines replace the key, so that messages have the line numbers of the file.
             rest.Append('\n', block[0].AsSpan().Count('\n')).Append(block[1]);
         }
@@ -37,61 +37,72 @@ internal sealed partial class CommitSigners
     /// <summary>The invalid lines. Like ssh-keygen, the verification skips them, so they allow no signer.</summary>
     public IReadOnlyList<string> Problems => _problems;
 
-    /// <summary>As it was given: signers are the same while it is.</summary>
+    /// <summary>The original text. Two instances with equal text allow the same signers.</summary>
     public string Text { get; }
 
-    /// <param name="text">Lines as in the file of allowed signers of ssh-keygen, and OpenPGP keys with armour.</param>
-    /// <param name="place">Where it comes from, for messages.</param>
-    /// <exception cref="DesiredSourceException">A key cannot be read, or there is none.</exception>
-    public static CommitSigners Parse(string text, string place)
+    /// <summary>Parses the allowed signers.</summary>
+    /// <param name="text">Lines in the allowed signers format of ssh-keygen, and ASCII-armored OpenPGP keys.</param>
+    /// <param name="location">The origin of the text, for messages.</param>
+    /// <exception cref="DesiredSourceException">A key cannot be read, or the text contains no key.</exception>
+    public static CommitSigners Parse(string text, string location)
     {
         try
         {
             var signers = new CommitSigners(text);
-            if (signers._ssh.Count + signers._pgp.Count == 0)
-                throw new FormatException(signers._problems.FirstOrDefault() ?? "it has no key");
+            if (signers._sshSigners.Count + signers._pgpKeys.Count == 0)
+                throw new FormatException(signers._problems.FirstOrDefault() ?? "no key was found");
             return signers;
         }
         catch (Exception failure)
         {
-            // Bouncy Castle has many exceptions for what is no key.
-            throw new DesiredSourceException(GitReason.SignersUnusable, $"the signers in \"{place}\" cannot be used: {failure.Message}: give lines such as \"ada@example.com ssh-ed25519 AAAA…\", or OpenPGP keys with armour", failure);
+            // Bouncy Castle throws many exception types for a malformed key.
+            throw new DesiredSourceException(
+                GitReason.SignersUnusable,
+                $"the allowed signers in \"{location}\" cannot be used: {failure.Message}: "
+                    + "provide lines such as \"ada@example.com ssh-ed25519 AAAA…\", or ASCII-armored OpenPGP keys",
+                failure
+            );
         }
     }
 
-    public bool HaveSigned(Repository repository, Commit commit)
+    public bool Verify(Repository repository, Commit commit)
     {
         try
         {
-            var given = Commit.ExtractSignature(repository, commit.Id);
-            return HaveSigned(given.Signature, Encoding.UTF8.GetBytes(given.SignedData));
+            var extracted = Commit.ExtractSignature(repository, commit.Id);
+            return Verify(extracted.Signature, Encoding.UTF8.GetBytes(extracted.SignedData));
         }
         catch (NotFoundException)
         {
-            return false; // It has no signature.
+            return false; // The commit is unsigned.
         }
     }
 
-    public bool HaveSigned(string signature, byte[] message)
+    public bool Verify(string signature, byte[] message)
     {
         try
         {
             return signature.Contains(SshSignature.Begin, StringComparison.Ordinal)
                 ? SshSignature.KeyOf(signature, message) is { } key && IsAllowed(key, CommitTime(message))
-                : _pgp.Exists(keys => keys.HaveSigned(signature, message));
+                : _pgpKeys.Exists(keys => keys.Verify(signature, message));
         }
         catch (Exception)
         {
-            // Anybody may write a commit, and Bouncy Castle has many exceptions for what is no signature.
+            // A commit is untrusted input, and Bouncy Castle throws many exception types for a malformed signature.
             return false;
         }
     }
 
-    /// <summary>Follows Git: the first line that knows the key names the principals, and any line may allow one.</summary>
+    /// <summary>
+    /// Follows Git: the first line that knows the key names the principals, and any line may allow one.
+    /// </summary>
     private bool IsAllowed(SshPublicKey key, ulong? time)
     {
-        var principals = _ssh.Select(line => line.FindPrincipals(key, time)).FirstOrDefault(found => found.Count > 0) ?? [];
-        return principals.Any(principal => _ssh.Exists(line => line.Allows(key, principal, time)));
+        var principals = _sshSigners
+            .Select(line => line.FindPrincipals(key, time))
+            .FirstOrDefault(found => found.Count > 0)
+            ?? [];
+        return principals.Any(principal => _sshSigners.Exists(line => line.Allows(key, principal, time)));
     }
 
     /// <summary>Returns the committer date in Unix seconds, at which Git checks the validity of a key.</summary>
@@ -108,7 +119,7 @@ internal sealed partial class CommitSigners
             return;
         try
         {
-            _ssh.Add(AllowedSignerParser.Parse(line));
+            _sshSigners.Add(AllowedSignerParser.Parse(line));
         }
         catch (FormatException failure)
         {

@@ -1,10 +1,15 @@
 namespace GitOpsKafka.Reconciler.Git.Signing;
 
-/// <summary>What a CA certifies about an SSH key. Immutable. See PROTOCOL.certkeys of OpenSSH.</summary>
+/// <summary>The fields that a CA certifies for an SSH key. Immutable. See PROTOCOL.certkeys of OpenSSH.</summary>
 /// <param name="ValidAfter">Unix seconds, inclusive.</param>
 /// <param name="ValidBefore">Unix seconds, exclusive.</param>
 internal sealed record SshCertificate(
-    SshPublicKey Issuer, bool IsForUser, IReadOnlyList<string> Principals, ulong ValidAfter, ulong ValidBefore)
+    SshPublicKey Issuer,
+    bool IsForUser,
+    IReadOnlyList<string> Principals,
+    ulong ValidAfter,
+    ulong ValidBefore
+)
 {
     private const int UserType = 1;
 

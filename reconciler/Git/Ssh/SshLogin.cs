@@ -5,37 +5,47 @@ using Renci.SshNet;
 
 namespace GitOpsKafka.Reconciler.Git.Ssh;
 
-/// <summary>The private key to log in with, and the keys of the servers that are trusted. No message holds the first. Immutable.</summary>
-/// <param name="knownHosts">As in the file known_hosts of OpenSSH.</param>
-/// <param name="place">Where both come from, for messages.</param>
-internal sealed class SshLogin(string privateKey, string knownHosts, string place)
+/// <summary>
+/// The private key for an SSH login, and the trusted host keys. The private key never appears in a message. Immutable.
+/// </summary>
+/// <param name="knownHosts">The text of an OpenSSH known_hosts file.</param>
+/// <param name="location">The origin of both values, for messages.</param>
+internal sealed class SshLogin(string privateKey, string knownHosts, string location)
 {
     public const int DefaultPort = 22;
 
     /// <returns>Null when the options name no key.</returns>
     /// <exception cref="DesiredSourceException">A file cannot be read or is empty.</exception>
     public static SshLogin? Read(GitSourceOptions options) =>
-        options is { SshKeyFile: { } key, KnownHostsFile: { } hosts } ? new SshLogin(GitCredentials.ReadFile(key), GitCredentials.ReadFile(hosts), key) : null;
+        options is { SshKeyFile: { } key, KnownHostsFile: { } hostsFile }
+            ? new SshLogin(GitCredentials.ReadFile(key), GitCredentials.ReadFile(hostsFile), key)
+            : null;
 
-    /// <returns>The connection, to be disposed. Blocks, half a minute at most.</returns>
-    /// <exception cref="DesiredSourceException">The keys cannot be used, or the server has none that is known.</exception>
-    /// <exception cref="Renci.SshNet.Common.SshException">The server cannot be reached or refuses.</exception>
-    [SuppressMessage("Usage", "VSTHRD002", Justification = "The thread belongs to the source and has no synchronization context.")]
+    /// <summary>Connects to the server. Blocks for at most 30 seconds.</summary>
+    /// <returns>The connection, which the caller must dispose.</returns>
+    /// <exception cref="DesiredSourceException">The keys are invalid, or the server has no known host key.</exception>
+    /// <exception cref="Renci.SshNet.Common.SshException">The server is unreachable or rejects the login.</exception>
+    [SuppressMessage("Usage", "VSTHRD002", Justification = "The Git thread has no synchronization context.")]
     public SshClient Connect(GitEndpoint server, CancellationToken cancellationToken)
     {
         var (host, port) = (server.Host.ToLowerInvariant(), server.Port ?? DefaultPort);
-        var (key, known) = KeysFor(host, port);
-        if (known.Count == 0)
-            throw Unknown(host, null);
+        var (key, hostKeys) = LoadKeys(host, port);
+        if (hostKeys.Count == 0)
+            throw UnknownHostKey(host, null);
         var user = server.User ?? "git";
-        var connection = new Renci.SshNet.ConnectionInfo(host, port, user, new PrivateKeyAuthenticationMethod(user, key));
-        KeepOnly(connection.HostKeyAlgorithms, [.. known.SelectMany(entry => AlgorithmsOf(entry.Type))]);
+        var connection = new Renci.SshNet.ConnectionInfo(
+            host,
+            port,
+            user,
+            new PrivateKeyAuthenticationMethod(user, key)
+        );
+        KeepOnly(connection.HostKeyAlgorithms, [.. hostKeys.SelectMany(entry => AlgorithmsOf(entry.Type))]);
         var client = new SshClient(connection);
-        var isOther = false;
-        client.HostKeyReceived += (_, sent) =>
+        var isUntrusted = false;
+        client.HostKeyReceived += (_, received) =>
         {
-            sent.CanTrust = known.Exists(entry => entry.Key == Convert.ToBase64String(sent.HostKey));
-            isOther |= !sent.CanTrust;
+            received.CanTrust = hostKeys.Exists(entry => entry.Key == Convert.ToBase64String(received.HostKey));
+            isUntrusted |= !received.CanTrust;
         };
         try
         {
@@ -45,35 +55,49 @@ internal sealed class SshLogin(string privateKey, string knownHosts, string plac
         catch (Exception failure)
         {
             client.Dispose();
-            if (isOther)
-                throw Unknown(host, failure);
+            if (isUntrusted)
+                throw UnknownHostKey(host, failure);
             throw;
         }
     }
 
-    // An RSA key signs in several ways; the one that has the name of its type is SHA-1, which nobody should accept.
+    // An RSA key supports several signature algorithms. The one named ssh-rsa uses SHA-1 and is not accepted.
     private static string[] AlgorithmsOf(string type) => type == "ssh-rsa" ? ["rsa-sha2-512", "rsa-sha2-256"] : [type];
 
-    // A server has keys of several types: it must show one that is known.
-    private static void KeepOnly<T>(IDictionary<string, T> algorithms, HashSet<string> wanted)
+    // A server has host keys of several types, so negotiate only the types for which a key is known.
+    private static void KeepOnly<T>(IDictionary<string, T> algorithms, HashSet<string> allowed)
     {
-        foreach (var name in algorithms.Keys.Where(name => !wanted.Contains(name)).ToList())
+        foreach (var name in algorithms.Keys.Where(name => !allowed.Contains(name)).ToList())
             algorithms.Remove(name);
     }
 
-    private (PrivateKeyFile Key, List<(string Type, string Key)> Known) KeysFor(string host, int port)
+    private (PrivateKeyFile Key, List<(string Type, string Key)> Known) LoadKeys(string host, int port)
     {
         try
         {
-            return (new PrivateKeyFile(new MemoryStream(Encoding.UTF8.GetBytes(privateKey))), KnownHosts.KeysOf(knownHosts, host, port));
+            return (
+                new PrivateKeyFile(new MemoryStream(Encoding.UTF8.GetBytes(privateKey))),
+                KnownHosts.KeysOf(knownHosts, host, port)
+            );
         }
         catch (Exception failure)
         {
-            // The library has many exceptions for what is no key.
-            throw new DesiredSourceException(GitReason.SecretUnusable, $"the SSH key in \"{place}\", or the known hosts beside it, cannot be used: {failure.Message}: give a private key without passphrase, and lines as ssh-keyscan prints them", failure);
+            // SSH.NET throws many exception types for a malformed key.
+            throw new DesiredSourceException(
+                GitReason.SecretUnusable,
+                $"the SSH key in \"{location}\" or its known hosts cannot be used: {failure.Message}: "
+                    + "provide a private key without a passphrase, and known hosts in the output format "
+                    + "of ssh-keyscan",
+                failure
+            );
         }
     }
 
-    private DesiredSourceException Unknown(string host, Exception? inner) =>
-        new(GitReason.HostKeyUnknown, $"{host}: the server has no key that the known hosts beside \"{place}\" name: compare what ssh-keyscan prints with what its operator publishes, and add it", inner);
+    private DesiredSourceException UnknownHostKey(string host, Exception? inner) =>
+        new(
+            GitReason.HostKeyUnknown,
+            $"{host}: the server's host key is not in the known hosts for \"{location}\": "
+                + "compare the output of ssh-keyscan with the key that the server's operator publishes, and add it",
+            inner
+        );
 }

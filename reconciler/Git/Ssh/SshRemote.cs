@@ -21,9 +21,11 @@ internal sealed class SshRemote(GitAccess access) : IGitRemote
 
     public Stream Open(CancellationToken cancellationToken)
     {
-        var login = access.Ssh ?? throw new DesiredSourceException(
-            GitReason.AuthenticationFailed,
-            $"{Url}: SSH requires a key: set SshKeyFile and KnownHostsFile, or spec.credentials of the GitSource");
+        var login = access.Ssh
+            ?? throw new DesiredSourceException(
+                GitReason.AuthenticationFailed,
+                $"{Url}: SSH requires a key: set SshKeyFile and KnownHostsFile, or spec.credentials of the GitSource"
+            );
         var server = access.Url.ToEndpoint();
         try
         {
@@ -32,21 +34,23 @@ internal sealed class SshRemote(GitAccess access) : IGitRemote
             cancellationToken.Register(Dispose);
             _ = _command.ExecuteAsync(CancellationToken.None);
             _input = _command.CreateInputStream();
-            return new SshAnswer(_command);
+            return new SshResponseStream(_command);
         }
         catch (SshAuthenticationException failure)
         {
             throw new DesiredSourceException(
                 GitReason.AuthenticationFailed,
                 $"{Url}: the server rejected the SSH key: give its public key read access to the repository",
-                failure);
+                failure
+            );
         }
         catch (Exception failure) when (failure is SshException or SocketException or ArgumentOutOfRangeException)
         {
             throw new DesiredSourceException(
                 GitReason.Unreachable,
                 $"{Url}: the server cannot be reached: {failure.Message}: check host, port and network policy",
-                failure);
+                failure
+            );
         }
     }
 
@@ -55,7 +59,7 @@ internal sealed class SshRemote(GitAccess access) : IGitRemote
         if (_command is not { } command || _input is not { } input)
             throw new InvalidOperationException("the connection is not open");
         input.Write(request);
-        return new SshAnswer(command);
+        return new SshResponseStream(command);
     }
 
     public void Dispose()

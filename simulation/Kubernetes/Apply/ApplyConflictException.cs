@@ -1,4 +1,4 @@
 namespace GitOpsKafka.Simulation.Kubernetes.Apply;
 
-/// <summary>Server-side apply without force met fields of other managers.</summary>
+/// <summary>A server-side apply without force would change fields that other managers own.</summary>
 internal sealed class ApplyConflictException(string message) : Exception(message);

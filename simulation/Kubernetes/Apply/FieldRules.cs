@@ -4,8 +4,9 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Simulation.Kubernetes.Apply;
 
 /// <summary>
-/// How lists and maps of a type merge: by key, as a set, or as one value. Paths are field names joined by dots; list items add nothing to a path.
-/// Source: the <c>x-kubernetes-list-*</c> and <c>x-kubernetes-map-type</c> marks of
+/// Describes how the lists and maps of a type are merged: by key, as a set or atomically. A path consists of field
+/// names joined by dots, and list items add no segment. Source: the <c>x-kubernetes-list-*</c> and
+/// <c>x-kubernetes-map-type</c> extensions in
 /// https://github.com/kubernetes/kubernetes/blob/master/api/openapi-spec/swagger.json. Thread-safe.
 /// </summary>
 internal sealed class FieldRules(ResourceType type)
@@ -27,24 +28,44 @@ internal sealed class FieldRules(ResourceType type)
     };
 
     private static readonly HashSet<string> AtomicObjects = new(
-        ["nodeSelector", "fieldRef", "resourceFieldRef", "configMapKeyRef", "secretKeyRef", "labelSelector", "matchLabels", "selector"], StringComparer.Ordinal);
+        [
+            "nodeSelector",
+            "fieldRef",
+            "resourceFieldRef",
+            "configMapKeyRef",
+            "secretKeyRef",
+            "labelSelector",
+            "matchLabels",
+            "selector",
+        ],
+        StringComparer.Ordinal
+    );
 
-    private readonly bool _isOurs = type.Group == ResourceKinds.Group;
+    private readonly bool _isCustomResource = type.Group == ResourceKinds.Group;
     private readonly bool _isService = type == ResourceType.Services;
 
-    /// <returns>The merge keys; empty for a set; null for a list that is one value.</returns>
-    public string[]? KeysOf(string path) => path switch
-    {
-        ".metadata.ownerReferences" => ["uid"],
-        ".metadata.finalizers" => [],
-        ".status.conditions" => ["type"],
-        _ when _isOurs => path.EndsWith(".storage.volumes", StringComparison.Ordinal) ? ["id"] : null,
-        ".spec.ports" when _isService => ["port", "protocol"],
-        _ when path.EndsWith(".ports", StringComparison.Ordinal) => ["containerPort", "protocol"],
-        _ => PodLists.GetValueOrDefault(path[(path.LastIndexOf('.') + 1)..]),
-    };
+    /// <returns>The merge keys of the list; empty for a set; null for an atomic list.</returns>
+    public string[]? MergeKeysOf(string path) =>
+        path switch
+        {
+            ".metadata.ownerReferences" => ["uid"],
+            ".metadata.finalizers" => [],
+            ".status.conditions" => ["type"],
+            _ when _isCustomResource => path.EndsWith(".storage.volumes", StringComparison.Ordinal) ? ["id"] : null,
+            ".spec.ports" when _isService => ["port", "protocol"],
+            _ when path.EndsWith(".ports", StringComparison.Ordinal) => ["containerPort", "protocol"],
+            _ => PodLists.GetValueOrDefault(path[(path.LastIndexOf('.') + 1)..]),
+        };
 
-    /// <summary>Whether the object at the path is one value: labels of a selector are never merged.</summary>
+    /// <summary>
+    /// Returns whether the object at the path is replaced as a whole. For example, the labels of a selector are never
+    /// merged.
+    /// </summary>
     public bool IsAtomic(string path) =>
-        path == ".metadata.ownerReferences" || (!_isOurs && AtomicObjects.Contains(path[(path.LastIndexOf('.') + 1)..]) && path.Contains(".spec", StringComparison.Ordinal));
+        path == ".metadata.ownerReferences"
+        || (
+            !_isCustomResource
+            && AtomicObjects.Contains(path[(path.LastIndexOf('.') + 1)..])
+            && path.Contains(".spec", StringComparison.Ordinal)
+        );
 }

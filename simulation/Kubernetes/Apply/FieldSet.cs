@@ -4,15 +4,15 @@ using System.Text.Json.Nodes;
 namespace GitOpsKafka.Simulation.Kubernetes.Apply;
 
 /// <summary>
-/// A set of fields of one object: a tree whose steps are written as in <c>fieldsV1</c>: <c>f:spec</c>, <c>k:{"name":"kafka"}</c>, <c>v:"x"</c>.
-/// Changed only while it is built.
-/// Source: https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/object-meta/#ObjectMeta (FieldsV1).
+/// A set of fields of one object, stored as a tree. Its steps use the <c>fieldsV1</c> notation: <c>f:spec</c>,
+/// <c>k:{"name":"kafka"}</c>, <c>v:"x"</c>. A set is modified only while it is being built. Source:
+/// https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/object-meta/#ObjectMeta (FieldsV1).
 /// </summary>
 internal sealed class FieldSet
 {
     private readonly SortedDictionary<string, FieldSet> _children = new(StringComparer.Ordinal);
 
-    /// <summary>The node itself belongs to the set, not only fields below it.</summary>
+    /// <summary>Whether this node itself is in the set, and not only the fields below it.</summary>
     public bool IsMember { get; private set; }
 
     public bool IsEmpty => !IsMember && _children.Count == 0;
@@ -21,7 +21,7 @@ internal sealed class FieldSet
 
     public FieldSet? this[string step] => _children.GetValueOrDefault(step);
 
-    /// <summary>From what <see cref="Write"/> gives.</summary>
+    /// <summary>Parses the output of <see cref="Write"/>.</summary>
     public static FieldSet Read(JsonObject json)
     {
         var set = new FieldSet { IsMember = json.Count == 0 || json.ContainsKey(".") };
@@ -30,7 +30,7 @@ internal sealed class FieldSet
         return set;
     }
 
-    public void Mark() => IsMember = true;
+    public void MarkAsMember() => IsMember = true;
 
     public void Put(string step, FieldSet child)
     {
@@ -44,7 +44,7 @@ internal sealed class FieldSet
     {
         var union = new FieldSet { IsMember = IsMember || other.IsMember };
         foreach (var (step, child) in _children)
-            union.Put(step, other[step] is { } same ? child.Union(same) : child);
+            union.Put(step, other[step] is { } otherChild ? child.Union(otherChild) : child);
         foreach (var (step, child) in other._children.Where(child => !_children.ContainsKey(child.Key)))
             union.Put(step, child);
         return union;
@@ -54,7 +54,7 @@ internal sealed class FieldSet
     {
         var rest = new FieldSet { IsMember = IsMember && !other.IsMember };
         foreach (var (step, child) in _children)
-            rest.Put(step, other[step] is { } same ? child.Except(same) : child);
+            rest.Put(step, other[step] is { } otherChild ? child.Except(otherChild) : child);
         return rest;
     }
 
@@ -63,18 +63,21 @@ internal sealed class FieldSet
         var common = new FieldSet { IsMember = IsMember && other.IsMember };
         foreach (var (step, child) in _children)
         {
-            if (other[step] is { } same)
-                common.Put(step, child.Intersect(same));
+            if (other[step] is { } otherChild)
+                common.Put(step, child.Intersect(otherChild));
         }
 
         return common;
     }
 
     public bool SetEquals(FieldSet other) =>
-        IsMember == other.IsMember && _children.Count == other._children.Count
-        && _children.All(child => other[child.Key] is { } same && child.Value.SetEquals(same));
+        IsMember == other.IsMember
+        && _children.Count == other._children.Count
+        && _children.All(child => other[child.Key] is { } otherChild && child.Value.SetEquals(otherChild));
 
-    /// <summary>The members, written as the API server writes them in conflicts: <c>.spec.containers[name="kafka"].image</c>.</summary>
+    /// <summary>
+    /// Returns the members as the API server formats them in conflicts: <c>.spec.containers[name="kafka"].image</c>.
+    /// </summary>
     public IEnumerable<string> Paths() => Paths("");
 
     public JsonObject Write()
@@ -93,15 +96,17 @@ internal sealed class FieldSet
             yield return prefix;
         foreach (var (step, child) in _children)
         {
-            foreach (var path in child.Paths(prefix + Text(step)))
+            foreach (var path in child.Paths(prefix + FormatStep(step)))
                 yield return path;
         }
     }
 
-    private static string Text(string step) => step[..2] switch
-    {
-        "f:" => "." + step[2..],
-        "k:" => $"[{string.Join(',', JsonNode.Parse(step[2..])!.AsObject().Select(key => $"{key.Key}={key.Value!.ToJsonString(JsonSerializerOptions.Default)}"))}]",
-        _ => $"[={step[2..]}]",
-    };
+    private static string FormatStep(string step) =>
+        step[..2] switch
+        {
+            "f:" => "." + step[2..],
+            "k:" =>
+                $"[{string.Join(',', JsonNode.Parse(step[2..])!.AsObject().Select(key => $"{key.Key}={key.Value!.ToJsonString(JsonSerializerOptions.Default)}"))}]",
+            _ => $"[={step[2..]}]",
+        };
 }

@@ -2,13 +2,26 @@ using System.Text.Json.Nodes;
 
 namespace GitOpsKafka.Simulation.Kubernetes.Apply;
 
-/// <summary>Reads the set of fields out of a configuration: leaves, values that are one piece, keyed items, and empty maps.</summary>
+/// <summary>
+/// Extracts the field set of an applied configuration: leaves, atomic values, keyed list items and empty maps.
+/// </summary>
 internal static class FieldSets
 {
     private static readonly string[] SystemMetadata =
-        ["f:name", "f:namespace", "f:creationTimestamp", "f:selfLink", "f:uid", "f:generation", "f:managedFields", "f:resourceVersion", "f:generateName", "f:deletionTimestamp"];
+    [
+        "f:name",
+        "f:namespace",
+        "f:creationTimestamp",
+        "f:selfLink",
+        "f:uid",
+        "f:generation",
+        "f:managedFields",
+        "f:resourceVersion",
+        "f:generateName",
+        "f:deletionTimestamp",
+    ];
 
-    /// <exception cref="FormatException">A keyed list has items without key or with the same key.</exception>
+    /// <exception cref="FormatException">A keyed list has an item without a key, or duplicate keys.</exception>
     public static FieldSet Of(JsonNode? value, FieldRules rules, string path = "")
     {
         var set = new FieldSet();
@@ -18,19 +31,21 @@ internal static class FieldSets
                 foreach (var (name, child) in map)
                     set.Put("f:" + name, Of(child, rules, $"{path}.{name}"));
                 break;
-            case JsonArray { Count: > 0 } list when rules.KeysOf(path) is { } keys:
+            case JsonArray { Count: > 0 } list when rules.MergeKeysOf(path) is { } keys:
                 foreach (var (step, item) in ListItems.Of(list, keys, path))
                     set.Put(step, OfItem(item, rules, path));
                 break;
             default:
-                set.Mark();
+                set.MarkAsMember();
                 break;
         }
 
         return set;
     }
 
-    /// <summary>What nobody owns: the identity of the object and what the server itself writes.</summary>
+    /// <summary>
+    /// Removes the fields that no manager owns: the identity of the object and the fields that the server sets.
+    /// </summary>
     public static FieldSet WithoutSystemFields(FieldSet set)
     {
         var rest = new FieldSet();
@@ -42,7 +57,7 @@ internal static class FieldSets
     private static FieldSet OfItem(JsonNode item, FieldRules rules, string path)
     {
         var set = item is JsonObject ? Of(item, rules, path) : new FieldSet();
-        set.Mark();
+        set.MarkAsMember();
         return set;
     }
 

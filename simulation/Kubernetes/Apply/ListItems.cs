@@ -3,11 +3,11 @@ using System.Text.Json.Nodes;
 
 namespace GitOpsKafka.Simulation.Kubernetes.Apply;
 
-/// <summary>Names the items of lists that merge by key or as a set.</summary>
+/// <summary>Identifies the items of lists that are merged by key or as a set.</summary>
 internal static class ListItems
 {
-    /// <returns>The step of each item, in order of the list.</returns>
-    /// <exception cref="FormatException">An item has no key, or two have the same.</exception>
+    /// <returns>Each item with its <c>fieldsV1</c> step, in list order.</returns>
+    /// <exception cref="FormatException">An item has no key, or two items have the same key.</exception>
     public static List<(string Step, JsonNode Item)> Of(JsonArray list, string[] keys, string path)
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
@@ -29,11 +29,15 @@ internal static class ListItems
             return "v:" + item!.ToJsonString(JsonSerializerOptions.Default);
         var key = new JsonObject();
         foreach (var name in keys)
-            key[name] = KeyValue(item, name) ?? throw new FormatException($"{path}: element has no value for key field \"{name}\"");
+            key[name] = KeyValue(item, name)
+                ?? throw new FormatException($"{path}: element has no value for key field \"{name}\"");
         return "k:" + key.ToJsonString(JsonSerializerOptions.Default);
     }
 
-    /// <summary>The schema gives <c>protocol</c> the default TCP, and a default stands in for a key that is missing.</summary>
+    /// <summary>
+    /// Returns the value of a key field. A missing key field takes its schema default, which is TCP for
+    /// <c>protocol</c>.
+    /// </summary>
     private static JsonNode? KeyValue(JsonNode? item, string name) =>
         (item as JsonObject)?[name]?.DeepClone() ?? (name == "protocol" ? JsonValue.Create("TCP") : null);
 }

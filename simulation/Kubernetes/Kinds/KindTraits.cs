@@ -5,20 +5,26 @@ using GitOpsKafka.Simulation.Kubernetes.Apply;
 
 namespace GitOpsKafka.Simulation.Kubernetes.Kinds;
 
-/// <summary>How the API server treats one type: subresources, generation, merge rules, defaults, what may not change. Immutable.</summary>
+/// <summary>
+/// Describes how the API server treats one type: its subresources, generation, merge rules, defaults and validation.
+/// Immutable.
+/// </summary>
 internal sealed record KindTraits(ResourceType Type, FieldRules Fields)
 {
     public bool HasStatus { get; init; }
 
     public bool HasGeneration { get; init; }
 
-    /// <summary>Fills in what the writer left out; also puts amounts into their canonical form.</summary>
-    public Action<JsonObject, ServerValues> Default { get; init; } = static (_, _) => { };
+    /// <summary>Sets the defaults of omitted fields, and converts quantities to their canonical form.</summary>
+    public Action<JsonObject, ServerValues> SetDefaults { get; init; } = static (_, _) => { };
 
-    /// <summary>What is wrong with a write (old form or null, new form), in the server's words; empty when nothing is.</summary>
+    /// <summary>
+    /// Validates a write, given the old object (null on create) and the new one. It returns the errors in the API
+    /// server's wording, or none if the write is valid.
+    /// </summary>
     public Func<JsonObject?, JsonObject, IEnumerable<string>> Validate { get; init; } = static (_, _) => [];
 
-    /// <summary>Field path of the number of replicas in a type with a scale subresource; null without one.</summary>
+    /// <summary>The field path of the replica count, or null if the type has no scale subresource.</summary>
     public string? ScalePath { get; init; }
 
     public static KindTraits Of(ResourceType type)
@@ -26,25 +32,39 @@ internal sealed record KindTraits(ResourceType Type, FieldRules Fields)
         var traits = new KindTraits(type, new FieldRules(type));
         return (type.Group, type.Kind) switch
         {
-            (ResourceKinds.Group, _) => Custom(traits),
+            (ResourceKinds.Group, _) => ForCustomResource(traits),
             ("apps", "StatefulSet") => traits with
             {
                 HasStatus = true,
                 HasGeneration = true,
                 ScalePath = ".spec.replicas",
-                Default = static (json, _) => StatefulSetDefaults.Fill(json),
-                Validate = StatefulSetRules.Check,
+                SetDefaults = static (json, _) => StatefulSetDefaults.SetDefaults(json),
+                Validate = StatefulSetRules.Validate,
             },
-            ("", "Service") => traits with { HasStatus = true, Default = ServiceDefaults.Fill },
-            ("", "Pod") => traits with { HasStatus = true, Default = static (json, _) => PodDefaults.FillPod(json) },
-            ("", "PersistentVolumeClaim") => traits with { HasStatus = true, Default = static (json, _) => ClaimRules.Fill(json), Validate = ClaimRules.Check },
-            ("", "Secret") => traits with { Default = static (json, _) => SecretDefaults.Fill(json) },
-            ("", "ConfigMap" or "Event" or "ServiceAccount") or ("rbac.authorization.k8s.io" or "storage.k8s.io", _) or ("coordination.k8s.io", _) => traits,
+            ("", "Service") => traits with { HasStatus = true, SetDefaults = ServiceDefaults.SetDefaults },
+            ("", "Pod") => traits with
+            {
+                HasStatus = true,
+                SetDefaults = static (json, _) => PodDefaults.SetPodDefaults(json),
+            },
+            ("", "PersistentVolumeClaim") => traits with
+            {
+                HasStatus = true,
+                SetDefaults = static (json, _) => PvcRules.SetDefaults(json),
+                Validate = PvcRules.Validate,
+            },
+            ("", "Secret") => traits with { SetDefaults = static (json, _) => SecretDefaults.SetDefaults(json) },
+
+
+            ("", "ConfigMap" or "Event" or "ServiceAccount")
+            or
+            ("rbac.authorization.k8s.io" or "storage.k8s.io", _)
+            or ("coordination.k8s.io", _) => traits,
             _ => traits with { HasStatus = true, HasGeneration = true },
         };
     }
 
-    private static KindTraits Custom(KindTraits traits)
+    private static KindTraits ForCustomResource(KindTraits traits)
     {
         var kind = ResourceKinds.Find(traits.Type.Kind);
         return traits with
@@ -52,7 +72,7 @@ internal sealed record KindTraits(ResourceType Type, FieldRules Fields)
             HasStatus = true,
             HasGeneration = true,
             ScalePath = kind?.Scale?.SpecReplicas,
-            Default = (json, _) => CustomResourceDefaults.Fill(json, kind?.ClrType),
+            SetDefaults = (json, _) => CustomResourceDefaults.SetDefaults(json, kind?.ClrType),
         };
     }
 }

@@ -3,75 +3,78 @@ using System.Text.Json.Nodes;
 namespace GitOpsKafka.Simulation.Kubernetes.Kinds;
 
 /// <summary>
-/// What the API server fills into pods and pod templates.
-/// Source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/v1/defaults.go.
+/// Sets the API server's defaults for pods and pod templates. Source:
+/// https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/v1/defaults.go.
 /// </summary>
 internal static class PodDefaults
 {
-    private static readonly string[] ModeVolumes = ["configMap", "secret", "projected", "downwardAPI"];
+    private static readonly string[] VolumesWithFileMode = ["configMap", "secret", "projected", "downwardAPI"];
 
     private static readonly string[] Probes = ["livenessProbe", "readinessProbe", "startupProbe"];
 
-    public static void FillPod(JsonObject json)
+    public static void SetPodDefaults(JsonObject json)
     {
-        FillSpec(json.Object("spec"));
-        json.Object("spec").Put("enableServiceLinks", true);
-        json.Put("status", new JsonObject { ["phase"] = "Pending", ["qosClass"] = "Burstable" });
+        SetSpecDefaults(json.GetOrAddObject("spec"));
+        json.GetOrAddObject("spec").SetDefault("enableServiceLinks", true);
+        json.SetDefault("status", new JsonObject { ["phase"] = "Pending", ["qosClass"] = "Burstable" });
     }
 
-    public static void FillSpec(JsonObject spec)
+    public static void SetSpecDefaults(JsonObject spec)
     {
-        spec.Put("restartPolicy", "Always");
-        spec.Put("dnsPolicy", "ClusterFirst");
-        spec.Put("terminationGracePeriodSeconds", 30);
-        spec.Put("schedulerName", "default-scheduler");
-        spec.Put("securityContext", new JsonObject());
+        spec.SetDefault("restartPolicy", "Always");
+        spec.SetDefault("dnsPolicy", "ClusterFirst");
+        spec.SetDefault("terminationGracePeriodSeconds", 30);
+        spec.SetDefault("schedulerName", "default-scheduler");
+        spec.SetDefault("securityContext", new JsonObject());
         if (spec.Text("serviceAccountName") is { } account)
             spec["serviceAccount"] = account;
-        foreach (var container in spec.Each("containers").Concat(spec.Each("initContainers")))
-            FillContainer(container);
-        foreach (var volume in spec.Each("volumes"))
-            FillVolume(volume);
+        foreach (var container in spec.ObjectsIn("containers").Concat(spec.ObjectsIn("initContainers")))
+            SetContainerDefaults(container);
+        foreach (var volume in spec.ObjectsIn("volumes"))
+            SetVolumeDefaults(volume);
     }
 
-    private static void FillContainer(JsonObject container)
+    private static void SetContainerDefaults(JsonObject container)
     {
-        container.Put("terminationMessagePath", "/dev/termination-log");
-        container.Put("terminationMessagePolicy", "File");
-        container.Put("imagePullPolicy", IsFloating(container.Text("image") ?? "") ? "Always" : "IfNotPresent");
-        container.Put("resources", new JsonObject());
+        container.SetDefault("terminationMessagePath", "/dev/termination-log");
+        container.SetDefault("terminationMessagePolicy", "File");
+        container.SetDefault(
+            "imagePullPolicy",
+            UsesLatestTag(container.Text("image") ?? "") ? "Always" : "IfNotPresent"
+        );
+        container.SetDefault("resources", new JsonObject());
         QuantityText.Canonicalize(container["resources"]);
-        foreach (var port in container.Each("ports"))
-            port.Put("protocol", "TCP");
-        foreach (var variable in container.Each("env"))
-            (variable["valueFrom"]?["fieldRef"] as JsonObject)?.Put("apiVersion", "v1");
+        foreach (var port in container.ObjectsIn("ports"))
+            port.SetDefault("protocol", "TCP");
+        foreach (var variable in container.ObjectsIn("env"))
+            (variable["valueFrom"]?["fieldRef"] as JsonObject)?.SetDefault("apiVersion", "v1");
         foreach (var probe in Probes.Select(name => container[name]).OfType<JsonObject>())
-            FillProbe(probe);
+            SetProbeDefaults(probe);
     }
 
-    private static void FillProbe(JsonObject probe)
+    private static void SetProbeDefaults(JsonObject probe)
     {
-        probe.Put("timeoutSeconds", 1);
-        probe.Put("periodSeconds", 10);
-        probe.Put("successThreshold", 1);
-        probe.Put("failureThreshold", 3);
+        probe.SetDefault("timeoutSeconds", 1);
+        probe.SetDefault("periodSeconds", 10);
+        probe.SetDefault("successThreshold", 1);
+        probe.SetDefault("failureThreshold", 3);
         if (probe["httpGet"] is not JsonObject http)
             return;
-        http.Put("path", "/");
-        http.Put("scheme", "HTTP");
+        http.SetDefault("path", "/");
+        http.SetDefault("scheme", "HTTP");
     }
 
-    private static void FillVolume(JsonObject volume)
+    private static void SetVolumeDefaults(JsonObject volume)
     {
-        foreach (var source in ModeVolumes.Select(name => volume[name]).OfType<JsonObject>())
-            source.Put("defaultMode", 420);
-        if (volume["emptyDir"] is JsonObject scratch)
-            QuantityText.Canonicalize(scratch);
+        foreach (var source in VolumesWithFileMode.Select(name => volume[name]).OfType<JsonObject>())
+            source.SetDefault("defaultMode", 420);
+        if (volume["emptyDir"] is JsonObject emptyDir)
+            QuantityText.Canonicalize(emptyDir);
         if (volume.All(field => field.Key == "name"))
             volume["emptyDir"] = new JsonObject();
     }
 
-    private static bool IsFloating(string image)
+    private static bool UsesLatestTag(string image)
     {
         var name = image[(image.LastIndexOf('/') + 1)..];
         return !name.Contains('@') && (!name.Contains(':') || name.EndsWith(":latest", StringComparison.Ordinal));

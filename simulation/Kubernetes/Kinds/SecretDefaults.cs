@@ -3,16 +3,20 @@ using System.Text.Json.Nodes;
 
 namespace GitOpsKafka.Simulation.Kubernetes.Kinds;
 
-/// <summary>What the API server does to a Secret: a type, and <c>stringData</c> moved into <c>data</c>.</summary>
+/// <summary>
+/// Sets the default type of a Secret and moves <c>stringData</c> into <c>data</c>, as the API server does.
+/// </summary>
 internal static class SecretDefaults
 {
-    public static void Fill(JsonObject json)
+    public static void SetDefaults(JsonObject json)
     {
-        json.Put("type", "Opaque");
-        if (json["stringData"] is not JsonObject plain)
+        json.SetDefault("type", "Opaque");
+        if (json["stringData"] is not JsonObject stringData)
             return;
-        foreach (var (name, value) in plain)
-            json.Object("data")[name] = Convert.ToBase64String(Encoding.UTF8.GetBytes(value?.GetValue<string>() ?? ""));
+        foreach (var (name, value) in stringData)
+            json.GetOrAddObject("data")[name] = Convert.ToBase64String(
+                Encoding.UTF8.GetBytes(value?.GetValue<string>() ?? "")
+            );
         json.Remove("stringData");
     }
 }

@@ -3,42 +3,48 @@ using System.Text.Json.Nodes;
 namespace GitOpsKafka.Simulation.Kubernetes.Kinds;
 
 /// <summary>
-/// What the API server fills into a StatefulSet.
-/// Source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/apps/v1/defaults.go.
+/// Sets the API server's defaults for a StatefulSet. Source:
+/// https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/apps/v1/defaults.go.
 /// </summary>
 internal static class StatefulSetDefaults
 {
-    public static void Fill(JsonObject json)
+    public static void SetDefaults(JsonObject json)
     {
-        var spec = json.Object("spec");
-        spec.Put("replicas", 1);
-        spec.Put("podManagementPolicy", "OrderedReady");
-        spec.Put("revisionHistoryLimit", 10);
-        spec.Put("persistentVolumeClaimRetentionPolicy", new JsonObject { ["whenDeleted"] = "Retain", ["whenScaled"] = "Retain" });
-        var strategy = spec.Object("updateStrategy");
-        strategy.Put("type", "RollingUpdate");
+        var spec = json.GetOrAddObject("spec");
+        spec.SetDefault("replicas", 1);
+        spec.SetDefault("podManagementPolicy", "OrderedReady");
+        spec.SetDefault("revisionHistoryLimit", 10);
+        spec.SetDefault(
+            "persistentVolumeClaimRetentionPolicy",
+            new JsonObject { ["whenDeleted"] = "Retain", ["whenScaled"] = "Retain" }
+        );
+        var strategy = spec.GetOrAddObject("updateStrategy");
+        strategy.SetDefault("type", "RollingUpdate");
         if (strategy.Text("type") == "RollingUpdate")
-            strategy.Object("rollingUpdate").Put("partition", 0);
-        var template = spec.Object("template");
-        FillTemplateMetadata(template.Object("metadata"));
-        PodDefaults.FillSpec(template.Object("spec"));
-        foreach (var claim in spec.Each("volumeClaimTemplates"))
-            FillClaim(claim);
-        json.Put("status", new JsonObject { ["replicas"] = 0, ["availableReplicas"] = 0 });
+            strategy.GetOrAddObject("rollingUpdate").SetDefault("partition", 0);
+        var template = spec.GetOrAddObject("template");
+        SetTemplateMetadataDefaults(template.GetOrAddObject("metadata"));
+        PodDefaults.SetSpecDefaults(template.GetOrAddObject("spec"));
+        foreach (var pvc in spec.ObjectsIn("volumeClaimTemplates"))
+            SetPvcDefaults(pvc);
+        json.SetDefault("status", new JsonObject { ["replicas"] = 0, ["availableReplicas"] = 0 });
     }
 
-    private static void FillClaim(JsonObject claim)
+    private static void SetPvcDefaults(JsonObject pvc)
     {
-        claim.Put("apiVersion", "v1");
-        claim.Put("kind", "PersistentVolumeClaim");
-        FillTemplateMetadata(claim.Object("metadata"));
-        claim.Object("spec").Put("volumeMode", "Filesystem");
-        QuantityText.Canonicalize(claim.Object("spec")["resources"]);
-        claim.Put("status", new JsonObject { ["phase"] = "Pending" });
+        pvc.SetDefault("apiVersion", "v1");
+        pvc.SetDefault("kind", "PersistentVolumeClaim");
+        SetTemplateMetadataDefaults(pvc.GetOrAddObject("metadata"));
+        pvc.GetOrAddObject("spec").SetDefault("volumeMode", "Filesystem");
+        QuantityText.Canonicalize(pvc.GetOrAddObject("spec")["resources"]);
+        pvc.SetDefault("status", new JsonObject { ["phase"] = "Pending" });
     }
 
-    /// <summary>Servers write the zero time of embedded metadata as null; whoever compares live objects meets it.</summary>
-    private static void FillTemplateMetadata(JsonObject metadata)
+    /// <summary>
+    /// Adds <c>creationTimestamp: null</c>. The API server writes the zero time of embedded metadata as null, and code
+    /// that compares live objects must handle it.
+    /// </summary>
+    private static void SetTemplateMetadataDefaults(JsonObject metadata)
     {
         if (!metadata.ContainsKey("creationTimestamp"))
             metadata["creationTimestamp"] = null;

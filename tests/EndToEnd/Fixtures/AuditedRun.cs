@@ -3,74 +3,126 @@ using Confluent.Kafka;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
-/// <summary>What commits made of the cluster <c>express</c> in one run: as its pods and its brokers show it, and as <c>gitopskafka audit</c> tells it.</summary>
-/// <param name="trail">Since the run began.</param>
-/// <param name="before">Uids by pod at that time.</param>
-/// <param name="placed">Brokers by partition at that time.</param>
-internal sealed class AuditedRun(ClusterTrail trail, Express express, IReadOnlyDictionary<string, string> before, Dictionary<string, string> placed)
+/// <summary>
+/// Compares what <c>gitopskafka audit</c> reports for the <c>express</c> cluster during one run with what happened to
+/// its pods and replicas.
+/// </summary>
+/// <param name="auditLog">The audit log since the run began.</param>
+/// <param name="initialUids">The pod UIDs by name when the run began.</param>
+/// <param name="initialAssignments">The brokers of each partition when the run began.</param>
+internal sealed class AuditedRun(
+    ClusterAuditLog auditLog,
+    ExpressCluster express,
+    IReadOnlyDictionary<string, string> initialUids,
+    Dictionary<string, string> initialAssignments
+)
 {
-    private static readonly string[] Fine = ["applied", "unchanged"];
+    private static readonly string[] SuccessfulOutcomes = ["applied", "unchanged"];
 
-    /// <summary>Begins with a cluster at which nobody is at work.</summary>
-    public static async Task<AuditedRun> BeginAsync(RealPlatform platform, Express express) =>
-        new(new ClusterTrail(platform, Express.Key, DateTimeOffset.UtcNow), express, await express.Nodes.UidsAsync(), Placed(express));
+    /// <summary>Begins a run. No change to the cluster may be in progress.</summary>
+    public static async Task<AuditedRun> BeginAsync(RealPlatform platform, ExpressCluster express) =>
+        new(
+            new ClusterAuditLog(platform, ExpressCluster.Key, DateTimeOffset.UtcNow),
+            express,
+            await express.Pods.GetUidsAsync(),
+            ReadAssignments(express)
+        );
 
-    /// <summary>Holds that every change was asked for by a commit and has come to a good end, and that the restarts and moves that are told are those that were.</summary>
-    /// <returns>All steps that were told, change by change.</returns>
-    public async Task<IReadOnlyList<string>> AssertToldAsync()
+    /// <summary>
+    /// Asserts that a commit requested every change, that every change succeeded, and that the audited restarts and
+    /// moves are exactly those that happened.
+    /// </summary>
+    /// <returns>The audited steps, ordered by change.</returns>
+    public async Task<IReadOnlyList<string>> AssertAuditLogMatchesAsync()
     {
-        var changes = await trail.EndedAsync();
-        Assert.All(changes, change => Assert.Equal("commit", change.GetProperty("cause").GetProperty("kind").GetString()));
-        Assert.All(changes, change => Assert.Contains(change.GetProperty("outcome").GetString()!, Fine));
+        var changes = await auditLog.WaitForOutcomesAsync();
+        Assert.All(changes, change =>
+            Assert.Equal("commit", change.GetProperty("cause").GetProperty("kind").GetString())
+        );
+        Assert.All(changes, change => Assert.Contains(change.GetProperty("outcome").GetString()!, SuccessfulOutcomes));
 
-        var progress = await trail.ProgressAsync(changes);
-        var steps = Steps(progress);
-        Assert.Equal(await express.Nodes.RestartedAsync(before), Restarts(steps));
-        AssertMoved(progress.SelectMany(told => told.TryGetProperty("moves", out var moves) ? moves.EnumerateArray().ToArray() : []));
+        var progress = await auditLog.GetProgressAsync(changes);
+        var steps = StepsOf(progress);
+        Assert.Equal(await express.Pods.ListRecreatedAsync(initialUids), RestartedPods(steps));
+        AssertMovesMatch(
+            progress.SelectMany(entry =>
+                entry.TryGetProperty("moves", out var moves) ? moves.EnumerateArray().ToArray() : []
+            )
+        );
         return steps;
     }
 
     /// <summary>
-    /// Waits until the nodes that are told to have restarted are those that were made anew, where changes may have failed or been given up. A restart is told before
-    /// it is done: perhaps twice, if the worker was killed in between.
+    /// Waits until the audit log lists a restart for exactly the pods that were recreated. Use it when changes may have
+    /// failed or been abandoned. The worker publishes a restart before it performs it, so a restart can appear twice if
+    /// the worker was killed in between.
     /// </summary>
-    /// <returns>All steps that were told, change by change.</returns>
-    public async Task<IReadOnlyList<string>> UntilRestartsToldAsync()
+    /// <returns>The audited steps, ordered by change.</returns>
+    public async Task<IReadOnlyList<string>> WaitForAuditedRestartsAsync()
     {
-        var restarted = (await express.Nodes.RestartedAsync(before)).ToList();
+        var restarted = (await express.Pods.ListRecreatedAsync(initialUids)).ToList();
         return await Eventually.GetAsync(
-            async () => Steps(await trail.ProgressAsync(await trail.ChangesAsync())) is var steps && Restarts(steps).Distinct(StringComparer.Ordinal).SequenceEqual(restarted) ? steps : null,
-            $"the trail to tell that {string.Join(", ", restarted)} restarted, and no other node");
+            async () =>
+                StepsOf(await auditLog.GetProgressAsync(await auditLog.ListChangesAsync())) is var steps
+                && RestartedPods(steps).Distinct(StringComparer.Ordinal).SequenceEqual(restarted)
+                    ? steps
+                    : null,
+            $"the audit log to list restarts of exactly {string.Join(", ", restarted)}"
+        );
     }
 
-    private static List<string> Steps(List<JsonElement> progress) => progress.ConvertAll(told => told.GetProperty("step").GetString()!);
+    private static List<string> StepsOf(List<JsonElement> progress) =>
+        progress.ConvertAll(entry => entry.GetProperty("step").GetString()!);
 
-    /// <summary>Names of pods, in order.</summary>
-    private static IEnumerable<string> Restarts(List<string> steps) =>
-        steps.Where(step => step.StartsWith("restart ", StringComparison.Ordinal)).Select(step => step.Split(' ')[1]).Order(StringComparer.Ordinal);
+    /// <summary>Returns the sorted names of the pods that the steps restart.</summary>
+    private static IEnumerable<string> RestartedPods(List<string> steps) =>
+        steps
+            .Where(step => step.StartsWith("restart ", StringComparison.Ordinal))
+            .Select(step => step.Split(' ')[1])
+            .Order(StringComparer.Ordinal);
 
-    /// <summary>Made in turn, the moves lead from where replicas were to where they are. A topic that was created meanwhile counts from its first move on.</summary>
-    private void AssertMoved(IEnumerable<JsonElement> moves)
+    /// <summary>
+    /// Asserts that replaying the moves turns the initial assignments into the current ones. A topic that was created
+    /// during the run is checked from its first move.
+    /// </summary>
+    private void AssertMovesMatch(IEnumerable<JsonElement> moves)
     {
-        var replicas = new Dictionary<string, string>(placed, StringComparer.Ordinal);
+        var replicas = new Dictionary<string, string>(initialAssignments, StringComparer.Ordinal);
         foreach (var move in moves)
         {
-            var (partition, from) = ($"{move.GetProperty("topic")}-{move.GetProperty("partition")}", Brokers(move.GetProperty("from")));
+            var (partition, from) = (
+                $"{move.GetProperty("topic")}-{move.GetProperty("partition")}",
+                FormatBrokers(move.GetProperty("from"))
+            );
             Assert.Equal(replicas.GetValueOrDefault(partition, from), from);
-            replicas[partition] = Brokers(move.GetProperty("to"));
+            replicas[partition] = FormatBrokers(move.GetProperty("to"));
         }
 
-        Assert.Equal(replicas, Placed(express).Where(now => replicas.ContainsKey(now.Key)).ToDictionary(StringComparer.Ordinal));
+        Assert.Equal(
+            replicas,
+            ReadAssignments(express)
+                .Where(current => replicas.ContainsKey(current.Key))
+                .ToDictionary(StringComparer.Ordinal)
+        );
     }
 
-    /// <summary>As the brokers tell it, the preferred leader first.</summary>
-    private static Dictionary<string, string> Placed(Express express)
+    /// <summary>
+    /// Returns the replicas of each partition as the brokers report them, with the preferred leader first.
+    /// </summary>
+    private static Dictionary<string, string> ReadAssignments(ExpressCluster express)
     {
-        using var admin = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = express.Bootstrap }).Build();
-        return admin.GetMetadata(TimeSpan.FromSeconds(20)).Topics
-            .SelectMany(topic => topic.Partitions.Select(partition => KeyValuePair.Create($"{topic.Topic}-{partition.PartitionId}", string.Join(',', partition.Replicas))))
+        using var admin = new AdminClientBuilder(
+            new AdminClientConfig { BootstrapServers = express.Bootstrap }
+        ).Build();
+        return admin
+            .GetMetadata(TimeSpan.FromSeconds(20))
+            .Topics.SelectMany(topic =>
+                topic.Partitions.Select(partition =>
+                    KeyValuePair.Create($"{topic.Topic}-{partition.PartitionId}", string.Join(',', partition.Replicas))
+                )
+            )
             .ToDictionary(StringComparer.Ordinal);
     }
 
-    private static string Brokers(JsonElement ids) => string.Join(',', ids.EnumerateArray());
+    private static string FormatBrokers(JsonElement ids) => string.Join(',', ids.EnumerateArray());
 }

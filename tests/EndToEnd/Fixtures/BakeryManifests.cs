@@ -1,11 +1,12 @@
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
-/// <summary>The cluster <c>bakery</c>, whose listeners are tried.</summary>
+/// <summary>The manifest of the <c>bakery</c> cluster, which the listener tests use.</summary>
 internal static class BakeryManifests
 {
     /// <summary>
-    /// Combined nodes in racks, with a listener of each way to be secured, reached from inside and from outside. Each client that reads is a group of its own:
-    /// by default it would wait 3 s for others to join.
+    /// A rack-aware cluster of combined nodes with internal and external listeners for each kind of security. The
+    /// initial rebalance delay is 0 because each consumer has its own group, and would otherwise wait 3 s for more
+    /// members.
     /// </summary>
     public const string Cluster = """
         apiVersion: gitopskafka.io/v1alpha1

@@ -5,36 +5,52 @@ using k8s;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
-/// <summary>Certificates of the authorities that the product keeps for a cluster, as whoever may read its Secrets issues them.</summary>
+/// <summary>
+/// Issues client certificates from the CAs that GitOpsKafka manages for a cluster, as any user who can read the
+/// cluster's Secrets could.
+/// </summary>
 internal sealed class ClientCertificates(IKubernetes kubernetes, string @namespace, string cluster)
 {
-    /// <summary>The authorities that clients shall trust now.</summary>
-    public async Task<string> TrustAsync() => (await ReadAsync($"{cluster}-cluster-ca"))["ca.crt"];
+    /// <summary>Returns the cluster CA certificates that clients must currently trust.</summary>
+    public async Task<string> GetCaBundleAsync() => (await ReadSecretAsync($"{cluster}-cluster-ca"))["ca.crt"];
 
-    /// <summary>A certificate of the clients authority as it is now.</summary>
+    /// <summary>Issues a certificate from the current clients CA.</summary>
     public async Task<IssuedCertificate> IssueAsync(string principal) =>
-        CertificateIssuer.ForClient(await AuthorityAsync(), null, principal, TimeSpan.FromHours(1), DateTimeOffset.UtcNow);
+        CertificateIssuer.ForClient(
+            await ReadClientsCaAsync(),
+            null,
+            principal,
+            TimeSpan.FromHours(1),
+            DateTimeOffset.UtcNow
+        );
 
-    public async Task<CertificateAuthority> AuthorityAsync()
+    public async Task<CertificateAuthority> ReadClientsCaAsync()
     {
-        var stored = await ReadAsync($"{cluster}-clients-ca-key");
-        return ((AuthorityReading.Usable)CertificateAuthority.Read(stored["ca.crt"], new PrivateKeyPem(stored["ca.key"]), DateTimeOffset.UtcNow)).Authority;
+        var data = await ReadSecretAsync($"{cluster}-clients-ca-key");
+        return (
+            (CaReadResult.Usable)
+                CertificateAuthority.Read(data["ca.crt"], new PrivateKeyPem(data["ca.key"]), DateTimeOffset.UtcNow)
+        ).Ca;
     }
 
-    /// <summary>A client that brokers know by its certificate.</summary>
-    public async Task<ClientConfig> ClientAsync(string bootstrap, string principal)
+    /// <summary>Returns the configuration of a client that authenticates with a new certificate.</summary>
+    public async Task<ClientConfig> GetMtlsConfigAsync(string bootstrap, string principal)
     {
         var issued = await IssueAsync(principal);
         return new ClientConfig
         {
             BootstrapServers = bootstrap,
             SecurityProtocol = SecurityProtocol.Ssl,
-            SslCaPem = await TrustAsync(),
+            SslCaPem = await GetCaBundleAsync(),
             SslKeyPem = issued.Key.Reveal(),
             SslCertificatePem = issued.ChainPem,
         };
     }
 
-    private async Task<Dictionary<string, string>> ReadAsync(string secret) =>
-        (await kubernetes.CoreV1.ReadNamespacedSecretAsync(secret, @namespace)).Data.ToDictionary(entry => entry.Key, entry => Encoding.UTF8.GetString(entry.Value), StringComparer.Ordinal);
+    private async Task<Dictionary<string, string>> ReadSecretAsync(string secret) =>
+        (await kubernetes.CoreV1.ReadNamespacedSecretAsync(secret, @namespace)).Data.ToDictionary(
+            entry => entry.Key,
+            entry => Encoding.UTF8.GetString(entry.Value),
+            StringComparer.Ordinal
+        );
 }

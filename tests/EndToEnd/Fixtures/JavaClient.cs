@@ -3,26 +3,47 @@ using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
-/// <summary>The Java client, as Kafka's own tools have it, set up as another client is.</summary>
-/// <param name="pods">Where it runs: null for this machine.</param>
-internal sealed class JavaClient(ClientConfig client, string topic, Pods? pods = null)
+/// <summary>
+/// Runs the Java client through Kafka's console tools, with the equivalent of a librdkafka configuration.
+/// </summary>
+/// <param name="pods">The pods in which the client runs, or null to run it on this machine.</param>
+internal sealed class JavaClient(ClientConfig client, string topic, NamespacePods? pods = null)
 {
     private const string Pod = "bakery-brokers-0";
 
-    /// <summary>Writes with acks=all, reads all of it back, and compares.</summary>
-    public async Task ThroughAsync(int count)
+    /// <summary>Produces records with acks=all, consumes them, and asserts that they match.</summary>
+    public async Task AssertRoundTripAsync(int count)
     {
         using var folder = new TempFolder("java-client");
         var settings = await WriteSettingsAsync(folder);
         var sent = Enumerable.Range(0, count).Select(number => $"{topic} {number}").ToList();
-        await RunAsync(settings, string.Join('\n', sent) + "\n", "kafka-console-producer.sh", "--request-required-acks", "all");
+        await RunAsync(
+            settings,
+            string.Join('\n', sent) + "\n",
+            "kafka-console-producer.sh",
+            "--request-required-acks",
+            "all"
+        );
 
-        var read = await RunAsync(settings, null, "kafka-console-consumer.sh", "--from-beginning", "--max-messages", $"{count}", "--timeout-ms", "30000");
+        var received = await RunAsync(
+            settings,
+            null,
+            "kafka-console-consumer.sh",
+            "--from-beginning",
+            "--max-messages",
+            $"{count}",
+            "--timeout-ms",
+            "30000"
+        );
 
-        Assert.Equal(sent.Order(StringComparer.Ordinal), read.Split('\n', StringSplitOptions.RemoveEmptyEntries).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            sent.Order(StringComparer.Ordinal),
+            received.Split('\n', StringSplitOptions.RemoveEmptyEntries).Order(StringComparer.Ordinal)
+        );
     }
 
-    /// <returns>Path of the file, where the client runs.</returns>
+    /// <summary>Writes the client properties to a file.</summary>
+    /// <returns>The path of the file on the machine or in the pod where the client runs.</returns>
     private async Task<string> WriteSettingsAsync(TempFolder folder)
     {
         var text = string.Join('\n', Settings()) + "\n";
@@ -36,35 +57,54 @@ internal sealed class JavaClient(ClientConfig client, string topic, Pods? pods =
 
     private async Task<string> RunAsync(string settings, string? input, string tool, params string[] options)
     {
-        string[] arguments = ["--bootstrap-server", client.BootstrapServers, "--topic", topic, "--command-config", settings, .. options];
+        string[] arguments =
+        [
+            "--bootstrap-server",
+            client.BootstrapServers,
+            "--topic",
+            topic,
+            "--command-config",
+            settings,
+            .. options,
+        ];
         return pods is null
-            ? (await Parts.WithNodes.Kafka("4.3.1").RunToolAsync(tool, input, CancellationToken.None, arguments)).MustSucceed().Output
-            : await pods.ToolAsync(Pod, input, tool, arguments);
+            ? (
+                await TestDependencies
+                    .WithNodes.Kafka("4.3.1")
+                    .RunToolAsync(tool, input, CancellationToken.None, arguments)
+            )
+                .EnsureSuccess()
+                .Output
+            : await pods.RunKafkaToolAsync(Pod, input, tool, arguments);
     }
 
-    /// <summary>The Java client has names of its own for what the others know. Source: https://kafka.apache.org/documentation/#security_ssl_key.</summary>
+    /// <summary>
+    /// Translates the librdkafka configuration to the property names of the Java client. See
+    /// https://kafka.apache.org/documentation/#security_ssl_key.
+    /// </summary>
     private IEnumerable<string> Settings()
     {
         yield return $"security.protocol={client.SecurityProtocol switch { SecurityProtocol.Ssl => "SSL", SecurityProtocol.SaslSsl => "SASL_SSL", _ => "PLAINTEXT" }}";
-        if (client.SslCaPem is { } trust)
+        if (client.SslCaPem is { } caBundle)
         {
             yield return "ssl.truststore.type=PEM";
-            yield return $"ssl.truststore.certificates={OneLine(trust)}";
+            yield return $"ssl.truststore.certificates={EscapeNewlines(caBundle)}";
         }
 
         if (client.SslKeyPem is { } key)
         {
             yield return "ssl.keystore.type=PEM";
-            yield return $"ssl.keystore.key={OneLine(key)}";
-            yield return $"ssl.keystore.certificate.chain={OneLine(client.SslCertificatePem)}";
+            yield return $"ssl.keystore.key={EscapeNewlines(key)}";
+            yield return $"ssl.keystore.certificate.chain={EscapeNewlines(client.SslCertificatePem)}";
         }
 
         if (client.SaslUsername is { } user)
         {
             yield return "sasl.mechanism=SCRAM-SHA-512";
-            yield return $"sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username=\"{user}\" password=\"{client.SaslPassword}\";";
+            yield return "sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required "
+                + $"username=\"{user}\" password=\"{client.SaslPassword}\";";
         }
     }
 
-    private static string OneLine(string pem) => pem.ReplaceLineEndings("\\n");
+    private static string EscapeNewlines(string pem) => pem.ReplaceLineEndings("\\n");
 }

@@ -4,29 +4,53 @@ using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
-/// <summary>The command line client kcat, set up as another client is.</summary>
-/// <param name="inside">The cluster in which it finds Services by name, as a pod does; null for a client outside.</param>
-internal sealed class Kcat(ClientConfig client, string topic, NodeCluster? inside = null)
+/// <summary>Runs the command-line client kcat with a librdkafka configuration.</summary>
+/// <param name="cluster">
+/// The cluster whose Service names the client resolves, as a pod does, or null for an external client.
+/// </param>
+internal sealed class Kcat(ClientConfig client, string topic, NodeCluster? cluster = null)
 {
     /// <summary>
-    /// As other clients do it. Without -E it ends itself whenever it has no connection left, as may be for a moment in a roll; what is lost is found by reading. And
-    /// with sparse connections it asks the same broker for a producer id for ever: https://github.com/confluentinc/librdkafka/issues/3848.
+    /// The arguments that make kcat produce like other clients. Without -E, kcat exits whenever it has no connection,
+    /// which can happen briefly during a rolling restart. Reading the topic still detects lost records. With sparse
+    /// connections, kcat requests a producer id from the same broker forever:
+    /// https://github.com/confluentinc/librdkafka/issues/3848.
     /// </summary>
-    private static readonly string[] Producer = ["-P", "-E", "-X", "acks=all", "-X", "enable.idempotence=true", "-X", "enable.sparse.connections=false"];
+    private static readonly string[] ProducerArguments =
+    [
+        "-P",
+        "-E",
+        "-X",
+        "acks=all",
+        "-X",
+        "enable.idempotence=true",
+        "-X",
+        "enable.sparse.connections=false",
+    ];
 
-    /// <summary>How long a leader that has just taken over may keep records back.</summary>
-    private static readonly TimeSpan Lag = TimeSpan.FromSeconds(20);
+    /// <summary>How long a newly elected leader may withhold acknowledged records.</summary>
+    private static readonly TimeSpan MaxHighWatermarkLag = TimeSpan.FromSeconds(20);
 
     /// <summary>
-    /// Waits until the leaders of a new topic's three partitions, and so all brokers, know it. Before librdkafka 2.10 a client that meets one that does not after one
-    /// that does takes the topic for deleted, and drops what it has to send: https://github.com/confluentinc/librdkafka/issues/4904.
+    /// Waits until the leaders of a new topic's three partitions, and therefore all brokers, know the topic. Before
+    /// librdkafka 2.10, a client that reaches a broker without the topic after a broker with it assumes that the topic
+    /// was deleted, and drops its pending records: https://github.com/confluentinc/librdkafka/issues/4904.
     /// </summary>
-    public Task UntilTopicIsKnownAsync() => Eventually.TrueAsync(
-        async () => await ToolAsync([Parts.WithNodes.Kcat!, "-Q", .. Enumerable.Range(0, 3).SelectMany(partition => new[] { "-t", $"{topic}:{partition}:-1" }), .. Settings()]) is { ExitCode: 0 },
-        $"all brokers to know {topic}");
+    public Task WaitForTopicAsync() =>
+        Eventually.TrueAsync(
+            async () =>
+                await RunToolAsync([
+                    TestDependencies.WithNodes.Kcat!,
+                    "-Q",
+                    .. Enumerable.Range(0, 3).SelectMany(partition => new[] { "-t", $"{topic}:{partition}:-1" }),
+                    .. Settings(),
+                ])
+                    is { ExitCode: 0 },
+            $"all brokers to know {topic}"
+        );
 
-    /// <summary>Writes with acks=all, reads all of it back, and compares.</summary>
-    public async Task ThroughAsync(int count)
+    /// <summary>Produces records with acks=all, consumes them, and asserts that they match.</summary>
+    public async Task AssertRoundTripAsync(int count)
     {
         var sent = Enumerable.Range(0, count).Select(number => $"kcat {number}").ToList();
         await WriteAsync(sent);
@@ -34,25 +58,27 @@ internal sealed class Kcat(ClientConfig client, string topic, NodeCluster? insid
         Assert.Equal(sent.Order(StringComparer.Ordinal), (await ReadAsync(count)).Order(StringComparer.Ordinal));
     }
 
-    /// <summary>Writes records, each acknowledged by all in-sync replicas and stored once.</summary>
+    /// <summary>Produces the records. All in-sync replicas acknowledge each record, and it is stored once.</summary>
     public async Task WriteAsync(IReadOnlyList<string> records)
     {
         using var folder = new TempFolder("kcat");
         await File.WriteAllLinesAsync(folder.File("records"), records);
-        await RunAsync([.. Producer, "-l", folder.File("records")]);
+        await RunAsync([.. ProducerArguments, "-l", folder.File("records")]);
     }
 
-    /// <summary>One client that writes a record every 20 ms for as long as something else takes.</summary>
-    /// <returns>What it wrote: all of that was acknowledged by all in-sync replicas.</returns>
-    public async Task<IReadOnlyList<string>> WriteWhileAsync(Func<Task> other)
+    /// <summary>Produces a record every 20 ms from one client until <paramref name="action"/> completes.</summary>
+    /// <returns>The produced records, all of which were acknowledged by all in-sync replicas.</returns>
+    public async Task<IReadOnlyList<string>> WriteWhileAsync(Func<Task> action)
     {
-        const string Script = "n=0; while [ -e \"$1/go\" ]; do echo \"steady $n\"; n=$((n + 1)); sleep 0.02; done | tee \"$1/written\" | { shift; exec \"$@\"; }";
+        const string Script =
+            "n=0; while [ -e \"$1/go\" ]; do echo \"steady $n\"; n=$((n + 1)); sleep 0.02; "
+            + "done | tee \"$1/written\" | { shift; exec \"$@\"; }";
         using var folder = new TempFolder("kcat");
         await File.WriteAllTextAsync(folder.File("go"), "");
-        var writing = StartAsync(["sh", "-c", Script, "sh", folder.Path, .. CommandLine(Producer)]);
+        var writing = RunCheckedAsync(["sh", "-c", Script, "sh", folder.Path, .. CommandLine(ProducerArguments)]);
         try
         {
-            await other();
+            await action();
         }
         finally
         {
@@ -64,33 +90,37 @@ internal sealed class Kcat(ClientConfig client, string topic, NodeCluster? insid
     }
 
     /// <summary>
-    /// All records, from the first to the last there is. The high watermark of a new leader lags behind what the one before it has acknowledged (KIP-207), and kcat
-    /// ends there: so it reads again while there are too few. What is late comes then, and what is lost does not.
+    /// Reads all records of the topic. The high watermark of a new leader can lag behind what the previous leader
+    /// acknowledged (KIP-207), and kcat stops there. The method therefore reads again while records are missing: late
+    /// records then appear, and lost records do not.
     /// </summary>
-    /// <param name="expected">How many there should be.</param>
+    /// <param name="expected">The expected number of records.</param>
     public async Task<IReadOnlyList<string>> ReadAsync(int expected)
     {
-        var begun = Stopwatch.GetTimestamp();
+        var started = Stopwatch.GetTimestamp();
         while (true)
         {
-            var isLast = Stopwatch.GetElapsedTime(begun) > Lag;
+            var isLastAttempt = Stopwatch.GetElapsedTime(started) > MaxHighWatermarkLag;
             var records = (await RunAsync("-C", "-q", "-e")).Split('\n', StringSplitOptions.RemoveEmptyEntries);
-            if (records.Length >= expected || isLast)
+            if (records.Length >= expected || isLastAttempt)
                 return records;
         }
     }
 
-    private Task<string> RunAsync(params string[] arguments) => StartAsync(CommandLine(arguments));
+    private Task<string> RunAsync(params string[] arguments) => RunCheckedAsync(CommandLine(arguments));
 
-    private string[] CommandLine(params string[] arguments) => [Parts.WithNodes.Kcat!, .. arguments, "-t", topic, .. Settings()];
+    private string[] CommandLine(params string[] arguments) =>
+        [TestDependencies.WithNodes.Kcat!, .. arguments, "-t", topic, .. Settings()];
 
-    private IEnumerable<string> Settings() => client.SelectMany(setting => new[] { "-X", $"{setting.Key}={setting.Value}" });
+    private IEnumerable<string> Settings() =>
+        client.SelectMany(setting => new[] { "-X", $"{setting.Key}={setting.Value}" });
 
-    private async Task<string> StartAsync(string[] commandLine) => (await ToolAsync(commandLine)).MustSucceed().Output;
+    private async Task<string> RunCheckedAsync(string[] commandLine) =>
+        (await RunToolAsync(commandLine)).EnsureSuccess().Output;
 
-    private Task<ToolRun> ToolAsync(string[] commandLine)
+    private Task<ToolRun> RunToolAsync(string[] commandLine)
     {
-        var there = inside?.Inside(commandLine) ?? commandLine;
-        return ToolRun.StartAsync(there[0], there.Skip(1), CancellationToken.None);
+        var fullCommandLine = cluster?.WithClusterDns(commandLine) ?? commandLine;
+        return ToolRun.RunAsync(fullCommandLine[0], fullCommandLine.Skip(1), CancellationToken.None);
     }
 }

@@ -3,8 +3,8 @@ using System.Text.Json;
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
 /// <summary>
-/// How those that wait for custom resources judge them: Flux and <c>kpt live</c> by kstatus, Argo CD by the same conditions.
-/// Source: https://github.com/kubernetes-sigs/cli-utils/blob/master/pkg/kstatus/README.md.
+/// Computes the status of a custom resource as deployment tools do. Flux and <c>kpt live</c> use kstatus, and Argo CD
+/// uses the same conditions. See https://github.com/kubernetes-sigs/cli-utils/blob/master/pkg/kstatus/README.md.
 /// </summary>
 internal static class Kstatus
 {
@@ -15,11 +15,22 @@ internal static class Kstatus
             return "Terminating";
         if (!live.TryGetProperty("status", out var status))
             return "Current";
-        if (status.TryGetProperty("observedGeneration", out var observed) && observed.GetInt64() != metadata.GetProperty("generation").GetInt64())
+        if (
+            status.TryGetProperty("observedGeneration", out var observed)
+            && observed.GetInt64() != metadata.GetProperty("generation").GetInt64()
+        )
             return "InProgress";
-        var conditions = status.TryGetProperty("conditions", out var list) ? list.EnumerateArray().ToDictionary(one => one.GetProperty("type").GetString()!, one => one.GetProperty("status").GetString()) : [];
+        var conditions = status.TryGetProperty("conditions", out var list)
+            ? list.EnumerateArray()
+                .ToDictionary(
+                    condition => condition.GetProperty("type").GetString()!,
+                    condition => condition.GetProperty("status").GetString()
+                )
+            : [];
         return conditions.GetValueOrDefault("Stalled") == "True" ? "Failed"
-            : conditions.GetValueOrDefault("Reconciling") == "True" || conditions.GetValueOrDefault("Ready", "True") != "True" ? "InProgress"
+            : conditions.GetValueOrDefault("Reconciling") == "True"
+            || conditions.GetValueOrDefault("Ready", "True") != "True"
+                ? "InProgress"
             : "Current";
     }
 }

@@ -1,37 +1,54 @@
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Cluster.Kafka.Moving;
+using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
 /// <summary>
-/// A topic whose one partition is below its <c>min.insync.replicas</c> though all brokers serve: it was on broker 0 alone, and brokers 1 and 2 are held back
-/// while they copy it.
+/// A topic whose only partition is below <c>min.insync.replicas</c> although all brokers are running. The partition
+/// starts on broker 0 alone, and brokers 1 and 2 are throttled while they copy it.
 /// </summary>
-internal sealed class LaggingTopic(Express express, string name)
+internal sealed class LaggingTopic(ExpressCluster express, string name)
 {
-    /// <summary>30 MB. However low the rate is, Kafka copies 1 MiB every eleven seconds (replica.fetch.max.bytes, replication.quota.window.num): that takes five minutes.</summary>
-    private const int Count = 3000;
+    /// <summary>
+    /// The records total 30 MB, which takes five minutes to copy. Even at the lowest rate, Kafka copies 1 MiB every
+    /// eleven seconds (replica.fetch.max.bytes, replication.quota.window.num).
+    /// </summary>
+    private const int RecordCount = 3000;
 
     private static readonly CancellationToken None = CancellationToken.None;
 
-    private PartitionId Lagging => new(name, 0);
+    private PartitionId LaggingPartition => new(name, 0);
 
-    public async Task MakeAsync()
+    public async Task CreateAsync()
     {
-        using (var client = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = express.Bootstrap }).Build())
-            await client.CreateTopicsAsync([new TopicSpecification { Name = name, NumPartitions = 1, ReplicasAssignments = new Dictionary<int, List<int>> { [0] = [0] } }]);
-        await Letters.WriteAsync(express.Bootstrap, name, partitions: 1, Count);
-        using var admin = express.Connect();
-        await new ReplicaThrottle(admin).SetAsync(1, [name], [new ReassignmentView(Lagging, [0, 1, 2], [1, 2], [])], None);
-        Assert.Empty(await admin.ReassignAsync([new PartitionPlacement(Lagging, [0, 1, 2])], None));
+        using (
+            var client = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = express.Bootstrap }).Build()
+        )
+            await client.CreateTopicsAsync([
+                new TopicSpecification
+                {
+                    Name = name,
+                    NumPartitions = 1,
+                    ReplicasAssignments = new Dictionary<int, List<int>> { [0] = [0] },
+                },
+            ]);
+        await BulkRecords.WriteAsync(express.Bootstrap, name, partitions: 1, RecordCount);
+        using var admin = express.CreateAdmin();
+        await new ReplicaThrottle(admin).SetAsync(
+            1,
+            [name],
+            [new ReassignmentView(LaggingPartition, [0, 1, 2], [1, 2], [])],
+            None
+        );
+        Assert.Empty(await admin.ReassignAsync([new PartitionPlacement(LaggingPartition, [0, 1, 2])], None));
     }
 
-    /// <summary>Lets them copy as fast as they can.</summary>
-    public async Task HealAsync()
+    /// <summary>Removes the throttle, so that the replicas catch up at full speed.</summary>
+    public async Task RemoveThrottleAsync()
     {
-        using var admin = express.Connect();
-        await new ReplicaThrottle(admin).LiftAsync([name], None);
+        using var admin = express.CreateAdmin();
+        await new ReplicaThrottle(admin).RemoveAsync([name], None);
     }
 }

@@ -1,9 +1,9 @@
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
-/// <summary>The cluster <c>orders</c>, which many tests share, as a platform team writes it, and its topics.</summary>
+/// <summary>The manifests of the <c>orders</c> cluster, which many tests share, and of its topics.</summary>
 internal static class OrdersManifests
 {
-    /// <summary>Volumes, heap and requests equal those of Floor/nodes.yaml.</summary>
+    /// <summary>The cluster. Its volumes, heap and resource requests equal those in Floor/nodes.yaml.</summary>
     public const string Cluster = """
         apiVersion: gitopskafka.io/v1alpha1
         kind: KafkaCluster
@@ -24,22 +24,29 @@ internal static class OrdersManifests
 
         """;
 
-    /// <param name="settings">More of spec.config, such as <c>message.max.bytes: 2000000</c>.</param>
-    public static string ClusterWith(string settings) => Cluster.Replace("min.insync.replicas: 2}", $"min.insync.replicas: 2, {settings}}}", StringComparison.Ordinal);
+    /// <summary>Returns the cluster with additional configuration.</summary>
+    /// <param name="settings">Entries to add to <c>spec.config</c>, such as <c>message.max.bytes: 2000000</c>.</param>
+    public static string ClusterWith(string settings) =>
+        Cluster.Replace("min.insync.replicas: 2}", $"min.insync.replicas: 2, {settings}}}", StringComparison.Ordinal);
 
-    /// <summary>The same nodes once more, on volumes that are new each time.</summary>
-    public static string Rush => Cluster.Replace("{name: orders, namespace: streaming}", "{name: rush, namespace: rush}", StringComparison.Ordinal)
-        .Replace("size: 1Gi}]}", "size: 1Gi}], reclaimPolicy: Delete}", StringComparison.Ordinal);
+    /// <summary>
+    /// A copy of the cluster whose volumes are deleted with it, so that each run starts with new volumes.
+    /// </summary>
+    public static string RushCluster =>
+        Cluster
+            .Replace("{name: orders, namespace: streaming}", "{name: rush, namespace: rush}", StringComparison.Ordinal)
+            .Replace("size: 1Gi}]}", "size: 1Gi}], reclaimPolicy: Delete}", StringComparison.Ordinal);
 
-    public static string Topic(string name) => $$"""
-        apiVersion: gitopskafka.io/v1alpha1
-        kind: KafkaTopic
-        metadata: {name: {{name}}, namespace: streaming}
-        spec:
-          clusterRef: {name: orders}
-          partitions: 3
-          replicationFactor: 3
-          config: {min.insync.replicas: 2}
+    public static string Topic(string name) =>
+        $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaTopic
+            metadata: {name: {{name}}, namespace: streaming}
+            spec:
+              clusterRef: {name: orders}
+              partitions: 3
+              replicationFactor: 3
+              config: {min.insync.replicas: 2}
 
-        """;
+            """;
 }

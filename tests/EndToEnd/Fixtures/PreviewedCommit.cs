@@ -6,63 +6,109 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
-/// <summary>A commit to a running cluster, with the restarts and moves that <c>gitopskafka plan</c> named before it was pushed.</summary>
-/// <param name="foretold">How many times each is to happen, in the words of the trail.</param>
-internal sealed partial class PreviewedCommit(RealPlatform platform, string file, string text, Dictionary<string, int> foretold, ClusterTrail trail)
+/// <summary>
+/// A commit to a running cluster, with the restarts and moves that <c>gitopskafka plan</c> predicted before the push.
+/// </summary>
+/// <param name="predicted">How often each step is predicted to happen, keyed by its text in the audit log.</param>
+internal sealed partial class PreviewedCommit(
+    RealPlatform platform,
+    string file,
+    string text,
+    Dictionary<string, int> predicted,
+    ClusterAuditLog auditLog
+)
 {
-    /// <summary>Plans it, and pushes nothing yet.</summary>
-    /// <param name="cluster">Such as <c>KafkaCluster/streaming/orders</c>; nobody is at work at it.</param>
-    public static async Task<PreviewedCommit> MakeAsync(RealPlatform platform, string cluster, string file, string text)
+    /// <summary>Plans the commit without pushing it.</summary>
+    /// <param name="cluster">
+    /// The resource key, such as <c>KafkaCluster/streaming/orders</c>. No change to the cluster may be in progress.
+    /// </param>
+    public static async Task<PreviewedCommit> PlanAsync(RealPlatform platform, string cluster, string file, string text)
     {
-        var effects = from change in (await platform.PlanAsync(file, text)).GetProperty("changes").EnumerateArray()
-                      where change.GetProperty("resource").ValueEquals(cluster)
-                      from effect in change.GetProperty("effects").EnumerateArray()
-                      select effect.GetProperty("summary").GetString()!;
-        return new PreviewedCommit(platform, file, text, effects.SelectMany(Foretold).CountBy(what => what).ToDictionary(), new ClusterTrail(platform, cluster, DateTimeOffset.UtcNow));
+        var effects =
+            from change in (await platform.PlanAsync(file, text)).GetProperty("changes").EnumerateArray()
+            where change.GetProperty("resource").ValueEquals(cluster)
+            from effect in change.GetProperty("effects").EnumerateArray()
+            select effect.GetProperty("summary").GetString()!;
+        return new PreviewedCommit(
+            platform,
+            file,
+            text,
+            effects.SelectMany(PredictedSteps).CountBy(step => step).ToDictionary(),
+            new ClusterAuditLog(platform, cluster, DateTimeOffset.UtcNow)
+        );
     }
 
     public Task PushAsync() => platform.PushAsync(file, text);
 
     /// <summary>
-    /// Waits for the outcome, prints how much of the preview came true, and holds that nodes restarted as foretold. Of replicas one in a hundred may be
-    /// too many or too few: in which racks new brokers will be is not known beforehand, and that shifts how shares are rounded.
+    /// Waits for the outcome, prints how much of the preview was accurate, and asserts that the predicted restarts and
+    /// moves happened. The number of moved replicas may differ by 1%, because the racks of new brokers are not known in
+    /// advance and affect how shares are rounded.
     /// </summary>
-    public async Task AssertCameTrueAsync(ITestOutputHelper output)
+    public async Task AssertPreviewWasAccurateAsync(ITestOutputHelper output)
     {
-        var told = Told(await trail.ProgressAsync(await trail.EndedAsync())).CountBy(what => what).ToDictionary();
-        var all = foretold.Keys.Union(told.Keys).Order(StringComparer.Ordinal)
-            .Select(what => (What: what, Before: foretold.GetValueOrDefault(what), After: told.GetValueOrDefault(what))).ToList();
-        var differences = all.Where(each => each.Before != each.After).Select(each => $"\n  {each.What}: {each.Before} foretold, {each.After} told");
-        var report = $"preview: {all.Sum(each => Math.Min(each.Before, each.After))} of {all.Sum(each => Math.Max(each.Before, each.After))} equal{string.Concat(differences)}";
+        var actual = AuditedSteps(await auditLog.GetProgressAsync(await auditLog.WaitForOutcomesAsync()))
+            .CountBy(step => step)
+            .ToDictionary();
+        var comparisons = predicted
+            .Keys.Union(actual.Keys)
+            .Order(StringComparer.Ordinal)
+            .Select(step =>
+                (What: step, Before: predicted.GetValueOrDefault(step), After: actual.GetValueOrDefault(step))
+            )
+            .ToList();
+        var differences = comparisons
+            .Where(comparison => comparison.Before != comparison.After)
+            .Select(comparison => $"\n  {comparison.What}: {comparison.Before} predicted, {comparison.After} audited");
+        var report =
+            $"preview: {comparisons.Sum(comparison => Math.Min(comparison.Before, comparison.After))} of "
+            + $"{comparisons.Sum(comparison => Math.Max(comparison.Before, comparison.After))} steps "
+            + $"match{string.Concat(differences)}";
         output.WriteLine(report);
-        Assert.True(all.TrueForAll(each => Math.Abs(each.Before - each.After) * 100 <= each.After), report);
+        Assert.True(
+            comparisons.TrueForAll(comparison =>
+                Math.Abs(comparison.Before - comparison.After) * 100 <= comparison.After
+            ),
+            report
+        );
     }
 
-    /// <summary>Of partitions that move the preview names no more than how many replicas are copied, and why.</summary>
-    private static IEnumerable<string> Foretold(string effect)
+    /// <summary>
+    /// Returns the steps that an effect predicts. For moves, the preview states only how many replicas are copied and
+    /// why.
+    /// </summary>
+    private static IEnumerable<string> PredictedSteps(string effect)
     {
-        if (Restart().Match(effect) is { Success: true } restart)
+        if (RestartPattern().Match(effect) is { Success: true } restart)
             return restart.Groups["pods"].Value.Split(", ").Select(pod => $"restart {pod}");
-        return Move().Match(effect) is { Success: true } move
-            ? Enumerable.Repeat($"move partitions {move.Groups["way"].Value}", int.Parse(move.Groups["replicas"].Value, CultureInfo.InvariantCulture))
+        return MovePattern().Match(effect) is { Success: true } move
+            ? Enumerable.Repeat(
+                $"move partitions {move.Groups["way"].Value}",
+                int.Parse(move.Groups["replicas"].Value, CultureInfo.InvariantCulture)
+            )
             : [];
     }
 
-    /// <summary>A restart for each node, and a move for each replica that is on another broker in the end, however often it moved.</summary>
-    private static IEnumerable<string> Told(List<JsonElement> progress) =>
-    [
-        .. progress.Select(told => told.GetProperty("step").GetString()!.Split(" because of ")[0]).Where(step => step.StartsWith("restart ", StringComparison.Ordinal)),
-        .. from told in progress
-           where told.TryGetProperty("moves", out _)
-           from move in told.GetProperty("moves").Deserialize<PartitionMove[]>(JsonSerializerOptions.Web)!
-           group move by (Step: told.GetProperty("step").GetString()!, move.Topic, move.Partition) into path
-           from broker in (path.First() with { To = path.Last().To }).Added
-           select path.Key.Step,
-    ];
+    /// <summary>
+    /// Returns one restart per restarted pod, and one move per replica that ends up on another broker, however often it
+    /// moved.
+    /// </summary>
+    private static IEnumerable<string> AuditedSteps(List<JsonElement> progress) =>
+        [
+            .. progress
+                .Select(entry => entry.GetProperty("step").GetString()!.Split(" because of ")[0])
+                .Where(step => step.StartsWith("restart ", StringComparison.Ordinal)),
+            .. from entry in progress
+            where entry.TryGetProperty("moves", out _)
+            from move in entry.GetProperty("moves").Deserialize<PartitionMove[]>(JsonSerializerOptions.Web)!
+            group move by (Step: entry.GetProperty("step").GetString()!, move.Topic, move.Partition) into path
+            from broker in (path.First() with { To = path.Last().To }).Added
+            select path.Key.Step,
+        ];
 
     [GeneratedRegex("^restart (?<pods>.+?) because of ")]
-    private static partial Regex Restart();
+    private static partial Regex RestartPattern();
 
     [GeneratedRegex(@"^move (?<replicas>\d+) replicas? (?<way>\w+ brokers? [\d, ]*\d)")]
-    private static partial Regex Move();
+    private static partial Regex MovePattern();
 }

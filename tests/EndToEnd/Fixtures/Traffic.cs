@@ -5,50 +5,97 @@ using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
-/// <summary>Records through one listener.</summary>
+/// <summary>Sends records through one listener with the Confluent.Kafka client.</summary>
 internal static class Traffic
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan ConsumeTimeout = TimeSpan.FromSeconds(60);
 
-    /// <summary>Produces with acks=all, reads all of it back, and compares.</summary>
-    public static async Task ThroughAsync(ClientConfig client, string topic, int count)
+    /// <summary>Produces records with acks=all, consumes them, and asserts that none is missing.</summary>
+    public static async Task AssertRoundTripAsync(ClientConfig client, string topic, int count)
     {
-        var sent = Enumerable.Range(0, count).Select(number => $"{client.SecurityProtocol} {number}").ToHashSet(StringComparer.Ordinal);
-        using (var producer = new ProducerBuilder<Null, string>(new ProducerConfig(Copy(client)) { Acks = Acks.All, EnableIdempotence = true, LingerMs = 5 }).Build())
-            await Task.WhenAll(sent.Select(value => producer.ProduceAsync(topic, new Message<Null, string> { Value = value })));
-        Assert.Empty(sent.Except(Read(client, topic, count), StringComparer.Ordinal));
+        var sent = Enumerable
+            .Range(0, count)
+            .Select(number => $"{client.SecurityProtocol} {number}")
+            .ToHashSet(StringComparer.Ordinal);
+        using (
+            var producer = new ProducerBuilder<Null, string>(
+                new ProducerConfig(Copy(client))
+                {
+                    Acks = Acks.All,
+                    EnableIdempotence = true,
+                    LingerMs = 5,
+                }
+            ).Build()
+        )
+            await Task.WhenAll(
+                sent.Select(value => producer.ProduceAsync(topic, new Message<Null, string> { Value = value }))
+            );
+        Assert.Empty(sent.Except(Consume(client, topic, count), StringComparer.Ordinal));
     }
 
-    /// <summary>The same from within the network of a pod.</summary>
-    public static async Task ThroughAsync(NodeCluster cluster, string pod, ClientConfig client, string topic, int count)
+    /// <summary>Runs the same round trip from inside the network namespace of a pod.</summary>
+    public static async Task AssertRoundTripAsync(
+        NodeCluster cluster,
+        string pod,
+        ClientConfig client,
+        string topic,
+        int count
+    )
     {
-        var commandLine = cluster.InPod(pod, ["dotnet", typeof(Traffic).Assembly.Location, topic, count.ToString(CultureInfo.InvariantCulture)]);
-        (await ToolRun.StartAsync(commandLine[0], commandLine.Skip(1), CancellationToken.None, input: JsonSerializer.Serialize(Copy(client)))).MustSucceed();
+        var commandLine = cluster.InPodNetwork(
+            pod,
+            ["dotnet", typeof(Traffic).Assembly.Location, topic, count.ToString(CultureInfo.InvariantCulture)]
+        );
+        (
+            await ToolRun.RunAsync(
+                commandLine[0],
+                commandLine.Skip(1),
+                CancellationToken.None,
+                input: JsonSerializer.Serialize(Copy(client))
+            )
+        ).EnsureSuccess();
     }
 
-    /// <summary>What the client is told when it tries to reach the brokers.</summary>
-    public static string Refusal(ClientConfig client)
+    /// <summary>
+    /// Asserts that the client cannot connect to the brokers, and returns the errors that it received.
+    /// </summary>
+    public static string GetConnectionErrors(ClientConfig client)
     {
         var errors = new List<string>();
-        using var admin = new AdminClientBuilder(new AdminClientConfig(Copy(client))).SetErrorHandler((_, error) => errors.Add(error.Reason)).SetLogHandler((_, _) => { }).Build();
+        using var admin = new AdminClientBuilder(new AdminClientConfig(Copy(client)))
+            .SetErrorHandler((_, error) => errors.Add(error.Reason))
+            .SetLogHandler((_, _) => { })
+            .Build();
         Assert.Throws<KafkaException>(() => admin.GetMetadata(TimeSpan.FromSeconds(10)));
         return string.Join('\n', errors);
     }
 
-    private static List<string> Read(ClientConfig client, string topic, int count)
+    private static List<string> Consume(ClientConfig client, string topic, int count)
     {
-        var read = new List<string>(count);
-        using var consumer = new ConsumerBuilder<Ignore, string>(new ConsumerConfig(Copy(client)) { GroupId = $"reader-{Guid.NewGuid():N}", AutoOffsetReset = AutoOffsetReset.Earliest, EnableAutoCommit = false }).Build();
+        var received = new List<string>(count);
+        using var consumer = new ConsumerBuilder<Ignore, string>(
+            new ConsumerConfig(Copy(client))
+            {
+                GroupId = $"reader-{Guid.NewGuid():N}",
+                AutoOffsetReset = AutoOffsetReset.Earliest,
+                EnableAutoCommit = false,
+            }
+        ).Build();
         consumer.Subscribe(topic);
-        for (var until = DateTimeOffset.UtcNow + Patience; read.Count < count && DateTimeOffset.UtcNow < until;)
+        for (
+            var deadline = DateTimeOffset.UtcNow + ConsumeTimeout;
+            received.Count < count && DateTimeOffset.UtcNow < deadline;
+
+        )
         {
             if (consumer.Consume(TimeSpan.FromMilliseconds(500)) is { } result)
-                read.Add(result.Message.Value);
+                received.Add(result.Message.Value);
         }
 
         consumer.Close();
-        return read;
+        return received;
     }
 
-    private static Dictionary<string, string> Copy(ClientConfig client) => client.ToDictionary(setting => setting.Key, setting => setting.Value, StringComparer.Ordinal);
+    private static Dictionary<string, string> Copy(ClientConfig client) =>
+        client.ToDictionary(setting => setting.Key, setting => setting.Value, StringComparer.Ordinal);
 }

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -10,53 +12,64 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Admission;
 
-/// <summary>Rules that become stricter keep nobody from editing what is stored.</summary>
-public abstract class RatchetTests(JudgedServer server, ITestOutputHelper output)
+/// <summary>Tests that stricter rules do not prevent edits to existing resources.</summary>
+public abstract class RatchetTests(AdmissionApiServer server, ITestOutputHelper output)
 {
-    private const int Objects = 1_000;
+    private const int ObjectCount = 1_000;
 
     private static readonly ApplyOptions Author = new("ratchet");
 
-    private static readonly ParallelOptions Eight = new() { MaxDegreeOfParallelism = 8 };
+    private static readonly ParallelOptions Parallelism = new() { MaxDegreeOfParallelism = 8 };
 
     [SkippableFact]
-    public async Task Harmless_edits_of_what_breaks_the_rules_are_allowed()
+    public async Task Harmless_edits_to_resources_that_violate_rules_are_allowed()
     {
-        Skip.If(server.WhySkipped is not null, server.WhySkipped);
+        Skip.If(server.SkipReason is not null, server.SkipReason);
         var campaign = new Campaign("harmless edits");
-        var old = new OldObjects(campaign.Random).Take(Objects).ToArray();
-        await Parallel.ForEachAsync(old, Eight, async (resource, stop) => await server.Api.ApplyAsync(ResourceManifest.Of(resource, isJudged: false), Author, stop));
-        var refused = new ConcurrentBag<string>();
+        var resources = new LegacyResourceGenerator(campaign.Random).Generate(ObjectCount).ToArray();
+        await Parallel.ForEachAsync(resources, Parallelism, async (resource, cancellationToken) =>
+            await server.Api.ApplyAsync(ResourceManifest.Of(resource, useWebhook: false), Author, cancellationToken)
+        );
+        var rejections = new ConcurrentBag<string>();
 
-        await Parallel.ForEachAsync(old, Eight, async (resource, stop) =>
+        await Parallel.ForEachAsync(resources, Parallelism, async (resource, cancellationToken) =>
         {
             try
             {
-                await server.Api.ApplyAsync(Edited(resource), Author, stop);
+                await server.Api.ApplyAsync(WithHarmlessEdit(resource), Author, cancellationToken);
             }
-            catch (KubernetesApiException refusal)
+            catch (KubernetesApiException rejection)
             {
-                refused.Add(refusal.Message);
+                rejections.Add(rejection.Message);
             }
         });
 
-        var bad = old.Count(resource => !RuleSet.Judge(new RuleInput(null, resource, NoNeighbours.Instance)).IsAllowed);
-        output.WriteLine($"{campaign}  {old.Length} objects, {bad} of which could not be created today");
-        Assert.Empty(refused);
-        Assert.InRange(bad, Objects / 2, Objects);
+        var invalidCount = resources.Count(resource =>
+            !RuleSet.Validate(new RuleInput(null, resource, NoRelatedResources.Instance)).IsAllowed
+        );
+        output.WriteLine($"{campaign}  {resources.Length} objects, {invalidCount} of which could not be created today");
+        Assert.Empty(rejections);
+        Assert.InRange(invalidCount, ObjectCount / 2, ObjectCount);
     }
 
-    /// <summary>Protected from now on, and without the label that kept it from being judged.</summary>
-    private static KubeObject Edited(Resource resource) => ResourceManifest.Of(resource switch
-    {
-        KafkaTopic topic => topic with { Spec = topic.Spec with { DeletionProtection = true } },
-        KafkaCluster cluster => cluster with { Spec = cluster.Spec with { DeletionProtection = true } },
-        _ => throw new UnreachableException(),
-    });
+    /// <summary>
+    /// Returns the resource with deletion protection enabled and without the label that bypasses the webhook.
+    /// </summary>
+    private static KubeObject WithHarmlessEdit(Resource resource) =>
+        ResourceManifest.Of(
+            resource switch
+            {
+                KafkaTopic topic => topic with { Spec = topic.Spec with { DeletionProtection = true } },
+                KafkaCluster cluster => cluster with { Spec = cluster.Spec with { DeletionProtection = true } },
+                _ => throw new UnreachableException(),
+            }
+        );
 }
 
-[Collection(OldJudgedCollection.Name)]
-public sealed class OldServerRatchetTests(OldJudgedServer server, ITestOutputHelper output) : RatchetTests(server, output);
+[Collection(OldAdmissionCollection.Name)]
+public sealed class OldServerRatchetTests(OldAdmissionApiServer server, ITestOutputHelper output)
+    : RatchetTests(server, output);
 
-[Collection(ModernJudgedCollection.Name)]
-public sealed class ModernServerRatchetTests(ModernJudgedServer server, ITestOutputHelper output) : RatchetTests(server, output);
+[Collection(ModernAdmissionCollection.Name)]
+public sealed class ModernServerRatchetTests(ModernAdmissionApiServer server, ITestOutputHelper output)
+    : RatchetTests(server, output);

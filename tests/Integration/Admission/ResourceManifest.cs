@@ -1,5 +1,14 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.RestProxies;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Integration.Cel;
@@ -7,37 +16,48 @@ using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Admission;
 
-/// <summary>Resources as an API server is sent them. Pure.</summary>
+/// <summary>Converts resources to the manifests that are sent to an API server. Pure.</summary>
 internal static class ResourceManifest
 {
-    /// <param name="isJudged">Otherwise the webhook is not asked when it is created, nor when it is deleted.</param>
-    public static KubeObject Of(Resource resource, bool isJudged = true)
+    /// <summary>Returns the manifest of a resource.</summary>
+    /// <param name="useWebhook">
+    /// False to add the label that bypasses the webhook when the object is created or deleted.
+    /// </param>
+    public static KubeObject Of(Resource resource, bool useWebhook = true)
     {
         var json = JsonSerializer.SerializeToNode(
             new
             {
                 resource.ApiVersion,
                 resource.Kind,
-                Metadata = new { resource.Metadata.Name, resource.Metadata.Namespace, resource.Metadata.Labels, resource.Metadata.Annotations },
+                Metadata = new
+                {
+                    resource.Metadata.Name,
+                    resource.Metadata.Namespace,
+                    resource.Metadata.Labels,
+                    resource.Metadata.Annotations,
+                },
                 Spec = CelServer.SpecOf(resource),
                 Status = StatusOf(resource),
             },
-            ResourceJson.Options)!;
-        if (!isJudged)
-            json["metadata"]!["labels"]![WebhookAddress.PastLabel] = "true";
+            ResourceJson.Options
+        )!;
+        if (!useWebhook)
+            json["metadata"]!["labels"]![WebhookAddress.BypassLabel] = "true";
         return KubeObject.Of(ResourceKinds.Get(resource.Kind).Type, json);
     }
 
-    public static object? StatusOf(Resource resource) => resource switch
-    {
-        KafkaTopic topic => topic.Status,
-        KafkaUser user => user.Status,
-        KafkaConnect connect => connect.Status,
-        KafkaConnector connector => connector.Status,
-        SchemaRegistry registry => registry.Status,
-        Schema schema => schema.Status,
-        RestProxy proxy => proxy.Status,
-        GitSource source => source.Status,
-        _ => ((KafkaCluster)resource).Status,
-    };
+    public static object? StatusOf(Resource resource) =>
+        resource switch
+        {
+            KafkaTopic topic => topic.Status,
+            KafkaUser user => user.Status,
+            KafkaConnect connect => connect.Status,
+            KafkaConnector connector => connector.Status,
+            SchemaRegistry registry => registry.Status,
+            Schema schema => schema.Status,
+            RestProxy proxy => proxy.Status,
+            GitSource source => source.Status,
+            _ => ((KafkaCluster)resource).Status,
+        };
 }

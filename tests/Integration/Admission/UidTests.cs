@@ -8,42 +8,54 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Admission;
 
-/// <summary>What was meant for one object does not reach the next of its name.</summary>
-public abstract class UidTests(JudgedServer server, ITestOutputHelper output)
+/// <summary>Tests that a write for one object does not affect a later object with the same name.</summary>
+public abstract class UidTests(AdmissionApiServer server, ITestOutputHelper output)
 {
     private static readonly ApplyOptions Author = new("author");
 
-    private static readonly KubeObject Topic = KubeObject.Of(ResourceKinds.Topics, JsonElement.Parse("""
-        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaTopic","metadata":{"name":"returned","namespace":"streaming"},
-         "spec":{"clusterRef":{"name":"nowhere"},"partitions":3,"replicationFactor":1}}
-        """));
+    private static readonly KubeObject Topic = KubeObject.Of(
+        ResourceKinds.Topics,
+        JsonElement.Parse(
+            """
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaTopic","metadata":{"name":"returned","namespace":"streaming"},
+             "spec":{"clusterRef":{"name":"nowhere"},"partitions":3,"replicationFactor":1}}
+            """
+        )
+    );
 
     [SkippableFact]
-    public async Task Part_of_an_object_that_is_gone_or_was_made_anew_is_a_conflict()
+    public async Task Partial_apply_to_a_deleted_or_recreated_object_is_a_conflict()
     {
-        Skip.If(server.WhySkipped is not null, server.WhySkipped);
+        Skip.If(server.SkipReason is not null, server.SkipReason);
         var first = await server.Api.ApplyAsync(Topic, Author, default);
-        var part = first.Part("metadata", new JsonObject { ["labels"] = new JsonObject { ["team"] = "payments" } });
+        var part = first.ToApplyPatch(
+            "metadata",
+            new JsonObject { ["labels"] = new JsonObject { ["team"] = "payments" } }
+        );
         Assert.True(await server.Api.DeleteAsync(first.Key, first.Uid, default));
 
-        await ConflictsAsync(() => server.Api.ApplyAsync(part, Author, default));
+        await AssertConflictAsync(() => server.Api.ApplyAsync(part, Author, default));
         var second = await server.Api.ApplyAsync(Topic, Author, default);
-        await ConflictsAsync(() => server.Api.ApplyAsync(part, Author, default));
-        await ConflictsAsync(() => server.Api.ReleaseAsync(first, Marks.TeardownFinalizer, default));
+        await AssertConflictAsync(() => server.Api.ApplyAsync(part, Author, default));
+        await AssertConflictAsync(() =>
+            server.Api.RemoveFinalizerAsync(first, MetadataKeys.TeardownFinalizer, default)
+        );
 
         Assert.Equal(second.ResourceVersion, (await server.Api.GetAsync(first.Key, default))?.ResourceVersion);
     }
 
-    private async Task ConflictsAsync(Func<Task> write)
+    private async Task AssertConflictAsync(Func<Task> write)
     {
-        var refused = await Assert.ThrowsAsync<KubernetesApiException>(write);
-        output.WriteLine(refused.Message);
-        Assert.True(refused.IsConflict, $"{refused.Status}: {refused.Message}");
+        var rejection = await Assert.ThrowsAsync<KubernetesApiException>(write);
+        output.WriteLine(rejection.Message);
+        Assert.True(rejection.IsConflict, $"{rejection.Status}: {rejection.Message}");
     }
 }
 
-[Collection(OldJudgedCollection.Name)]
-public sealed class OldServerUidTests(OldJudgedServer server, ITestOutputHelper output) : UidTests(server, output);
+[Collection(OldAdmissionCollection.Name)]
+public sealed class OldServerUidTests(OldAdmissionApiServer server, ITestOutputHelper output)
+    : UidTests(server, output);
 
-[Collection(ModernJudgedCollection.Name)]
-public sealed class ModernServerUidTests(ModernJudgedServer server, ITestOutputHelper output) : UidTests(server, output);
+[Collection(ModernAdmissionCollection.Name)]
+public sealed class ModernServerUidTests(ModernAdmissionApiServer server, ITestOutputHelper output)
+    : UidTests(server, output);

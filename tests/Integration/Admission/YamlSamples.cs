@@ -7,14 +7,80 @@ internal sealed class YamlSamples(int seed)
 
     private static readonly string[] Words =
     [
-        "y", "Y", "n", "N", "yes", "Yes", "YES", "yEs", "no", "No", "NO", "on", "On", "ON", "oN", "off", "Off", "OFF",
-        "true", "True", "TRUE", "tRUE", "false", "False", "null", "Null", "NULL", "nULL", "~", "=", "<<", "inf", "NaN",
-        "6.048e+08", "1e+06", "1.0", "0.50", "1e21", "1e20", "1e-7", "1e999", "0440", "089", "1_000", "1:30", "4.2.1",
-        "9007199254740993", "9223372036854775807", "9223372036854775808", "-9223372036854775808", "-9223372036854775809",
-        "18446744073709551616", "9.223372036854776e+18", "0xFFFFFFFFFFFFFFFF", "0xFFFFFFFFFFFFFFFFF", "0.123456789123",
-        "2026-01-31", "2026-01-31T12:00:00Z", "10Gi", "orders.v1", "a b", "a#b", "é日本",
-        "'yes'", "\"1e3\"", "'it''s'", "\"a\\tb\\u00e9\\x41\"", "!!str 12", "!!int '12'", "!!float 1", "!!bool yes",
-        "!!null ''", "!!binary aGk=", "! 12",
+        "y",
+        "Y",
+        "n",
+        "N",
+        "yes",
+        "Yes",
+        "YES",
+        "yEs",
+        "no",
+        "No",
+        "NO",
+        "on",
+        "On",
+        "ON",
+        "oN",
+        "off",
+        "Off",
+        "OFF",
+        "true",
+        "True",
+        "TRUE",
+        "tRUE",
+        "false",
+        "False",
+        "null",
+        "Null",
+        "NULL",
+        "nULL",
+        "~",
+        "=",
+        "<<",
+        "inf",
+        "NaN",
+        "6.048e+08",
+        "1e+06",
+        "1.0",
+        "0.50",
+        "1e21",
+        "1e20",
+        "1e-7",
+        "1e999",
+        "0440",
+        "089",
+        "1_000",
+        "1:30",
+        "4.2.1",
+        "9007199254740993",
+        "9223372036854775807",
+        "9223372036854775808",
+        "-9223372036854775808",
+        "-9223372036854775809",
+        "18446744073709551616",
+        "9.223372036854776e+18",
+        "0xFFFFFFFFFFFFFFFF",
+        "0xFFFFFFFFFFFFFFFFF",
+        "0.123456789123",
+        "2026-01-31",
+        "2026-01-31T12:00:00Z",
+        "10Gi",
+        "orders.v1",
+        "a b",
+        "a#b",
+        "é日本",
+        "'yes'",
+        "\"1e3\"",
+        "'it''s'",
+        "\"a\\tb\\u00e9\\x41\"",
+        "!!str 12",
+        "!!int '12'",
+        "!!float 1",
+        "!!bool yes",
+        "!!null ''",
+        "!!binary aGk=",
+        "! 12",
     ];
 
     private readonly Random _random = new(seed);
@@ -47,18 +113,19 @@ internal sealed class YamlSamples(int seed)
     ];
 
     /// <summary>Returns a value of <c>spec</c> with random scalars, anchors and merge keys.</summary>
-    public string Next() => $"""
-        first: &first {Map()}
-        second: &second {Map()}
-        merged:
-          a: {Scalar()}
-          <<: {Pick("*first", "[*first, *second]", "[*second, *first]", Map())}
-          b: {Scalar()}
-        list:
-        - {Scalar()}
-        - &item {Scalar()}
-        - [*item, {Scalar()}, *second]
-        """;
+    public string Next() =>
+        $"""
+            first: &first {Map()}
+            second: &second {Map()}
+            merged:
+              a: {Scalar()}
+              <<: {Pick("*first", "[*first, *second]", "[*second, *first]", Map())}
+              b: {Scalar()}
+            list:
+            - {Scalar()}
+            - &item {Scalar()}
+            - [*item, {Scalar()}, *second]
+            """;
 
     private string Map()
     {

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using Confluent.Kafka;
-using GitOpsKafka.Cluster.Bus;
+using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Crashes;
 using Xunit.Abstractions;
@@ -36,13 +36,13 @@ public sealed class BrokerKillSoakTests(ITestOutputHelper output)
     [SkippableFact]
     public async Task No_event_is_lost_when_the_broker_is_killed_during_publishing()
     {
-        Skip.If(Parts.Current.WhyNoKafka is not null, Parts.Current.WhyNoKafka);
+        Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);
         var campaign = new Campaign("broker killed during publishing");
         using var folder = new TempFolder("class-data");
         await using var broker = await KafkaBroker.FormatNewAsync(CancellationToken.None, settings: BrokerSettings);
         await StartWithClassDataSharingAsync(broker, folder.File("kafka.jsa"));
         using var load = new CpuLoad(Setting("GITOPSKAFKA_LOAD_THREADS", Environment.ProcessorCount));
-        campaign.Row("kill", "events", "pending at kill", "duplicates", "ms", "load average");
+        campaign.AddRow("kill", "events", "pending at kill", "duplicates", "ms", "load average");
         try
         {
             var kills = Setting("GITOPSKAFKA_KILLS", 200);
@@ -84,7 +84,7 @@ public sealed class BrokerKillSoakTests(ITestOutputHelper output)
             var report = await publisher.AssertAllDeliveredAsync();
             var elapsedMs = (long)Stopwatch.GetElapsedTime(started).TotalMilliseconds;
             var loadAverage = (await File.ReadAllTextAsync("/proc/loadavg")).Split(' ')[0];
-            campaign.Row(kill, publisher.Published, pendingAtKill, report.Findings.Length, elapsedMs, loadAverage);
+            campaign.AddRow(kill, publisher.Published, pendingAtKill, report.Findings.Length, elapsedMs, loadAverage);
         }
 
         var config = new AdminClientConfig { BootstrapServers = broker.BootstrapServers };

@@ -1,6 +1,6 @@
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Cluster.Bus;
+using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Bus;
@@ -22,7 +22,7 @@ public sealed class EventDeliveryTests(ProxiedBroker kafka)
     [InlineData(ErrorCode.DuplicateSequenceNumber)] // The client reports a delivery without an offset.
     public async Task Failed_first_batch_to_a_partition_is_neither_lost_nor_overtaken(ErrorCode error)
     {
-        var options = Options($"first-batch-{(int)error}-events");
+        var options = CreateOptions($"first-batch-{(int)error}-events");
         var fault = kafka.Proxy.FailFirstProduce(options.Topic, error);
         await using var publisher = new TestPublisher(options);
         await publisher.ConnectAsync();
@@ -40,7 +40,7 @@ public sealed class EventDeliveryTests(ProxiedBroker kafka)
     [SkippableFact]
     public async Task New_topic_accepts_the_largest_allowed_event()
     {
-        var options = Options("large-events");
+        var options = CreateOptions("large-events");
         options.MaxEventBytes = 3_000_000;
         await using var publisher = new TestPublisher(options);
         await publisher.ConnectAsync();
@@ -53,7 +53,7 @@ public sealed class EventDeliveryTests(ProxiedBroker kafka)
     [SkippableFact]
     public async Task Size_limit_of_an_existing_topic_is_raised_for_a_spooled_event()
     {
-        var options = Options("low-limit");
+        var options = CreateOptions("low-limit");
         await CreateTopicAsync(options, maxMessageBytes: 10_000);
         await using var publisher = new TestPublisher(options);
         await publisher.PublishAsync("orders", padding: 50_000);
@@ -67,7 +67,7 @@ public sealed class EventDeliveryTests(ProxiedBroker kafka)
     [SkippableFact]
     public async Task Small_events_are_delivered_when_their_batch_exceeds_the_limit_of_an_unmanaged_topic()
     {
-        var options = Options("small-batches");
+        var options = CreateOptions("small-batches");
         options.CreateTopic = false;
         await CreateTopicAsync(options, maxMessageBytes: 10_000);
         await using var publisher = new TestPublisher(options);
@@ -82,7 +82,7 @@ public sealed class EventDeliveryTests(ProxiedBroker kafka)
     [SkippableFact]
     public async Task Oversized_event_on_an_unmanaged_topic_is_reported_and_delivered_once_the_limit_is_raised()
     {
-        var options = Options("unmanaged");
+        var options = CreateOptions("unmanaged");
         options.CreateTopic = false;
         await CreateTopicAsync(options, maxMessageBytes: 10_000);
         await using var publisher = new TestPublisher(options);
@@ -92,28 +92,34 @@ public sealed class EventDeliveryTests(ProxiedBroker kafka)
         await publisher.StartAsync();
         await Eventually.TrueAsync(
             () => Task.FromResult(publisher.Log.Contains("Set max.message.bytes of the topic to at least 1001024")),
-            "the error that names the remedy");
+            "the error that names the remedy"
+        );
         Assert.Equal(2, publisher.PendingCount);
 
-        using var admin = Admin(options);
+        using var admin = CreateAdmin(options);
         var topic = new ConfigResource { Type = ResourceType.Topic, Name = options.Topic };
         var limit = new ConfigEntry { Name = SizeLimit, Value = "1001024" };
         await admin.IncrementalAlterConfigsAsync(new() { [topic] = [limit] });
         await publisher.AssertAllDeliveredAsync();
     }
 
-    private BusOptions Options(string topic)
+    private BusOptions CreateOptions(string topic)
     {
-        Skip.If(kafka.WhySkipped is not null, kafka.WhySkipped);
-        return new BusOptions { BootstrapServers = kafka.Proxy.Address, Topic = topic, Partitions = 2 };
+        Skip.If(kafka.SkipReason is not null, kafka.SkipReason);
+        return new BusOptions
+        {
+            BootstrapServers = kafka.Proxy.Address,
+            Topic = topic,
+            Partitions = 2,
+        };
     }
 
-    private static IAdminClient Admin(BusOptions options) =>
+    private static IAdminClient CreateAdmin(BusOptions options) =>
         new AdminClientBuilder(new AdminClientConfig { BootstrapServers = options.BootstrapServers }).Build();
 
     private static async Task CreateTopicAsync(BusOptions options, int maxMessageBytes)
     {
-        using var admin = Admin(options);
+        using var admin = CreateAdmin(options);
         var topic = new TopicSpecification
         {
             Name = options.Topic,

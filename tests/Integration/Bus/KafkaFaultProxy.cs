@@ -32,11 +32,14 @@ internal sealed class KafkaFaultProxy : IAsyncDisposable
 
     public void Start(string broker) => _accepting = AcceptAsync(IPEndPoint.Parse(broker));
 
-    /// <summary>Answers the next Produce request for the topic with the error, once the test releases it.</summary>
+    /// <summary>
+    /// Fails the next Produce request for the topic with the error. The proxy withholds the response until the test
+    /// releases it.
+    /// </summary>
     public RequestFault FailFirstProduce(string topic, ErrorCode error) =>
         _faults[topic] = new RequestFault(ProduceApiKey, topic, error, count: 1);
 
-    /// <summary>Answers the next ListOffsets requests for the topic with the error.</summary>
+    /// <summary>Fails the next ListOffsets requests for the topic with the error.</summary>
     public RequestFault FailListOffsets(string topic, ErrorCode error, int count)
     {
         var fault = new RequestFault(ListOffsetsApiKey, topic, error, count);
@@ -70,7 +73,8 @@ internal sealed class KafkaFaultProxy : IAsyncDisposable
             var failed = new ConcurrentDictionary<int, FailedRequest>();
             await Task.WhenAny(
                 ForwardRequestsAsync(client.GetStream(), server.GetStream(), failed),
-                ForwardResponsesAsync(server.GetStream(), client.GetStream(), failed));
+                ForwardResponsesAsync(server.GetStream(), client.GetStream(), failed)
+            );
         }
     }
 
@@ -81,13 +85,15 @@ internal sealed class KafkaFaultProxy : IAsyncDisposable
             // Length (4 bytes), API key (2), API version (2), correlation id (4).
             var frame = await ReadFrameAsync(from);
             var apiKey = BinaryPrimitives.ReadInt16BigEndian(frame.AsSpan(4));
-            var fault = _faults.Values.FirstOrDefault(each => each.ApiKey == apiKey && PartitionIndexAt(frame, each) > 0);
+            var fault = _faults.Values.FirstOrDefault(candidate =>
+                candidate.ApiKey == apiKey && PartitionIndexAt(frame, candidate) > 0
+            );
             if (fault is not null && fault.TryIntercept())
             {
-                var at = PartitionIndexAt(frame, fault);
-                var partition = BinaryPrimitives.ReadInt32BigEndian(frame.AsSpan(at));
+                var offset = PartitionIndexAt(frame, fault);
+                var partition = BinaryPrimitives.ReadInt32BigEndian(frame.AsSpan(offset));
                 failed[BinaryPrimitives.ReadInt32BigEndian(frame.AsSpan(8))] = new FailedRequest(fault, partition);
-                BinaryPrimitives.WriteInt32BigEndian(frame.AsSpan(at), MissingPartition);
+                BinaryPrimitives.WriteInt32BigEndian(frame.AsSpan(offset), MissingPartition);
             }
 
             await to.WriteAsync(frame, _stop.Token);
@@ -102,9 +108,9 @@ internal sealed class KafkaFaultProxy : IAsyncDisposable
             var frame = await ReadFrameAsync(from);
             if (failed.TryRemove(BinaryPrimitives.ReadInt32BigEndian(frame.AsSpan(4)), out var request))
             {
-                var at = PartitionIndexAt(frame, request.Fault);
-                BinaryPrimitives.WriteInt32BigEndian(frame.AsSpan(at), request.Partition);
-                BinaryPrimitives.WriteInt16BigEndian(frame.AsSpan(at + sizeof(int)), (short)request.Fault.Error);
+                var offset = PartitionIndexAt(frame, request.Fault);
+                BinaryPrimitives.WriteInt32BigEndian(frame.AsSpan(offset), request.Partition);
+                BinaryPrimitives.WriteInt16BigEndian(frame.AsSpan(offset + sizeof(int)), (short)request.Fault.Error);
                 await request.Fault.Released.Task.WaitAsync(_stop.Token);
             }
 
@@ -125,8 +131,8 @@ internal sealed class KafkaFaultProxy : IAsyncDisposable
     private static int PartitionIndexAt(byte[] frame, RequestFault fault)
     {
         var name = Encoding.UTF8.GetBytes(fault.Topic);
-        var at = frame.AsSpan().IndexOf(name);
-        return at < 0 ? -1 : at + name.Length + 1;
+        var offset = frame.AsSpan().IndexOf(name);
+        return offset < 0 ? -1 : offset + name.Length + 1;
     }
 
     private sealed record FailedRequest(RequestFault Fault, int Partition);

@@ -1,21 +1,21 @@
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Cluster.Bus;
 using GitOpsKafka.Tests.Integration.Crashes;
 using Microsoft.Extensions.Logging.Abstractions;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Bus;
 
-/// <summary>The audit commands on a real broker that is busy or is being written to.</summary>
+/// <summary>Tests the audit commands on a real broker during leader elections and concurrent writes.</summary>
 [Collection(ProxiedBrokerCollection.Name)]
 public sealed class LiveAuditTests(ProxiedBroker kafka, ITestOutputHelper output)
 {
     [SkippableFact]
     public async Task Verify_reports_no_gap_while_events_are_being_written()
     {
-        // Several topics, because each run reads the whole topic and would take longer than the one before it.
+        // Use several topics, because each run reads the whole topic and would take longer than the previous run.
         var (topics, runsPerTopic) = Campaign.IsSoak ? (20, 5) : (1, 3);
         for (var topic = 1; topic <= topics; topic++)
             await VerifyWhileWritingAsync($"being-written-{topic}", runsPerTopic);
@@ -27,7 +27,7 @@ public sealed class LiveAuditTests(ProxiedBroker kafka, ITestOutputHelper output
     [InlineData("export")]
     public async Task Command_retries_while_the_broker_is_not_yet_the_leader(string command)
     {
-        var options = Options($"electing-{command}");
+        var options = CreateOptions($"electing-{command}");
         await using var publisher = new TestPublisher(options);
         await publisher.ConnectAsync();
         await publisher.PublishAsync("orders");
@@ -36,21 +36,21 @@ public sealed class LiveAuditTests(ProxiedBroker kafka, ITestOutputHelper output
 
         var (code, text) = await AuditAsync(options.Topic, command);
 
-        Assert.True(code == ExitCode.Fine, text);
+        Assert.True(code == ExitCode.Success, text);
         Assert.True(fault.NextRequestSeen.Task.IsCompleted);
     }
 
-    /// <summary><c>gitopskafka run</c> reads like this, right after it has created the topic.</summary>
+    /// <summary><c>gitopskafka run</c> reads this way immediately after it has created the topic.</summary>
     [SkippableFact]
     public async Task Following_reader_retries_while_the_broker_is_not_yet_the_leader()
     {
-        var options = Options("following");
-        var start = new TrailStart.Since(TimeProvider.System.GetUtcNow());
+        var options = CreateOptions("following");
+        var start = new AuditLogStart.Since(TimeProvider.System.GetUtcNow());
         await using var publisher = new TestPublisher(options);
         await publisher.ConnectAsync();
         kafka.Proxy.FailListOffsets(options.Topic, ErrorCode.NotLeaderForPartition, count: 3);
         using var timeout = new CancellationTokenSource(TestPublisher.Timeout);
-        var reader = new TrailReader(options, NullLogger<TrailReader>.Instance);
+        var reader = new AuditLogReader(options, NullLogger<AuditLogReader>.Instance);
 
         var first = reader.ReadAsync(start, follow: true, timeout.Token).FirstAsync(timeout.Token).AsTask();
         await publisher.PublishAsync("orders");
@@ -60,8 +60,8 @@ public sealed class LiveAuditTests(ProxiedBroker kafka, ITestOutputHelper output
 
     private async Task VerifyWhileWritingAsync(string topic, int runs)
     {
-        await using var reconciler = new TestPublisher(Options(topic));
-        await using var worker = new TestPublisher(Options(topic));
+        await using var reconciler = new TestPublisher(CreateOptions(topic));
+        await using var worker = new TestPublisher(CreateOptions(topic));
         await reconciler.ConnectAsync();
         await worker.ConnectAsync();
         await reconciler.PublishAsync("orders");
@@ -73,7 +73,7 @@ public sealed class LiveAuditTests(ProxiedBroker kafka, ITestOutputHelper output
             for (var run = 1; run <= runs; run++)
             {
                 var (code, text) = await AuditAsync(topic, "verify");
-                Assert.True(code == ExitCode.Fine, $"{topic}, run {run}: {text}");
+                Assert.True(code == ExitCode.Success, $"{topic}, run {run}: {text}");
                 output.WriteLine($"{topic}, run {run}: {text.Trim().Split('\n')[^1]}");
             }
         }
@@ -99,13 +99,13 @@ public sealed class LiveAuditTests(ProxiedBroker kafka, ITestOutputHelper output
         await using var text = new StringWriter();
         var services = LiveServices.Create() with { Console = new CliConsole(text, text) };
         string[] arguments = ["audit", command, "--bootstrap", kafka.Proxy.Address, "--topic", topic];
-        var code = await CommandRun.InvokeAsync(arguments, services, CancellationToken.None);
+        var code = await CommandRunner.InvokeAsync(arguments, services, CancellationToken.None);
         return (code, text.ToString());
     }
 
-    private BusOptions Options(string topic)
+    private BusOptions CreateOptions(string topic)
     {
-        Skip.If(kafka.WhySkipped is not null, kafka.WhySkipped);
+        Skip.If(kafka.SkipReason is not null, kafka.SkipReason);
         return new BusOptions { BootstrapServers = kafka.Proxy.Address, Topic = topic };
     }
 }

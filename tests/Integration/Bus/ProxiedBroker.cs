@@ -9,19 +9,20 @@ public sealed class ProxiedBroker : IAsyncLifetime
 
     private KafkaBroker? _broker;
 
-    public string? WhySkipped { get; } = Parts.Current.WhyNoKafka;
+    public string? SkipReason { get; } = TestDependencies.Current.KafkaSkipReason;
 
     internal KafkaFaultProxy Proxy { get; } = new();
 
     public async Task InitializeAsync()
     {
-        if (WhySkipped is not null)
+        if (SkipReason is not null)
             return;
         var settings = new Dictionary<string, string> { ["num.partitions"] = $"{DefaultPartitions}" };
         _broker = await KafkaBroker.FormatNewAsync(CancellationToken.None, settings: settings);
         await File.AppendAllLinesAsync(
             _broker.SettingsFile,
-            [$"advertised.listeners=PLAINTEXT://{Proxy.Address},CONTROLLER://{_broker.Controller}"]);
+            [$"advertised.listeners=PLAINTEXT://{Proxy.Address},CONTROLLER://{_broker.ControllerAddress}"]
+        );
         Proxy.Start(_broker.BootstrapServers);
         await _broker.StartAsync(CancellationToken.None);
     }

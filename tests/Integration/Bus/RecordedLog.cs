@@ -22,8 +22,8 @@ internal sealed class RecordedLog : ILoggerProvider, ILogger
         EventId eventId,
         TState state,
         Exception? exception,
-        Func<TState, Exception?, string> formatter) =>
-        _messages.Enqueue($"{formatter(state, exception)} {exception?.Message}");
+        Func<TState, Exception?, string> formatter
+    ) => _messages.Enqueue($"{formatter(state, exception)} {exception?.Message}");
 
     public void Dispose() => _messages.Clear();
 }

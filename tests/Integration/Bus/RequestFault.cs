@@ -6,7 +6,7 @@ namespace GitOpsKafka.Tests.Integration.Bus;
 /// <param name="count">Number of requests to fail.</param>
 internal sealed class RequestFault(short apiKey, string topic, ErrorCode error, int count)
 {
-    private int _seen;
+    private int _requestCount;
 
     public short ApiKey => apiKey;
 
@@ -26,7 +26,7 @@ internal sealed class RequestFault(short apiKey, string topic, ErrorCode error, 
     /// <summary>Counts a matching request and returns whether it must fail.</summary>
     public bool TryIntercept()
     {
-        var mustFail = Interlocked.Increment(ref _seen) <= count;
+        var mustFail = Interlocked.Increment(ref _requestCount) <= count;
         (mustFail ? Intercepted : NextRequestSeen).TrySetResult();
         return mustFail;
     }

@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 using System.Security.Cryptography;
-using GitOpsKafka.Cluster.Bus;
+using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
@@ -10,7 +10,7 @@ using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Tests.Integration.Bus;
 
-/// <summary>The product's event publisher, in this process, with a spool of its own.</summary>
+/// <summary>Runs the product's event publisher in the test process, with its own spool.</summary>
 internal sealed class TestPublisher : IAsyncDisposable
 {
     public static readonly TimeSpan Timeout = TimeSpan.FromMinutes(5);
@@ -34,7 +34,8 @@ internal sealed class TestPublisher : IAsyncDisposable
             new PublisherName("reconciler", "/reconciler"),
             TimeProvider.System,
             new BusMetrics(_services.GetRequiredService<IMeterFactory>()),
-            _services.GetRequiredService<ILoggerFactory>());
+            _services.GetRequiredService<ILoggerFactory>()
+        );
     }
 
     public RecordedLog Log { get; } = new();
@@ -65,11 +66,11 @@ internal sealed class TestPublisher : IAsyncDisposable
     public Task FlushAsync() => _publisher.FlushAsync(CancellationToken.None).WaitAsync(Timeout);
 
     /// <summary>Waits for an empty spool, then asserts that the topic has every event, in order.</summary>
-    public async Task<TrailReport> AssertAllDeliveredAsync()
+    public async Task<AuditLogReport> AssertAllDeliveredAsync()
     {
         await FlushAsync();
-        var records = await new Trail(_options.BootstrapServers, _options.Topic).RecordsAsync();
-        var report = TrailVerifier.Verify(records, [_publisher.Head]);
+        var records = await new TestAuditLog(_options.BootstrapServers, _options.Topic).ReadRecordsAsync();
+        var report = AuditLogVerifier.Verify(records, [_publisher.Head]);
         Assert.True(report.IsIntact, string.Join('\n', report.Findings.Select(finding => finding.Describe())));
         Assert.Equal(Published, Assert.Single(report.Chains).Count);
         return report;

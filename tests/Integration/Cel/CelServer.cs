@@ -1,6 +1,15 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.RestProxies;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.TestCluster;
@@ -12,28 +21,40 @@ using k8s.Models;
 
 namespace GitOpsKafka.Tests.Integration.Cel;
 
-/// <summary>Kubernetes 1.36 with generated files of ours and no webhook. Thread-safe.</summary>
+/// <summary>A Kubernetes 1.36 API server with the generated CEL manifests and no webhook. Thread-safe.</summary>
 internal sealed class CelServer : IAsyncDisposable
 {
     private static readonly CancellationToken None = CancellationToken.None;
 
     private readonly ModernApiServer _server;
     private readonly Kubernetes _client;
-    private readonly ConcurrentDictionary<ResourceKey, string> _versions = new();
+    private readonly ConcurrentDictionary<ResourceKey, string> _resourceVersions = new();
 
     private CelServer(ModernApiServer server) => (_server, _client) = (server, server.CreateClient());
 
     public Kubectl Kubectl => _server.Kubectl;
 
-    /// <param name="files">Definitions, and perhaps policies, as YAML.</param>
-    public static async Task<CelServer> StartAsync(IEnumerable<string> files)
+    /// <summary>Starts the server and waits until it serves all kinds.</summary>
+    /// <param name="manifests">The CRDs, and optionally the admission policies, as YAML.</param>
+    public static async Task<CelServer> StartAsync(IEnumerable<string> manifests)
     {
-        var server = await ModernApiServer.StartAloneAsync(None);
+        var server = await ModernApiServer.StartStandaloneAsync(None);
         try
         {
-            (await server.Kubectl.ApplyAsync(string.Join("---\n", files), None)).MustSucceed();
-            await server.Kubectl.UntilEstablishedAsync(None);
-            await Eventually.TrueAsync(async () => (await server.Kubectl.RunAsync(None, "get", string.Join(",", ResourceKinds.All.Select(kind => kind.Type.Plural)), "--all-namespaces")).ExitCode == 0, "the kinds to be served");
+            (await server.Kubectl.ApplyAsync(string.Join("---\n", manifests), None)).EnsureSuccess();
+            await server.Kubectl.WaitForCrdsAsync(None);
+            await Eventually.TrueAsync(
+                async () =>
+                    (
+                        await server.Kubectl.RunAsync(
+                            None,
+                            "get",
+                            string.Join(",", ResourceKinds.All.Select(kind => kind.Type.Plural)),
+                            "--all-namespaces"
+                        )
+                    ).ExitCode == 0,
+                "the kinds to be served"
+            );
             return new CelServer(server);
         }
         catch
@@ -43,47 +64,104 @@ internal sealed class CelServer : IAsyncDisposable
         }
     }
 
-    /// <summary>Stores a resource with its status.</summary>
-    public async Task StoreAsync(Resource resource)
+    /// <summary>Creates a resource, including its status.</summary>
+    public async Task CreateAsync(Resource resource)
     {
         var (type, @namespace) = (ResourceKinds.Get(resource.Kind).Type, resource.Metadata.Namespace);
-        await _client.CustomObjects.CreateNamespacedCustomObjectAsync(Body(resource, null), type.Group, type.Version, @namespace, type.Plural);
-        var status = new V1Patch(JsonSerializer.Serialize(new { Status = ResourceManifest.StatusOf(resource) ?? new { } }, ResourceJson.Options), V1Patch.PatchType.MergePatch);
-        var stored = (JsonElement)await _client.CustomObjects.PatchNamespacedCustomObjectStatusAsync(status, type.Group, type.Version, @namespace, type.Plural, resource.Metadata.Name);
-        _versions[resource.Key] = stored.GetProperty("metadata").GetProperty("resourceVersion").GetString()!;
+        await _client.CustomObjects.CreateNamespacedCustomObjectAsync(
+            ToRequestBody(resource, null),
+            type.Group,
+            type.Version,
+            @namespace,
+            type.Plural
+        );
+        var status = new V1Patch(
+            JsonSerializer.Serialize(
+                new { Status = ResourceManifest.StatusOf(resource) ?? new { } },
+                ResourceJson.Options
+            ),
+            V1Patch.PatchType.MergePatch
+        );
+        var live = (JsonElement)
+            await _client.CustomObjects.PatchNamespacedCustomObjectStatusAsync(
+                status,
+                type.Group,
+                type.Version,
+                @namespace,
+                type.Plural,
+                resource.Metadata.Name
+            );
+        _resourceVersions[resource.Key] = live.GetProperty("metadata").GetProperty("resourceVersion").GetString()!;
     }
 
-    /// <summary>Tries to create a resource, or to update or delete one that <see cref="StoreAsync"/> stored. Nothing changes.</summary>
-    /// <returns>Why it is refused, field by field; null when it is not.</returns>
-    public async Task<IReadOnlyList<Cause>?> TryAsync(RuleInput write)
+    /// <summary>
+    /// Sends a dry run that creates a resource, or that updates or deletes a resource from <see cref="CreateAsync"/>.
+    /// </summary>
+    /// <returns>The causes of the rejection for each field, or null if the server accepts the request.</returns>
+    public async Task<IReadOnlyList<StatusCause>?> DryRunAsync(RuleInput write)
     {
         var (old, resource, metadata) = (write.Old, write.New, write.Subject.Metadata);
         var type = ResourceKinds.Get(write.Subject.Kind).Type;
         try
         {
-            _ = resource is null ? await _client.CustomObjects.DeleteNamespacedCustomObjectAsync(type.Group, type.Version, metadata.Namespace, type.Plural, metadata.Name, dryRun: "All")
-                : old is null ? await _client.CustomObjects.CreateNamespacedCustomObjectAsync(Body(resource, null), type.Group, type.Version, metadata.Namespace, type.Plural, "All")
-                : await _client.CustomObjects.ReplaceNamespacedCustomObjectAsync(Body(resource, _versions[old.Key]), type.Group, type.Version, metadata.Namespace, type.Plural, metadata.Name, "All");
+            _ =
+                resource is null
+                    ? await _client.CustomObjects.DeleteNamespacedCustomObjectAsync(
+                        type.Group,
+                        type.Version,
+                        metadata.Namespace,
+                        type.Plural,
+                        metadata.Name,
+                        dryRun: "All"
+                    )
+                : old is null
+                    ? await _client.CustomObjects.CreateNamespacedCustomObjectAsync(
+                        ToRequestBody(resource, null),
+                        type.Group,
+                        type.Version,
+                        metadata.Namespace,
+                        type.Plural,
+                        "All"
+                    )
+                : await _client.CustomObjects.ReplaceNamespacedCustomObjectAsync(
+                    ToRequestBody(resource, _resourceVersions[old.Key]),
+                    type.Group,
+                    type.Version,
+                    metadata.Namespace,
+                    type.Plural,
+                    metadata.Name,
+                    "All"
+                );
             return null;
         }
-        catch (HttpOperationException refusal) when (refusal.Response.StatusCode == HttpStatusCode.UnprocessableEntity)
+        catch (HttpOperationException rejection)
+            when (rejection.Response.StatusCode == HttpStatusCode.UnprocessableEntity)
         {
-            return [.. JsonElement.Parse(refusal.Response.Content).GetProperty("details").GetProperty("causes").EnumerateArray().Select(Cause.Read)];
+            return
+            [
+                .. JsonElement
+                    .Parse(rejection.Response.Content)
+                    .GetProperty("details")
+                    .GetProperty("causes")
+                    .EnumerateArray()
+                    .Select(StatusCause.Read),
+            ];
         }
     }
 
-    public static object SpecOf(Resource resource) => resource switch
-    {
-        KafkaTopic topic => topic.Spec,
-        KafkaUser user => user.Spec,
-        KafkaConnect connect => connect.Spec,
-        KafkaConnector connector => connector.Spec,
-        SchemaRegistry registry => registry.Spec,
-        Schema schema => schema.Spec,
-        RestProxy proxy => proxy.Spec,
-        GitSource source => source.Spec,
-        _ => ((KafkaCluster)resource).Spec,
-    };
+    public static object SpecOf(Resource resource) =>
+        resource switch
+        {
+            KafkaTopic topic => topic.Spec,
+            KafkaUser user => user.Spec,
+            KafkaConnect connect => connect.Spec,
+            KafkaConnector connector => connector.Spec,
+            SchemaRegistry registry => registry.Spec,
+            Schema schema => schema.Spec,
+            RestProxy proxy => proxy.Spec,
+            GitSource source => source.Spec,
+            _ => ((KafkaCluster)resource).Spec,
+        };
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -92,13 +170,22 @@ internal sealed class CelServer : IAsyncDisposable
         await _server.DisposeAsync();
     }
 
-    private static JsonElement Body(Resource resource, string? resourceVersion) => JsonSerializer.SerializeToElement(
-        new
-        {
-            resource.ApiVersion,
-            resource.Kind,
-            Metadata = new { resource.Metadata.Name, resource.Metadata.Namespace, resource.Metadata.Labels, resource.Metadata.Annotations, ResourceVersion = resourceVersion },
-            Spec = SpecOf(resource),
-        },
-        ResourceJson.Options);
+    private static JsonElement ToRequestBody(Resource resource, string? resourceVersion) =>
+        JsonSerializer.SerializeToElement(
+            new
+            {
+                resource.ApiVersion,
+                resource.Kind,
+                Metadata = new
+                {
+                    resource.Metadata.Name,
+                    resource.Metadata.Namespace,
+                    resource.Metadata.Labels,
+                    resource.Metadata.Annotations,
+                    ResourceVersion = resourceVersion,
+                },
+                Spec = SpecOf(resource),
+            },
+            ResourceJson.Options
+        );
 }

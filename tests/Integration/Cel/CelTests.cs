@@ -12,95 +12,168 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Cel;
 
-/// <summary>What Kubernetes 1.36 refuses while there is no webhook.</summary>
+/// <summary>Tests what the CEL constraints in the CRDs reject on Kubernetes 1.36 without the webhook.</summary>
 public sealed partial class CelTests(ITestOutputHelper output)
 {
-    private const int Writes = 2_000;
+    private const int WriteCount = 2_000;
 
     private static readonly CancellationToken None = CancellationToken.None;
 
-    internal static readonly string[] Definitions = [.. CrdFiles.All().Where(file => file.Path.StartsWith("manifests/cel/gitopskafka.io_", StringComparison.Ordinal)).Select(file => file.Text)];
+    internal static readonly string[] Crds =
+    [
+        .. CrdFiles
+            .All()
+            .Where(file => file.Path.StartsWith("manifests/cel/gitopskafka.io_", StringComparison.Ordinal))
+            .Select(file => file.Text),
+    ];
 
-    internal static readonly string Policies = CrdFiles.All().Single(file => file.Path == "manifests/cel/policies.yaml").Text;
+    internal static readonly string Policies = CrdFiles
+        .All()
+        .Single(file => file.Path == "manifests/cel/policies.yaml")
+        .Text;
 
-    private static readonly HashSet<string> InSchemas = [.. ResourceKinds.All.SelectMany(kind => ConstraintsOf(kind.Type.Kind))];
+    private static readonly HashSet<string> SchemaRuleIds =
+    [
+        .. ResourceKinds.All.SelectMany(kind => SchemaRuleIdsOf(kind.Type.Kind)),
+    ];
 
     [SkippableFact]
-    public async Task Schemas_refuse_what_their_rules_refuse_in_the_same_words()
+    public async Task Crd_constraints_reject_the_same_writes_as_the_rules_with_the_same_messages()
     {
-        Skip.If(Parts.Current.WhyNoModernApiServer is not null, Parts.Current.WhyNoModernApiServer);
-        await using var server = await CelServer.StartAsync(Definitions);
-        foreach (var resource in (Resource[])[.. Write.Stored, Write.StoredUser, .. ServiceWrites.Stored])
-            await server.StoreAsync(resource);
-        var (refused, byRule) = (0, new ConcurrentDictionary<string, int>());
+        Skip.If(
+            TestDependencies.Current.ModernApiServerSkipReason is not null,
+            TestDependencies.Current.ModernApiServerSkipReason
+        );
+        await using var server = await CelServer.StartAsync(Crds);
+        foreach (
+            var resource in (Resource[])
+                [.. ResourceWrite.LiveTopics, ResourceWrite.LiveUser, .. ServiceWrites.LiveResources]
+        )
+            await server.CreateAsync(resource);
+        var (rejected, rejectionsByRule) = (0, new ConcurrentDictionary<string, int>());
 
-        await Gen.OneOf(Write.Any, ServiceWrites.Any).SampleAsync(
-            async write =>
-            {
-                var input = new RuleInput(write.Old, write.New, NoNeighbours.Instance);
-                var causes = await server.TryAsync(input);
-                Violation[] violations = [.. RuleSet.Judge(input).Denials.Where(violation => InSchemas.Contains(violation.RuleId))];
-                Compare(violations, causes);
-                Interlocked.Add(ref refused, causes is null ? 0 : 1);
-                foreach (var violation in violations)
-                    byRule.AddOrUpdate(violation.RuleId, 1, (_, count) => count + 1);
-            },
-            iter: Writes);
+        await Gen.OneOf(ResourceWrite.Any, ServiceWrites.Any)
+            .SampleAsync(
+                async write =>
+                {
+                    var input = new RuleInput(write.Old, write.New, NoRelatedResources.Instance);
+                    var causes = await server.DryRunAsync(input);
+                    Violation[] violations =
+                    [
+                        .. RuleSet.Validate(input).Denials.Where(violation => SchemaRuleIds.Contains(violation.RuleId)),
+                    ];
+                    AssertSameRejections(violations, causes);
+                    Interlocked.Add(ref rejected, causes is null ? 0 : 1);
+                    foreach (var violation in violations)
+                        rejectionsByRule.AddOrUpdate(violation.RuleId, 1, (_, count) => count + 1);
+                },
+                iter: WriteCount
+            );
 
-        output.WriteLine($"{Writes} writes, {refused} of them refused by the server and by the rules in the same words:");
-        output.WriteLine(string.Join(", ", byRule.OrderBy(rule => rule.Key, StringComparer.Ordinal).Select(rule => $"{rule.Key} {rule.Value}")));
-        Assert.InRange(refused, 1, Writes - 1);
-        Assert.Empty(InSchemas.Except(byRule.Keys));
+        output.WriteLine(
+            $"{WriteCount} writes, of which the server and the rules rejected {rejected} with the same messages:"
+        );
+        output.WriteLine(
+            string.Join(
+                ", ",
+                rejectionsByRule
+                    .OrderBy(rule => rule.Key, StringComparer.Ordinal)
+                    .Select(rule => $"{rule.Key} {rule.Value}")
+            )
+        );
+        Assert.InRange(rejected, 1, WriteCount - 1);
+        Assert.Empty(SchemaRuleIds.Except(rejectionsByRule.Keys));
     }
 
-    /// <summary>Estimated costs are near no limit: bounds may grow, and servers may estimate otherwise.</summary>
+    /// <summary>
+    /// The estimated CEL costs must stay well below their limits, because size limits may grow and other servers may
+    /// estimate differently.
+    /// </summary>
     [SkippableFact]
-    public async Task Definitions_are_accepted_with_twice_the_bounds()
+    public async Task Crds_are_accepted_with_doubled_size_limits()
     {
-        Skip.If(Parts.Current.WhyNoModernApiServer is not null, Parts.Current.WhyNoModernApiServer);
-        var doubled = Definitions.Select(text => Bound().Replace(text, match => $"{match.Groups["name"].Value}: {2 * long.Parse(match.Groups["value"].Value)}")).ToArray();
-        Assert.NotEqual(Definitions, doubled);
-        output.WriteLine($"{Definitions.Length} definitions with {Definitions.Sum(text => Bound().Count(text))} bounds");
+        Skip.If(
+            TestDependencies.Current.ModernApiServerSkipReason is not null,
+            TestDependencies.Current.ModernApiServerSkipReason
+        );
+        var doubled = Crds.Select(text =>
+                SizeLimitPattern()
+                    .Replace(text, match =>
+                        $"{match.Groups["name"].Value}: {2 * long.Parse(match.Groups["value"].Value)}"
+                    )
+            )
+            .ToArray();
+        Assert.NotEqual(Crds, doubled);
+        output.WriteLine($"{Crds.Length} CRDs with {Crds.Sum(text => SizeLimitPattern().Count(text))} size limits");
 
         await using var server = await CelServer.StartAsync(doubled);
     }
 
-    /// <summary>A server that does not know a field of a constraint takes the rest, and then checks less than is written.</summary>
+    /// <summary>
+    /// A server that does not know a field of a constraint accepts the other fields, and then checks less than the
+    /// manifest specifies.
+    /// </summary>
     [SkippableFact]
-    public async Task No_field_is_dropped_without_a_word()
+    public async Task Server_drops_no_field_of_the_crds_and_policies()
     {
-        Skip.If(Parts.Current.WhyNoModernApiServer is not null, Parts.Current.WhyNoModernApiServer);
-        string[] files = [.. Definitions, Policies];
+        Skip.If(
+            TestDependencies.Current.ModernApiServerSkipReason is not null,
+            TestDependencies.Current.ModernApiServerSkipReason
+        );
+        string[] files = [.. Crds, Policies];
         await using var server = await CelServer.StartAsync(files);
 
-        foreach (var written in files.SelectMany(file => file.Split("\n---\n")))
+        foreach (var manifest in files.SelectMany(file => file.Split("\n---\n")))
         {
-            var wanted = Read(await server.Kubectl.RunAsync(written, None, "create", "--dry-run=client", "--validate=false", "-o", "json", "-f", "-"));
-            var stored = Read(await server.Kubectl.RunAsync(written, None, "get", "-o", "json", "-f", "-"));
-            Assert.Empty(ObjectDiff.Between(wanted, stored, Marks.FieldManager));
+            var desired = ParseObject(
+                await server.Kubectl.RunAsync(
+                    manifest,
+                    None,
+                    "create",
+                    "--dry-run=client",
+                    "--validate=false",
+                    "-o",
+                    "json",
+                    "-f",
+                    "-"
+                )
+            );
+            var live = ParseObject(await server.Kubectl.RunAsync(manifest, None, "get", "-o", "json", "-f", "-"));
+            Assert.Empty(ObjectDiff.Between(desired, live, MetadataKeys.FieldManager));
         }
     }
 
-    /// <summary>Ids of the rules that the schema of a kind says in CEL.</summary>
-    private static IEnumerable<string> ConstraintsOf(string kind) => RuleSet.Of(kind).Where(rule => !rule.SchemaConstraints.IsEmpty).Select(rule => rule.Info.Id);
+    /// <summary>Returns the ids of the rules that the schema of a kind expresses in CEL.</summary>
+    private static IEnumerable<string> SchemaRuleIdsOf(string kind) =>
+        RuleSet.Of(kind).Where(rule => !rule.SchemaConstraints.IsEmpty).Select(rule => rule.Info.Id);
 
-    private static KubeObject Read(ToolRun run)
+    private static KubeObject ParseObject(ToolRun run)
     {
-        run.MustSucceed();
+        run.EnsureSuccess();
         var json = JsonElement.Parse(run.Output);
-        // What is got by file comes as a list, also when it is one.
+        // "kubectl get -f" returns a list even for a single object.
         json = json.TryGetProperty("items", out var items) ? items[0] : json;
-        return KubeObject.Of(new ResourceType(json.GetProperty("apiVersion").GetString()!.Split('/')[0], "v1", "", json.GetProperty("kind").GetString()!), json);
+        return KubeObject.Of(
+            new ResourceType(
+                json.GetProperty("apiVersion").GetString()!.Split('/')[0],
+                "v1",
+                "",
+                json.GetProperty("kind").GetString()!
+            ),
+            json
+        );
     }
 
-    private static void Compare(Violation[] violations, IReadOnlyList<Cause>? causes)
+    private static void AssertSameRejections(Violation[] violations, IReadOnlyList<StatusCause>? causes)
     {
         Assert.Equal(violations.Length > 0, causes is not null);
-        var said = (causes ?? []).Where(cause => InSchemas.Any(id => cause.Message.EndsWith($"[{id}]", StringComparison.Ordinal))).ToArray();
-        Assert.All(violations, violation => Assert.Contains(said, cause => cause.Says(violation)));
-        Assert.All(said, cause => Assert.Contains(violations, cause.Says));
+        var ruleCauses = (causes ?? [])
+            .Where(cause => SchemaRuleIds.Any(id => cause.Message.EndsWith($"[{id}]", StringComparison.Ordinal)))
+            .ToArray();
+        Assert.All(violations, violation => Assert.Contains(ruleCauses, cause => cause.Matches(violation)));
+        Assert.All(ruleCauses, cause => Assert.Contains(violations, cause.Matches));
     }
 
     [GeneratedRegex(@"(?<name>maxItems|maxLength|maxProperties): (?<value>\d+)")]
-    private static partial Regex Bound();
+    private static partial Regex SizeLimitPattern();
 }

@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -11,123 +13,217 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Cel;
 
-/// <summary>What the policies refuse on Kubernetes 1.36 while there is no webhook.</summary>
+/// <summary>Tests what the ValidatingAdmissionPolicies reject on Kubernetes 1.36 without the webhook.</summary>
 public sealed class PolicyTests(ITestOutputHelper output)
 {
     private static readonly CancellationToken None = CancellationToken.None;
 
-    private static readonly string[] InPolicies =
-        [.. ResourceKinds.All.SelectMany(kind => RuleSet.Of(kind.Type.Kind)).Where(rule => !rule.PolicyConstraints.IsEmpty).Select(rule => rule.Info.Id).Distinct()];
+    private static readonly string[] PolicyRuleIds =
+    [
+        .. ResourceKinds
+            .All.SelectMany(kind => RuleSet.Of(kind.Type.Kind))
+            .Where(rule => !rule.PolicyConstraints.IsEmpty)
+            .Select(rule => rule.Info.Id)
+            .Distinct(),
+    ];
 
-    /// <summary>In the file the policies for it are the last.</summary>
-    private static readonly RestProxy Last = Registries.Partners.With(spec => spec with { DeletionProtection = true });
+    /// <summary>A resource whose policies come last in the policy file.</summary>
+    private static readonly RestProxy LastPolicyProbe = RegistrySamples.Partners.With(spec =>
+        spec with
+        {
+            DeletionProtection = true,
+        }
+    );
 
     /// <summary>
-    /// With the examples that unit tests have of all rules. Policies are asked only where the schema has nothing against a write, and of all that refuse it one is heard.
+    /// Uses the examples that the unit tests have for every rule. The server evaluates policies only for a write that
+    /// passes schema validation, and it reports only one of the policies that deny the write.
     /// </summary>
     [SkippableFact]
-    public async Task Policies_refuse_what_their_rules_refuse_in_the_same_words()
+    public async Task Policies_reject_the_same_writes_as_the_rules_with_the_same_messages()
     {
-        Skip.If(Parts.Current.WhyNoModernApiServer is not null, Parts.Current.WhyNoModernApiServer);
-        await using var server = await CelServer.StartAsync(CelTests.Definitions);
+        Skip.If(
+            TestDependencies.Current.ModernApiServerSkipReason is not null,
+            TestDependencies.Current.ModernApiServerSkipReason
+        );
+        await using var server = await CelServer.StartAsync(CelTests.Crds);
         var writes = new ConcurrentBag<RuleInput>();
-        await Parallel.ForEachAsync(RuleCases.All.SelectMany(known => new[] { (known.Id, Write: known.Bad), (known.Id, Write: known.Good) }).Index(), async (example, _) =>
-        {
-            // Most have the same names.
-            var apart = $"{example.Item.Id}-{example.Index}".ToLowerInvariant();
-            var write = new RuleInput(Within(apart, example.Item.Write.Old), Within(apart, example.Item.Write.New), NoNeighbours.Instance);
-            if (write.Old is not null)
-                await server.StoreAsync(write.Old);
-            if (await server.TryAsync(write) is not null)
-                return;
-            writes.Add(write);
-            if (write is not { Old: null, New: { } wanted })
-                return;
-            // What is there before its policy may stay as it is.
-            var old = Within($"{apart}-old", wanted);
-            await server.StoreAsync(old);
-            writes.Add(new RuleInput(old, old, NoNeighbours.Instance));
-        });
-        await EnforceAsync(server);
-        var (told, wrong) = (new ConcurrentBag<string>(), new ConcurrentBag<string>());
+        await Parallel.ForEachAsync(
+            RuleCases
+                .All.SelectMany(ruleCase =>
+                    new[] { (ruleCase.Id, Write: ruleCase.Bad), (ruleCase.Id, Write: ruleCase.Good) }
+                )
+                .Index(),
+            async (example, _) =>
+            {
+                // Most examples use the same resource names, so each one gets its own namespace.
+                var isolatedNamespace = $"{example.Item.Id}-{example.Index}".ToLowerInvariant();
+                var write = new RuleInput(
+                    InNamespace(isolatedNamespace, example.Item.Write.Old),
+                    InNamespace(isolatedNamespace, example.Item.Write.New),
+                    NoRelatedResources.Instance
+                );
+                if (write.Old is not null)
+                    await server.CreateAsync(write.Old);
+                if (await server.DryRunAsync(write) is not null)
+                    return;
+                writes.Add(write);
+                if (write is not { Old: null, New: { } desired })
+                    return;
+                // A resource that existed before its policy may remain unchanged.
+                var old = InNamespace($"{isolatedNamespace}-old", desired);
+                await server.CreateAsync(old);
+                writes.Add(new RuleInput(old, old, NoRelatedResources.Instance));
+            }
+        );
+        await EnforcePoliciesAsync(server);
+        var (matchedRuleIds, mismatches) = (new ConcurrentBag<string>(), new ConcurrentBag<string>());
 
         await Parallel.ForEachAsync(writes, async (write, _) =>
         {
-            var cause = (await server.TryAsync(write))?.Single();
-            var violations = RuleSet.Judge(write).Denials.Where(violation => InPolicies.Contains(violation.RuleId)).ToArray();
-            if (cause is null ? violations.Length > 0 : !Array.Exists(violations, cause.Says))
-                wrong.Add($"{write.Subject.Key}: the server says \"{cause}\", and the rules \"{string.Join("; ", violations.AsEnumerable())}\"");
+            var cause = (await server.DryRunAsync(write))?.Single();
+            var violations = RuleSet
+                .Validate(write)
+                .Denials.Where(violation => PolicyRuleIds.Contains(violation.RuleId))
+                .ToArray();
+            if (cause is null ? violations.Length > 0 : !Array.Exists(violations, cause.Matches))
+                mismatches.Add(
+                    $"{write.Subject.Key}: the server reported \"{cause}\", but the rules reported "
+                        + $"\"{string.Join("; ", violations.AsEnumerable())}\""
+                );
             else if (cause is not null)
-                told.Add(Array.Find(violations, cause.Says)!.RuleId);
+                matchedRuleIds.Add(Array.Find(violations, cause.Matches)!.RuleId);
         });
 
-        output.WriteLine($"{writes.Count} writes, {told.Count} of them refused by a policy and by its rule in the same words:");
-        output.WriteLine(string.Join(", ", told.CountBy(id => id).OrderBy(rule => rule.Key, StringComparer.Ordinal).Select(rule => $"{rule.Key} {rule.Value}")));
-        Assert.True(wrong.IsEmpty, string.Join('\n', wrong));
-        Assert.Empty(InPolicies.Except(told));
+        output.WriteLine(
+            $"{writes.Count} writes, of which a policy and its rule rejected {matchedRuleIds.Count} with "
+                + "the same message:"
+        );
+        output.WriteLine(
+            string.Join(
+                ", ",
+                matchedRuleIds
+                    .CountBy(id => id)
+                    .OrderBy(rule => rule.Key, StringComparer.Ordinal)
+                    .Select(rule => $"{rule.Key} {rule.Value}")
+            )
+        );
+        Assert.True(mismatches.IsEmpty, string.Join('\n', mismatches));
+        Assert.Empty(PolicyRuleIds.Except(matchedRuleIds));
     }
 
-    /// <summary>Who confirmed a change past Git has not confirmed the way back.</summary>
+    /// <summary>
+    /// A user who confirms a manual change does not also confirm its revert. The policy therefore exempts the worker if
+    /// the desired hash is unchanged.
+    /// </summary>
     [SkippableFact]
-    public async Task Worker_may_take_back_what_a_hand_changed()
+    public async Task Policy_allows_the_worker_to_revert_a_manual_change()
     {
-        Skip.If(Parts.Current.WhyNoModernApiServer is not null, Parts.Current.WhyNoModernApiServer);
-        await using var server = await CelServer.StartAsync(CelTests.Definitions);
-        (await server.Kubectl.ApplyAsync(User("scram-sha-512", "as-before"), None)).MustSucceed();
-        await EnforceAsync(server);
+        Skip.If(
+            TestDependencies.Current.ModernApiServerSkipReason is not null,
+            TestDependencies.Current.ModernApiServerSkipReason
+        );
+        await using var server = await CelServer.StartAsync(CelTests.Crds);
+        (await server.Kubectl.ApplyAsync(UserManifest("scram-sha-512", "as-before"), None)).EnsureSuccess();
+        await EnforcePoliciesAsync(server);
 
-        Assert.Contains("[KU-16]", (await TryAsync("as-before", "kubectl")).Error, StringComparison.Ordinal);
-        Assert.Contains("[KU-16]", (await TryAsync("another-commit", Marks.FieldManager)).Error, StringComparison.Ordinal);
-        (await TryAsync("as-before", Marks.FieldManager)).MustSucceed();
+        Assert.Contains("[KU-16]", (await DryRunAsync("as-before", "kubectl")).Error, StringComparison.Ordinal);
+        Assert.Contains(
+            "[KU-16]",
+            (await DryRunAsync("another-commit", MetadataKeys.FieldManager)).Error,
+            StringComparison.Ordinal
+        );
+        (await DryRunAsync("as-before", MetadataKeys.FieldManager)).EnsureSuccess();
 
-        Task<ToolRun> TryAsync(string hash, string manager) =>
-            server.Kubectl.RunAsync(User("mtls", hash), None, "apply", "--server-side", "--force-conflicts", $"--field-manager={manager}", "--dry-run=server", "-f", "-");
+        Task<ToolRun> DryRunAsync(string hash, string manager) =>
+            server.Kubectl.RunAsync(
+                UserManifest("mtls", hash),
+                None,
+                "apply",
+                "--server-side",
+                "--force-conflicts",
+                $"--field-manager={manager}",
+                "--dry-run=server",
+                "-f",
+                "-"
+            );
     }
 
-    /// <summary>The policy was not there when the change was made, and the planner asks that it be undone.</summary>
+    /// <summary>The change was made before the policy existed, and the planner asks the user to revert it.</summary>
     [SkippableFact]
-    public async Task Blocked_change_of_a_cluster_may_be_undone()
+    public async Task Policy_allows_reverting_a_blocked_cluster_change()
     {
-        Skip.If(Parts.Current.WhyNoModernApiServer is not null, Parts.Current.WhyNoModernApiServer);
-        await using var server = await CelServer.StartAsync(CelTests.Definitions);
-        var carriedOut = Samples.Prod with
+        Skip.If(
+            TestDependencies.Current.ModernApiServerSkipReason is not null,
+            TestDependencies.Current.ModernApiServerSkipReason
+        );
+        await using var server = await CelServer.StartAsync(CelTests.Crds);
+        var applied = Samples.Prod with
         {
-            Metadata = Samples.Prod.Metadata with { Annotations = new Dictionary<string, string> { [Marks.AppliedSpec] = JsonSerializer.Serialize(Samples.Prod.Spec, ResourceJson.Options) } },
+            Metadata = Samples.Prod.Metadata with
+            {
+                Annotations = new Dictionary<string, string>
+                {
+                    [MetadataKeys.AppliedSpec] = JsonSerializer.Serialize(Samples.Prod.Spec, ResourceJson.Options),
+                },
+            },
         };
-        var changed = carriedOut with { Spec = carriedOut.Spec with { InternalTls = true } };
+        var changed = applied with { Spec = applied.Spec with { InternalTls = true } };
         var blocked = changed.Named("blocked") with
         {
-            Status = new KafkaClusterStatus { Conditions = [new Condition { Type = ToldBlock.ConditionType, Status = "True", Reason = "InternalTlsChange", Message = "undo it" }] },
+            Status = new KafkaClusterStatus
+            {
+                Conditions =
+                [
+                    new Condition
+                    {
+                        Type = ReportedBlock.ConditionType,
+                        Status = "True",
+                        Reason = "InternalTlsChange",
+                        Message = "undo it",
+                    },
+                ],
+            },
         };
-        await server.StoreAsync(changed);
-        await server.StoreAsync(blocked);
-        await EnforceAsync(server);
+        await server.CreateAsync(changed);
+        await server.CreateAsync(blocked);
+        await EnforcePoliciesAsync(server);
 
-        Assert.NotNull(await server.TryAsync(new RuleInput(changed, carriedOut, NoNeighbours.Instance)));
-        Assert.Null(await server.TryAsync(new RuleInput(blocked, carriedOut.Named("blocked"), NoNeighbours.Instance)));
+        Assert.NotNull(await server.DryRunAsync(new RuleInput(changed, applied, NoRelatedResources.Instance)));
+        Assert.Null(
+            await server.DryRunAsync(new RuleInput(blocked, applied.Named("blocked"), NoRelatedResources.Instance))
+        );
     }
 
-    /// <summary>They come into force in the order in which they are stored.</summary>
-    private static async Task EnforceAsync(CelServer server)
+    /// <summary>
+    /// Applies the policies and waits for the last one. Policies become active in the order in which they are created.
+    /// </summary>
+    private static async Task EnforcePoliciesAsync(CelServer server)
     {
-        await server.StoreAsync(Last);
-        (await server.Kubectl.ApplyAsync(CelTests.Policies, None)).MustSucceed();
-        await Eventually.TrueAsync(async () => await server.TryAsync(new RuleInput(Last, null, NoNeighbours.Instance)) is not null, "the last of the policies to be in force");
+        await server.CreateAsync(LastPolicyProbe);
+        (await server.Kubectl.ApplyAsync(CelTests.Policies, None)).EnsureSuccess();
+        await Eventually.TrueAsync(
+            async () =>
+                await server.DryRunAsync(new RuleInput(LastPolicyProbe, null, NoRelatedResources.Instance)) is not null,
+            "the last policy to become active"
+        );
     }
 
     [return: NotNullIfNotNull(nameof(resource))]
-    private static Resource? Within(string @namespace, Resource? resource) => resource is null ? null : resource with { Metadata = resource.Metadata with { Namespace = @namespace } };
+    private static Resource? InNamespace(string @namespace, Resource? resource) =>
+        resource is null ? null : resource with { Metadata = resource.Metadata with { Namespace = @namespace } };
 
-    private static string User(string authentication, string hash) => $$"""
-        apiVersion: gitopskafka.io/v1alpha1
-        kind: KafkaUser
-        metadata:
-          name: checkout
-          namespace: streaming
-          annotations: {gitopskafka.io/desired-hash: {{hash}}}
-        spec:
-          clusterRef: {name: orders}
-          authentication: {type: {{authentication}}}
+    private static string UserManifest(string authentication, string hash) =>
+        $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaUser
+            metadata:
+              name: checkout
+              namespace: streaming
+              annotations: {gitopskafka.io/desired-hash: {{hash}}}
+            spec:
+              clusterRef: {name: orders}
+              authentication: {type: {{authentication}}}
 
-        """;
+            """;
 }

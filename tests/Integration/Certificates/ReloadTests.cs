@@ -1,45 +1,66 @@
 using System.Diagnostics;
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Certificates;
 
-/// <summary>Certificates are replaced under a real broker and its clients.</summary>
+/// <summary>Tests certificate rotation on a real broker while clients are connected.</summary>
 public sealed class ReloadTests(ITestOutputHelper output)
 {
     [SkippableTheory]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
-    public async Task Both_authorities_are_replaced_and_no_client_meets_an_error(string version)
+    public async Task Rotation_of_both_cas_causes_no_client_errors(string version)
     {
-        Skip.If(Parts.Current.WhyNoKafkaVersion(version) is not null, Parts.Current.WhyNoKafkaVersion(version));
-        await using var site = await CertificateSite.StartAsync(Parts.Current.KafkaDistributions.Single(kafka => kafka.Version.ToString() == version));
-        var clients = new TlsClients(site.Bootstrap, "orders.v1");
-        var (oldClient, oldTrust) = (await site.ClientAsync(), await site.ClusterTrustAsync());
+        Skip.If(
+            TestDependencies.Current.KafkaVersionSkipReason(version) is not null,
+            TestDependencies.Current.KafkaVersionSkipReason(version)
+        );
+        await using var environment = await CertificateEnvironment.StartAsync(
+            TestDependencies.Current.KafkaDistributions.Single(kafka => kafka.Version.ToString() == version)
+        );
+        var clients = new TlsClients(environment.BootstrapServers, "orders.v1");
+        var (oldClient, oldTrust) = (
+            await environment.IssueClientCertificateAsync(),
+            await environment.GetClusterTrustPemAsync()
+        );
         await clients.SendOnceAsync("first", oldClient, oldTrust);
         Assert.True(clients.Errors.IsEmpty, string.Join(Environment.NewLine, clients.Errors));
         using var stop = new CancellationTokenSource();
-        var steady = clients.SendUntilAsync("steady", oldClient, oldTrust, stop.Token);
+        var longLivedClient = clients.SendUntilAsync("steady", oldClient, oldTrust, stop.Token);
 
-        await site.AnnotateAsync(RotationRequests.Annotation, "cluster,clients");
-        await site.UntilSeenAsync(RotationRequests.Annotation, "cluster,clients");
-        var (began, turns) = (Stopwatch.GetTimestamp(), 0);
-        for (var isPending = true; isPending; turns++)
+        await environment.AnnotateAsync(RotationRequests.Annotation, "cluster,clients");
+        await environment.WaitForCachedAnnotationAsync(RotationRequests.Annotation, "cluster,clients");
+        var (started, passes) = (Stopwatch.GetTimestamp(), 0);
+        for (var isPending = true; isPending; passes++)
         {
-            Assert.True(turns < 40, "the rotation does not end");
-            isPending = await site.TurnAsync();
+            Assert.True(passes < 40, "the rotation did not finish");
+            isPending = await environment.ReconcileAsync();
             await clients.SendOnceAsync("old certificate, old trust", oldClient, oldTrust);
-            await clients.SendOnceAsync("new certificate, new trust", await site.ClientAsync(), await site.ClusterTrustAsync());
+            await clients.SendOnceAsync(
+                "new certificate, new trust",
+                await environment.IssueClientCertificateAsync(),
+                await environment.GetClusterTrustPemAsync()
+            );
         }
 
         await stop.CancelAsync();
-        await steady;
+        await longLivedClient;
         Assert.True(clients.Errors.IsEmpty, string.Join(Environment.NewLine, clients.Errors));
-        Assert.Equal("CN=orders cluster CA v2", Assert.Single(await site.TrustAsync(AuthorityKind.Cluster)).Subject);
-        Assert.Equal(["CN=orders clients CA v1", "CN=orders clients CA v2"], (await site.TrustAsync(AuthorityKind.Clients)).Select(certificate => certificate.Subject));
-        Assert.Contains("PromoteAuthority", await site.EventsAsync());
-        Assert.True(site.Broker.IsRunning);
-        output.WriteLine($"Kafka {version}: {turns} turns, {site.Kafka.Reloads} reloads, {clients.Sent} records without an error in {Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s");
+        Assert.Equal(
+            "CN=orders cluster CA v2",
+            Assert.Single(await environment.GetTrustedCertificatesAsync(CaKind.Cluster)).Subject
+        );
+        Assert.Equal(
+            ["CN=orders clients CA v1", "CN=orders clients CA v2"],
+            (await environment.GetTrustedCertificatesAsync(CaKind.Clients)).Select(certificate => certificate.Subject)
+        );
+        Assert.Contains("PromoteAuthority", await environment.GetEventReasonsAsync());
+        Assert.True(environment.Broker.IsRunning);
+        output.WriteLine(
+            $"Kafka {version}: {passes} passes, {environment.Kafka.Reloads} reloads, {clients.Sent} records "
+                + $"without an error in {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s"
+        );
     }
 }

@@ -6,62 +6,77 @@ using GitOpsKafka.Platform.Certificates;
 
 namespace GitOpsKafka.Tests.Integration.Certificates;
 
-/// <summary>Kafka clients with TLS and a certificate of their own. Every error that one meets is kept.</summary>
+/// <summary>
+/// Kafka clients that use TLS with a client certificate. Records every error that a client encounters.
+/// </summary>
 internal sealed class TlsClients(string bootstrap, string topic)
 {
-    private readonly long _begun = Stopwatch.GetTimestamp();
+    private readonly long _started = Stopwatch.GetTimestamp();
 
     public ConcurrentQueue<string> Errors { get; } = [];
 
     public int Sent;
 
-    /// <summary>How often one connected anew.</summary>
+    /// <summary>The number of clients that opened a new connection for a single record.</summary>
     public int Connected;
 
-    /// <summary>A client that connects anew and writes one record.</summary>
-    public async Task SendOnceAsync(string who, IssuedCertificate client, string trust)
+    /// <summary>Opens a new connection and writes one record.</summary>
+    public async Task SendOnceAsync(string clientName, IssuedCertificate certificate, string trustPem)
     {
-        using var producer = Connect(who, client, trust);
-        await SendAsync(who, producer);
+        using var producer = Connect(clientName, certificate, trustPem);
+        await SendAsync(clientName, producer);
         Interlocked.Increment(ref Connected);
     }
 
-    /// <summary>A client that keeps its connection and its certificate, and writes until it is told to stop.</summary>
-    public async Task SendUntilAsync(string who, IssuedCertificate client, string trust, CancellationToken stop)
+    /// <summary>Writes records with the same connection and certificate until the token is canceled.</summary>
+    public async Task SendUntilAsync(
+        string clientName,
+        IssuedCertificate certificate,
+        string trustPem,
+        CancellationToken cancellationToken
+    )
     {
-        using var producer = Connect(who, client, trust);
-        while (!stop.IsCancellationRequested)
+        using var producer = Connect(clientName, certificate, trustPem);
+        while (!cancellationToken.IsCancellationRequested)
         {
-            await SendAsync(who, producer);
+            await SendAsync(clientName, producer);
             await Task.Delay(10, CancellationToken.None);
         }
     }
 
-    private IProducer<Null, string> Connect(string who, IssuedCertificate client, string trust) => new ProducerBuilder<Null, string>(new ProducerConfig
-    {
-        BootstrapServers = bootstrap,
-        SecurityProtocol = SecurityProtocol.Ssl,
-        SslCaPem = trust,
-        SslCertificatePem = client.ChainPem,
-        SslKeyPem = client.Key.Reveal(),
-        SslEndpointIdentificationAlgorithm = SslEndpointIdentificationAlgorithm.Https,
-        Acks = Acks.All,
-        MessageTimeoutMs = 15000,
-    }).SetErrorHandler((_, error) => Note(who, error)).SetLogHandler((_, _) => { }).Build();
+    private IProducer<Null, string> Connect(string clientName, IssuedCertificate certificate, string trustPem) =>
+        new ProducerBuilder<Null, string>(
+            new ProducerConfig
+            {
+                BootstrapServers = bootstrap,
+                SecurityProtocol = SecurityProtocol.Ssl,
+                SslCaPem = trustPem,
+                SslCertificatePem = certificate.ChainPem,
+                SslKeyPem = certificate.Key.Reveal(),
+                SslEndpointIdentificationAlgorithm = SslEndpointIdentificationAlgorithm.Https,
+                Acks = Acks.All,
+                MessageTimeoutMs = 15000,
+            }
+        ).SetErrorHandler((_, error) => RecordError(clientName, error)).SetLogHandler((_, _) => { }).Build();
 
-    private async Task SendAsync(string who, IProducer<Null, string> producer)
+    private async Task SendAsync(string clientName, IProducer<Null, string> producer)
     {
         try
         {
-            await producer.ProduceAsync(topic, new Message<Null, string> { Value = who });
+            await producer.ProduceAsync(topic, new Message<Null, string> { Value = clientName });
             Interlocked.Increment(ref Sent);
         }
         catch (ProduceException<Null, string> failure)
         {
-            Note(who, failure.Error);
+            RecordError(clientName, failure.Error);
         }
     }
 
-    private void Note(string who, Error error) =>
-        Errors.Enqueue(string.Create(CultureInfo.InvariantCulture, $"{Stopwatch.GetElapsedTime(_begun).TotalSeconds:0.0} s, {who}: {error.Code}: {error.Reason}"));
+    private void RecordError(string clientName, Error error) =>
+        Errors.Enqueue(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{Stopwatch.GetElapsedTime(_started).TotalSeconds:0.0} s, {clientName}: {error.Code}: {error.Reason}"
+            )
+        );
 }

@@ -1,5 +1,5 @@
 using System.Text;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Configuration;
@@ -26,37 +26,50 @@ internal static class KafkaConfigOracle
         await File.WriteAllTextAsync(folder.File("hosts"), $"127.0.0.1 localhost {Host}\n");
         string[] arguments =
         [
-            "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", $"-Djdk.net.hosts.file={folder.File("hosts")}",
-            "-cp", Path.Combine(kafka.Home, "libs", "*"),
+            "-Xmx512m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            $"-Djdk.net.hosts.file={folder.File("hosts")}",
+            "-cp",
+            Path.Combine(kafka.Home, "libs", "*"),
             Path.Combine(Checkout.Root, "tests", "Integration", "Configuration", "KafkaConfigOracle.java"),
         ];
-        var input = string.Concat(cases.Select(Line));
-        var run = await ToolRun.StartAsync(kafka.Java, arguments, CancellationToken.None, input: input);
+        var input = string.Concat(cases.Select(ToInputLine));
+        var run = await ToolRun.RunAsync(kafka.Java, arguments, CancellationToken.None, input: input);
         return
         [
-            .. run.MustSucceed().Output.Split('\n')
+            .. run.EnsureSuccess()
+                .Output.Split('\n')
                 .Where(line => line.StartsWith(ResultPrefix, StringComparison.Ordinal))
                 .Select(line => line[ResultPrefix.Length..]),
         ];
     }
 
-    private static string Line(ConfigCase known)
+    private static string ToInputLine(ConfigCase configCase)
     {
-        var topic = known.Topic?.Spec.Config.Select(setting => KeyValuePair.Create(setting.Key, setting.Value.Text));
-        var nodes = new ClusterIdentity(known.Cluster, "uid").Roles.Where(role => !role.IsEnsemble).Select(Properties);
-        return $"{(topic is null ? "-" : Encode(ServerProperties.Text(topic)))}\t{string.Join('\t', nodes)}\n";
+        var topic = configCase.Topic?.Spec.Config.Select(setting =>
+            KeyValuePair.Create(setting.Key, setting.Value.Text)
+        );
+        var nodes = new ClusterIdentity(configCase.Cluster, "uid")
+            .Roles.Where(role => !role.IsZooKeeper)
+            .Select(RenderProperties);
+        return $"{(topic is null ? "-" : Encode(ServerProperties.Serialize(topic)))}\t{string.Join('\t', nodes)}\n";
     }
 
     /// <summary>Renders the file of the role's last node and fills in the placeholders as start.sh does.</summary>
-    private static string Properties(NodeRoleView role)
+    private static string RenderProperties(NodeRoleView role)
     {
         var ordinal = role.Spec.Replicas - 1;
-        var external = role.ClientListeners.Where(listener => listener.IsExternal)
+        var external = role
+            .ClientListeners.Where(listener => listener.IsExternal)
             .Select(listener => $"{listener.Name}://192.0.2.1:{listener.Spec.Port}");
-        return Encode(ConfigMapRenderer.Data(role)[ConfigMapRenderer.PropertiesFile]
-            .Replace("@NODE_ID@", $"{role.IdOffset + ordinal}", StringComparison.Ordinal)
-            .Replace("@POD@", $"{role.Name}-{ordinal}", StringComparison.Ordinal)
-            .Replace(ListenerSettings.AdvertisedPlaceholder, string.Join(',', external), StringComparison.Ordinal));
+        return Encode(
+            ConfigMapRenderer
+                .Data(role)[ConfigMapRenderer.PropertiesFile]
+                .Replace("@NODE_ID@", $"{role.IdOffset + ordinal}", StringComparison.Ordinal)
+                .Replace("@POD@", $"{role.Name}-{ordinal}", StringComparison.Ordinal)
+                .Replace(ListenerSettings.AdvertisedPlaceholder, string.Join(',', external), StringComparison.Ordinal)
+        );
     }
 
     private static string Encode(string file) => Convert.ToBase64String(Encoding.Latin1.GetBytes(file));

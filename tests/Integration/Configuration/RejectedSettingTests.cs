@@ -1,25 +1,28 @@
 using System.Text.Json;
-using GitOpsKafka.Cluster.Kafka;
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Status;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Nodes;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Unit.Worker;
-using GitOpsKafka.Worker.Applying;
+using GitOpsKafka.Tests.Unit.Controllers;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Configuration;
 
-/// <summary>The worker with a real broker and a simulated Kubernetes, for values that only Kafka can reject.</summary>
+/// <summary>
+/// Tests the worker with a real broker and a simulated Kubernetes, for values that only Kafka can reject.
+/// </summary>
 public sealed class RejectedSettingTests
 {
     private const string MissingReporter = "com.example.MissingReporter";
@@ -27,22 +30,34 @@ public sealed class RejectedSettingTests
     private static readonly ObjectKey ConfigMap = new(ResourceType.ConfigMaps, "streaming", "orders-brokers-config");
 
     private static readonly Commit Commit = new(
-        ResourceKey.Of("GitSource", "gitopskafka", "platform"), "https://git.example.com/platform.git", "main",
-        new string('a', 40), "Ada <ada@example.com>", "Ada <ada@example.com>", "Tune", DateTimeOffset.UnixEpoch, 7);
+        ResourceKey.Of("GitSource", "gitopskafka", "platform"),
+        "https://git.example.com/platform.git",
+        "main",
+        new string('a', 40),
+        "Ada <ada@example.com>",
+        "Ada <ada@example.com>",
+        "Tune",
+        DateTimeOffset.UnixEpoch,
+        7
+    );
 
     private readonly SimulatedKubernetes _api = new(TimeProvider.System, new Random(1));
-    private readonly Outcomes _outcomes = new();
+    private readonly OutcomeRecorder _outcomes = new();
 
     [SkippableTheory]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
     public async Task Value_that_a_broker_rejects_never_stays_in_the_ConfigMap(string version)
     {
-        Skip.If(Parts.Current.WhyNoKafkaVersion(version) is not null, Parts.Current.WhyNoKafkaVersion(version));
-        await using var broker = await KafkaBroker.StartNewAsync(default, Parts.Current.Kafka(version));
+        Skip.If(
+            TestDependencies.Current.KafkaVersionSkipReason(version) is not null,
+            TestDependencies.Current.KafkaVersionSkipReason(version)
+        );
+        await using var broker = await KafkaBroker.StartNewAsync(default, TestDependencies.Current.Kafka(version));
         var timeout = TimeSpan.FromSeconds(15);
         using var admin = new KafkaAdmin(broker.BootstrapServers, timeout, NullLogger<KafkaAdmin>.Instance);
         var clusterId = ClusterRenderer.ClusterId((KafkaCluster)Cluster(version).Value, "")!;
-        await using var worker = WorkerParts.On(_api, new AdoptedBroker(admin, clusterId), TimeProvider.System)
+        await using var worker = TestWorkerServices
+            .Create(_api, new AdoptedBroker(admin, clusterId), TimeProvider.System)
             .AddSingleton<IEventPublisher>(_outcomes)
             .BuildServiceProvider();
         using var stop = new CancellationTokenSource();
@@ -65,7 +80,7 @@ public sealed class RejectedSettingTests
 
     private async Task RejectsBeforeTheWriteAsync(IServiceProvider worker, string version)
     {
-        var before = await PropertiesAsync();
+        var before = await ReadPropertiesAsync();
         var desired = Cluster(version, ("metric.reporters", MissingReporter));
 
         var failed = Assert.IsType<PlatformEvent.ChangeFailed>(await ApplyAsync(worker, desired));
@@ -73,9 +88,11 @@ public sealed class RejectedSettingTests
         Assert.Equal(("RefusedByKafka", false), (failed.Reason, failed.IsRetried));
         Assert.Contains("validate broker configuration: Invalid", failed.Message, StringComparison.Ordinal);
         Assert.Contains(MissingReporter, failed.Message, StringComparison.Ordinal);
-        Assert.Equal(before, await PropertiesAsync());
-        var observed = await worker.GetRequiredService<FreshObserver>().ClusterAsync(desired.Manifest.Key, default);
-        var work = worker.GetRequiredService<WorkBoard>().Of(desired.Key);
+        Assert.Equal(before, await ReadPropertiesAsync());
+        var observed = await worker
+            .GetRequiredService<UncachedObserver>()
+            .ObserveClusterAsync(desired.Manifest.Key, default);
+        var work = worker.GetRequiredService<WorkTracker>().Get(desired.Key);
         var status = ClusterStatus.Of(observed.Find(desired.Manifest.Key)!, observed, work, DateTimeOffset.UnixEpoch);
         var stalled = status.Conditions.Single(condition => condition is { Type: "Stalled", Status: "True" });
         Assert.Equal((failed.Reason, failed.Message), (stalled.Reason, stalled.Message));
@@ -84,45 +101,60 @@ public sealed class RejectedSettingTests
     /// <summary>The value is in the ConfigMap as if it had been written while Kafka was unavailable.</summary>
     private async Task RevertsAnEarlierWriteAsync(IServiceProvider worker, string version)
     {
-        var before = await PropertiesAsync();
+        var before = await ReadPropertiesAsync();
         var desired = Cluster(version, ("metric.reporters", MissingReporter));
         var live = await _api.GetAsync(desired.Manifest.Key, default);
         var identity = new ClusterIdentity((KafkaCluster)desired.Value, live!.Uid);
-        await _api.ApplyAsync(ConfigMapRenderer.Render(identity, identity.Brokers), new(Marks.FieldManager), default);
-        Assert.Contains(MissingReporter, await PropertiesAsync(), StringComparison.Ordinal);
+        await _api.ApplyAsync(
+            ConfigMapRenderer.Render(identity, identity.Brokers),
+            new(MetadataKeys.FieldManager),
+            default
+        );
+        Assert.Contains(MissingReporter, await ReadPropertiesAsync(), StringComparison.Ordinal);
 
         var failed = Assert.IsType<PlatformEvent.ChangeFailed>(await ApplyAsync(worker, desired));
 
         Assert.Equal("RefusedByKafka", failed.Reason);
-        Assert.Equal(before, await PropertiesAsync());
+        Assert.Equal(before, await ReadPropertiesAsync());
     }
 
     private async Task AppliesAValidValueAsync(IServiceProvider worker, string version, KafkaAdmin admin)
     {
-        await admin.ValidateSettingsAsync(new Dictionary<string, string?> { ["max.connections"] = "500" }, default);
+        await admin.ValidateBrokerConfigAsync(new Dictionary<string, string?> { ["max.connections"] = "500" }, default);
 
         var outcome = await ApplyAsync(worker, Cluster(version, ("message.max.bytes", "2000000")));
 
         var applied = Assert.IsType<PlatformEvent.ChangeApplied>(outcome);
-        Assert.Contains("message.max.bytes=2000000", await PropertiesAsync(), StringComparison.Ordinal);
-        var settings = (await admin.DescribeSettingsAsync(default)).Brokers[1];
-        Assert.Equal("2000000", settings["message.max.bytes"].Shared);
+        Assert.Contains("message.max.bytes=2000000", await ReadPropertiesAsync(), StringComparison.Ordinal);
+        var settings = (await admin.DescribeBrokerConfigsAsync(default)).Brokers[1];
+        Assert.Equal("2000000", settings["message.max.bytes"].ClusterWide);
         // If the validation had set the value, the broker would have it, or the worker would have removed it.
         Assert.DoesNotContain("max.connections", settings.Keys);
         Assert.DoesNotContain(applied.Effects, effect => effect.Contains("max.connections", StringComparison.Ordinal));
     }
 
     private async Task<PlatformEvent?> ApplyAsync(
-        IServiceProvider worker, DesiredResource desired, ChangeOperation operation = ChangeOperation.Update)
+        IServiceProvider worker,
+        DesiredResource desired,
+        ChangeOperation operation = ChangeOperation.Update
+    )
     {
         var cause = CauseData.Of(new Cause.FromCommit(Commit));
         var request = new PlatformEvent.ChangeRequested(
-            $"change-{desired.Hash[..8]}", "plan-1", operation, desired.Key, cause, [], [], desired.Manifest.Json);
+            $"change-{desired.Hash[..8]}",
+            "plan-1",
+            operation,
+            desired.Key,
+            cause,
+            [],
+            [],
+            desired.Manifest.Json
+        );
         await worker.GetRequiredService<ChangeHandler>().HandleAsync(request, 1, default, default);
         return _outcomes.Last;
     }
 
-    private async Task<string> PropertiesAsync() =>
+    private async Task<string> ReadPropertiesAsync() =>
         (await _api.GetAsync(ConfigMap, default))!.At("data", ConfigMapRenderer.PropertiesFile)!.Value.GetString()!;
 
     private static DesiredResource Cluster(string version, params (string Name, string Value)[] changes)
@@ -136,18 +168,25 @@ public sealed class RejectedSettingTests
         };
         foreach (var (name, value) in changes)
             config[name] = value;
-        var manifest = JsonSerializer.SerializeToElement(new
-        {
-            apiVersion = ResourceKinds.ApiVersion,
-            kind = KafkaCluster.KindName,
-            metadata = new { name = "orders", @namespace = "streaming" },
-            spec = new { version, brokers = new { replicas = 1 }, config },
-        });
+        var manifest = JsonSerializer.SerializeToElement(
+            new
+            {
+                apiVersion = ResourceKinds.ApiVersion,
+                kind = KafkaCluster.KindName,
+                metadata = new { name = "orders", @namespace = "streaming" },
+                spec = new
+                {
+                    version,
+                    brokers = new { replicas = 1 },
+                    config,
+                },
+            }
+        );
         return DesiredResource.FromManifest(KubeObject.Of(ResourceKinds.Get(KafkaCluster.KindName).Type, manifest));
     }
 
     /// <summary>Keeps the last published event, which is the outcome of a finished change.</summary>
-    private sealed class Outcomes : IEventPublisher
+    private sealed class OutcomeRecorder : IEventPublisher
     {
         public PlatformEvent? Last { get; private set; }
 
@@ -159,14 +198,18 @@ public sealed class RejectedSettingTests
     }
 
     /// <summary>The test broker, which reports its configuration with the cluster id of the KafkaCluster.</summary>
-    private sealed class AdoptedBroker(IKafkaAdmin inner, string clusterId) : RelayedKafkaAdmin, IKafkaAdmins
+    private sealed class AdoptedBroker(IKafkaAdmin inner, string clusterId) : DelegatingKafkaAdmin, IKafkaAdminProvider
     {
         public IKafkaAdmin For(ResourceKey cluster) => this;
 
-        public override async Task<ClusterSettingsView> DescribeSettingsAsync(CancellationToken cancellationToken) =>
-            await inner.DescribeSettingsAsync(cancellationToken) with { ClusterId = clusterId };
+        public override async Task<ClusterSettingsView> DescribeBrokerConfigsAsync(
+            CancellationToken cancellationToken
+        ) => await inner.DescribeBrokerConfigsAsync(cancellationToken) with { ClusterId = clusterId };
 
         protected override Task<T> CallAsync<T>(
-            KafkaCall call, Func<IKafkaAdmin, Task<T>> ask, CancellationToken cancellationToken) => ask(inner);
+            KafkaCall call,
+            Func<IKafkaAdmin, Task<T>> invoke,
+            CancellationToken cancellationToken
+        ) => invoke(inner);
     }
 }

@@ -32,11 +32,18 @@ public sealed class StartupFailureTests
     [InlineData("3.9.2", "metadata.log.segment.bytes", "8388607")]
     public async Task Denied_value_prevents_the_start_of_a_node(string version, string name, string value)
     {
-        Skip.If(Parts.Current.WhyNoKafkaVersion(version) is not null, Parts.Current.WhyNoKafkaVersion(version));
-        var denials = RuleSet.Judge(Samples.Create(Samples.Prod.Version(version).Set((name, value)))).Denials;
+        Skip.If(
+            TestDependencies.Current.KafkaVersionSkipReason(version) is not null,
+            TestDependencies.Current.KafkaVersionSkipReason(version)
+        );
+        var denials = RuleSet.Validate(Samples.Create(Samples.Prod.Version(version).Set((name, value)))).Denials;
         var settings = new Dictionary<string, string> { [name] = value };
 
-        await using var node = await KafkaBroker.FormatNewAsync(default, Parts.Current.Kafka(version), settings);
+        await using var node = await KafkaBroker.FormatNewAsync(
+            default,
+            TestDependencies.Current.Kafka(version),
+            settings
+        );
 
         Assert.Equal("KC-119", Assert.Single(denials).RuleId);
         await Assert.ThrowsAsync<ChildProcessException>(() => node.StartAsync(default));

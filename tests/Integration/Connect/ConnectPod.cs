@@ -4,10 +4,20 @@ using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Connect;
 
-/// <summary>Plays the kubelet for one worker of Connect: its container is a real process, whose folders lie below one of its own, and whose port is on loopback.</summary>
+/// <summary>
+/// Acts as the kubelet for one Connect worker. The container is a real process, its folders are under a temporary
+/// folder, and its port is on loopback.
+/// </summary>
 internal sealed class ConnectPod : IAsyncDisposable
 {
-    private static readonly string[] Folders = ["/etc/kafka-config", "/etc/kafka-certs", "/run/kafka", "/opt/kafka", "/var/lib/kafka"];
+    private static readonly string[] PodFolders =
+    [
+        "/etc/kafka-config",
+        "/etc/kafka-certs",
+        "/run/kafka",
+        "/opt/kafka",
+        "/var/lib/kafka",
+    ];
 
     private readonly TempFolder _folder = new("connect");
     private readonly LoopbackPort _port = LoopbackPort.Reserve();
@@ -16,28 +26,62 @@ internal sealed class ConnectPod : IAsyncDisposable
 
     public string Url => $"http://{_port.Address}";
 
-    /// <summary>Puts an entry of a Secret where the worker looks for it; before it starts.</summary>
-    public void Mount(string secret, string key, string value) =>
-        File.WriteAllText(Path.Combine(Directory.CreateDirectory(_folder.File($"var/lib/kafka/secrets/{secret}")).FullName, key), value);
+    /// <summary>
+    /// Writes a key of a Secret to the path at which the Connect worker reads it. Call this before the worker starts.
+    /// </summary>
+    public void MountSecret(string secret, string key, string value) =>
+        File.WriteAllText(
+            Path.Combine(Directory.CreateDirectory(_folder.File($"var/lib/kafka/secrets/{secret}")).FullName, key),
+            value
+        );
 
-    /// <summary>The text with the folders of a pod where they are here.</summary>
-    public string Moved(string text) => Folders.Aggregate(text, (moved, folder) => moved.Replace(folder, _folder.Path + folder, StringComparison.Ordinal)).Replace("http://:8083", Url, StringComparison.Ordinal);
+    /// <summary>Replaces the pod's folders and REST address in the text with the local ones.</summary>
+    public string Localize(string text) =>
+        PodFolders
+            .Aggregate(text, (localized, folder) =>
+                localized.Replace(folder, _folder.Path + folder, StringComparison.Ordinal)
+            )
+            .Replace("http://:8083", Url, StringComparison.Ordinal);
 
-    /// <summary>Starts it, and returns once it is ready by its own probe.</summary>
-    /// <param name="config">Its ConfigMap.</param>
-    /// <param name="workers">Its StatefulSet.</param>
-    public async Task StartAsync(KafkaDistribution kafka, KubeObject config, KubeObject workers)
+    /// <summary>Starts the Connect worker and waits until its readiness probe succeeds.</summary>
+    /// <param name="configMap">The rendered ConfigMap.</param>
+    /// <param name="statefulSet">The rendered StatefulSet.</param>
+    public async Task StartAsync(KafkaDistribution kafka, KubeObject configMap, KubeObject statefulSet)
     {
         foreach (var folder in (string[])["etc/kafka-config", "run/kafka", "opt"])
             Directory.CreateDirectory(_folder.File(folder));
         Directory.CreateSymbolicLink(_folder.File("opt/kafka"), kafka.Home);
-        foreach (var file in config.At("data")!.Value.EnumerateObject())
-            await File.WriteAllTextAsync(_folder.File($"etc/kafka-config/{file.Name}"), Moved(file.Value.GetString()!));
-        var container = workers.At("spec", "template", "spec", "containers")!.Value[0];
-        var environment = container.GetProperty("env").EnumerateArray().ToDictionary(variable => variable.GetProperty("name").GetString()!, ValueOf, StringComparer.Ordinal);
+        foreach (var file in configMap.At("data")!.Value.EnumerateObject())
+            await File.WriteAllTextAsync(
+                _folder.File($"etc/kafka-config/{file.Name}"),
+                Localize(file.Value.GetString()!)
+            );
+        var container = statefulSet.At("spec", "template", "spec", "containers")!.Value[0];
+        var environment = container
+            .GetProperty("env")
+            .EnumerateArray()
+            .ToDictionary(variable => variable.GetProperty("name").GetString()!, ValueOf, StringComparer.Ordinal);
         environment["PATH"] = $"{Path.GetDirectoryName(kafka.Java)}:{Environment.GetEnvironmentVariable("PATH")}";
-        _process = ChildProcess.Start($"connect {kafka.Version}", "/bin/sh", container.GetProperty("command").EnumerateArray().Skip(1).Select(word => Moved(word.GetString()!)), _folder.File("connect.log"), environment);
-        await _process.UntilAsync(stop => IsReadyAsync(container.GetProperty("readinessProbe").GetProperty("httpGet").GetProperty("path").GetString()!, stop), TimeSpan.FromSeconds(120), default);
+        _process = ChildProcess.Start(
+            $"connect {kafka.Version}",
+            "/bin/sh",
+            container
+                .GetProperty("command")
+                .EnumerateArray()
+                .Skip(1)
+                .Select(argument => Localize(argument.GetString()!)),
+            _folder.File("connect.log"),
+            environment
+        );
+        await _process.WaitUntilAsync(
+            cancellationToken =>
+                IsReadyAsync(
+                    container.GetProperty("readinessProbe").GetProperty("httpGet").GetProperty("path").GetString()!,
+                    cancellationToken
+                ),
+            TimeSpan.FromSeconds(120),
+            default
+        );
     }
 
     public async ValueTask DisposeAsync()
@@ -49,18 +93,19 @@ internal sealed class ConnectPod : IAsyncDisposable
         _folder.Dispose();
     }
 
-    private string? ValueOf(JsonElement variable) => variable.TryGetProperty("value", out var value) ? Moved(value.GetString()!) : "shop-connect-0";
+    private string? ValueOf(JsonElement variable) =>
+        variable.TryGetProperty("value", out var value) ? Localize(value.GetString()!) : "shop-connect-0";
 
-    private async Task<bool> IsReadyAsync(string path, CancellationToken stop)
+    private async Task<bool> IsReadyAsync(string path, CancellationToken cancellationToken)
     {
         try
         {
-            using var answer = await _http.GetAsync(new Uri(Url + path), stop);
-            return answer.IsSuccessStatusCode;
+            using var response = await _http.GetAsync(new Uri(Url + path), cancellationToken);
+            return response.IsSuccessStatusCode;
         }
         catch (HttpRequestException)
         {
-            return false; // it does not listen yet
+            return false; // The worker is not listening yet.
         }
     }
 }

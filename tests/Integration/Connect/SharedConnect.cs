@@ -2,29 +2,34 @@ using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Connect;
 
-/// <summary>Keeps the broker and the worker of one test for the next that want the same version: they take long to start. Not thread-safe.</summary>
+/// <summary>
+/// Shares a broker and a Connect worker between consecutive tests that use the same Kafka version, because both start
+/// slowly. Not thread-safe.
+/// </summary>
 public sealed class SharedConnect : IAsyncLifetime
 {
-    private ConnectSite? _site;
+    private ConnectEnvironment? _environment;
     private string _version = "";
 
     public Task InitializeAsync() => Task.CompletedTask;
 
     public async Task DisposeAsync()
     {
-        if (_site is not null)
-            await _site.DisposeAsync();
-        _site = null;
+        if (_environment is not null)
+            await _environment.DisposeAsync();
+        _environment = null;
     }
 
-    /// <summary>Topics and connectors of earlier tests are still there.</summary>
-    internal async Task<ConnectSite> OfAsync(string version)
+    /// <summary>
+    /// Returns the environment for the version. It may still contain the topics and connectors of earlier tests.
+    /// </summary>
+    internal async Task<ConnectEnvironment> GetAsync(string version)
     {
-        if (_site is not null && _version == version)
-            return _site;
+        if (_environment is not null && _version == version)
+            return _environment;
         await DisposeAsync();
-        _site = await ConnectSite.StartAsync(Parts.Current.Kafka(version));
+        _environment = await ConnectEnvironment.StartAsync(TestDependencies.Current.Kafka(version));
         _version = version;
-        return _site;
+        return _environment;
     }
 }

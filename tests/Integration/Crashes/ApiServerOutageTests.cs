@@ -5,39 +5,46 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;
 
-/// <summary>The API server is killed while changes are under way, and comes back without the versions that everybody watches from.</summary>
+/// <summary>
+/// Kills the API server while changes are in progress. After the restart, the resource versions from which the clients
+/// were watching have been compacted.
+/// </summary>
 [Collection(CrashCollection.Name)]
 public sealed class ApiServerOutageTests(CrashServers servers, ITestOutputHelper output)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan ConvergenceTimeout = TimeSpan.FromMinutes(2);
 
     [SkippableFact]
-    public async Task Changes_under_way_are_finished_after_the_api_server_was_killed()
+    public async Task Changes_in_progress_finish_after_the_api_server_is_killed()
     {
-        Skip.If(servers.WhySkipped is not null, servers.WhySkipped);
+        Skip.If(servers.SkipReason is not null, servers.SkipReason);
         var campaign = new Campaign("API server killed, etcd compacted");
-        await using var site = await CrashSite.BuildAsync(servers, "api-outage");
-        await using var pods = new PodWitness(servers.Plane, site.Name);
-        using var kafka = new RealTopics(servers.Kafka.BootstrapServers);
-        var story = new Story(site, pods, kafka);
-        var (worker, reconciler) = (site.Worker(), site.Reconciler());
+        await using var environment = await CrashEnvironment.BuildAsync(servers, "api-outage");
+        await using var pods = new PodCreationCounter(servers.Plane, environment.Name);
+        using var kafka = new BrokerTopicReader(servers.Kafka.BootstrapServers);
+        var scenario = new PlatformScenario(environment, pods, kafka);
+        var (worker, reconciler) = (environment.CreateWorker(), environment.CreateReconciler());
         worker.Start();
         reconciler.Start();
-        campaign.Row("killed", "converged ms", "events");
+        campaign.AddRow("killed", "converged ms", "events");
         try
         {
             servers.Pods.ReadyAfter = TimeSpan.FromMilliseconds(500);
-            await story.BeginAsync();
-            await OutageAsync(campaign, site, story, "while the cluster is made", () => pods.Births.Count > 0);
-            var before = pods.Births.Values.Sum();
-            await story.ConfigureAsync(72);
-            await OutageAsync(campaign, site, story, "in the middle of a roll", () => pods.Births.Values.Sum() >= before + 2);
+            await scenario.CreateAsync();
+            await RunOutageAsync(campaign, environment, scenario, "during cluster creation", () =>
+                pods.Creations.Count > 0
+            );
+            var before = pods.Creations.Values.Sum();
+            await scenario.ConfigureAsync(72);
+            await RunOutageAsync(campaign, environment, scenario, "during a rolling restart", () =>
+                pods.Creations.Values.Sum() >= before + 2
+            );
             Assert.True(worker.IsRunning && reconciler.IsRunning, "a process did not survive the outage");
-            await site.Trail.AssertSoundAsync(producers: 2);
+            await environment.AuditLog.AssertConsistentAsync(producers: 2);
         }
         catch (Exception)
         {
-            output.WriteLine(site.Logs());
+            output.WriteLine(environment.ReadLogs());
             throw;
         }
         finally
@@ -48,28 +55,45 @@ public sealed class ApiServerOutageTests(CrashServers servers, ITestOutputHelper
         }
     }
 
-    private async Task OutageAsync(Campaign campaign, CrashSite site, Story story, string when, Func<bool> isTheMoment)
+    private async Task RunOutageAsync(
+        Campaign campaign,
+        CrashEnvironment environment,
+        PlatformScenario scenario,
+        string phase,
+        Func<bool> shouldKill
+    )
     {
-        await Fixtures.Eventually.TrueAsync(() => Task.FromResult(isTheMoment()), $"the moment {when}");
+        await Fixtures.Eventually.TrueAsync(
+            () => Task.FromResult(shouldKill()),
+            $"the moment to kill the API server {phase}"
+        );
         await servers.Plane.KillApiServerAsync();
         await CompactAsync();
         await Task.Delay(TimeSpan.FromSeconds(campaign.Random.NextDouble() * 3));
         await servers.Plane.StartApiServerAsync(CancellationToken.None);
         var started = Stopwatch.GetTimestamp();
-        await site.ConvergeAsync(story.WhyNotToldAsync, Patience);
-        await story.AssertWrittenOnceAsync();
-        campaign.Row(when, (long)Stopwatch.GetElapsedTime(started).TotalMilliseconds, (await site.Trail.RecordsAsync()).Count);
+        await environment.ConvergeAsync(scenario.FindPendingAsync, ConvergenceTimeout);
+        await scenario.AssertWrittenOnceAsync();
+        campaign.AddRow(
+            phase,
+            (long)Stopwatch.GetElapsedTime(started).TotalMilliseconds,
+            (await environment.AuditLog.ReadRecordsAsync()).Count
+        );
     }
 
     /// <summary>
-    /// etcd forgets all older versions, so whoever watches from one is told 410 and must list again.
-    /// Source: https://etcd.io/docs/v3.4/dev-guide/api_grpc_gateway/.
+    /// Discards all older revisions in etcd, so that a watch from such a revision gets status 410 and the client must
+    /// list again. Source: https://etcd.io/docs/v3.4/dev-guide/api_grpc_gateway/.
     /// </summary>
     private async Task CompactAsync()
     {
         using var etcd = new HttpClient { BaseAddress = servers.Plane.EtcdServer };
         using var range = await etcd.PostAsJsonAsync("v3/kv/range", new { key = Convert.ToBase64String("/"u8) });
-        var revision = JsonDocument.Parse(await range.EnsureSuccessStatusCode().Content.ReadAsStringAsync()).RootElement.GetProperty("header").GetProperty("revision").GetString();
+        var revision = JsonDocument
+            .Parse(await range.EnsureSuccessStatusCode().Content.ReadAsStringAsync())
+            .RootElement.GetProperty("header")
+            .GetProperty("revision")
+            .GetString();
         using var compaction = await etcd.PostAsJsonAsync("v3/kv/compaction", new { revision, physical = true });
         compaction.EnsureSuccessStatusCode();
     }

@@ -1,51 +1,55 @@
 using System.Diagnostics;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;
 
-/// <summary>The Kafka that holds the trail, and that is being managed, goes away and comes back.</summary>
+/// <summary>Tests outages of a Kafka cluster that both holds the event topic and is managed by the product.</summary>
 [Collection(CrashCollection.Name)]
 public sealed class BrokerOutageTests(CrashServers servers, ITestOutputHelper output)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan ConvergenceTimeout = TimeSpan.FromMinutes(2);
 
-    private static readonly TimeSpan Outage = TimeSpan.FromSeconds(Campaign.IsSoak ? 60 : 10);
+    private static readonly TimeSpan OutageDuration = TimeSpan.FromSeconds(Campaign.IsSoak ? 60 : 10);
 
-    private static readonly int Kills = Campaign.IsSoak ? 10 : 1;
+    private static readonly int KillCount = Campaign.IsSoak ? 10 : 1;
 
     [SkippableFact]
-    public async Task Trail_is_whole_after_its_broker_was_away_and_was_killed_while_events_came()
+    public async Task Audit_log_is_intact_after_its_broker_is_stopped_and_killed_during_publishing()
     {
-        Skip.If(servers.WhySkipped is not null, servers.WhySkipped);
+        Skip.If(servers.SkipReason is not null, servers.SkipReason);
         var campaign = new Campaign("broker stopped and killed");
-        await using var site = await CrashSite.BuildAsync(servers, "broker-outage");
-        using var kafka = new RealTopics(servers.Kafka.BootstrapServers);
-        var told = new ToldTopics(site, kafka);
-        var (worker, reconciler) = (site.Worker(), site.Reconciler());
+        await using var environment = await CrashEnvironment.BuildAsync(servers, "broker-outage");
+        using var kafka = new BrokerTopicReader(servers.Kafka.BootstrapServers);
+        var workload = new TopicWorkload(environment, kafka);
+        var (worker, reconciler) = (environment.CreateWorker(), environment.CreateReconciler());
         worker.Start();
         reconciler.Start();
-        campaign.Row("what", "commits", "converged ms", "events");
+        campaign.AddRow("what", "commits", "converged ms", "events");
         try
         {
-            await told.PushClusterAsync();
-            await told.PushAnyAsync(campaign.Random);
-            await ConvergeAsync(campaign, site, told, "begin");
-            await StopAsync(campaign, told);
-            await ConvergeAsync(campaign, site, told, $"stopped for {Outage.TotalSeconds:0} s");
-            for (var kill = 1; kill <= Kills; kill++)
+            await workload.PushClusterAsync();
+            await workload.PushRandomChangeAsync(campaign.Random);
+            await ConvergeAsync(campaign, environment, workload, "begin");
+            await PushDuringOutageAsync(campaign, workload);
+            await ConvergeAsync(campaign, environment, workload, $"stopped for {OutageDuration.TotalSeconds:0} s");
+            for (var kill = 1; kill <= KillCount; kill++)
             {
-                var after = await KillAsync(campaign, told);
-                await ConvergeAsync(campaign, site, told, $"killed {after.TotalMilliseconds:0} ms after the first push");
+                var delay = await KillDuringPushesAsync(campaign, workload);
+                await ConvergeAsync(
+                    campaign,
+                    environment,
+                    workload,
+                    $"killed {delay.TotalMilliseconds:0} ms after the first push"
+                );
             }
 
             Assert.True(worker.IsRunning && reconciler.IsRunning, "a process did not survive the outage");
-            var report = await site.Trail.AssertSoundAsync(producers: 2);
+            var report = await environment.AuditLog.AssertConsistentAsync(producers: 2);
             Assert.Empty(report.Findings);
         }
         catch (Exception)
         {
-            output.WriteLine(site.Logs());
+            output.WriteLine(environment.ReadLogs());
             throw;
         }
         finally
@@ -55,40 +59,52 @@ public sealed class BrokerOutageTests(CrashServers servers, ITestOutputHelper ou
         }
     }
 
-    /// <summary>People push as if nothing were.</summary>
-    private async Task StopAsync(Campaign campaign, ToldTopics told)
+    /// <summary>Stops the broker, keeps pushing commits during the outage and restarts the broker.</summary>
+    private async Task PushDuringOutageAsync(Campaign campaign, TopicWorkload workload)
     {
         await servers.Kafka.StopAsync(CancellationToken.None);
         var stopped = Stopwatch.GetTimestamp();
-        while (Stopwatch.GetElapsedTime(stopped) < Outage)
+        while (Stopwatch.GetElapsedTime(stopped) < OutageDuration)
         {
-            await told.PushAnyAsync(campaign.Random);
+            await workload.PushRandomChangeAsync(campaign.Random);
             await Task.Delay(TimeSpan.FromSeconds(1));
         }
 
         await servers.Kafka.StartAsync(CancellationToken.None);
     }
 
-    /// <summary>A burst of commits, and SIGKILL to the broker while their events come.</summary>
-    private async Task<TimeSpan> KillAsync(Campaign campaign, ToldTopics told)
+    /// <summary>
+    /// Pushes a burst of commits and sends SIGKILL to the broker while their events are being published.
+    /// </summary>
+    private async Task<TimeSpan> KillDuringPushesAsync(Campaign campaign, TopicWorkload workload)
     {
-        var after = TimeSpan.FromMilliseconds(campaign.Random.Next(200, 2500));
+        var delay = TimeSpan.FromMilliseconds(campaign.Random.Next(200, 2500));
         var killing = Task.Run(async () =>
         {
-            await Task.Delay(after);
+            await Task.Delay(delay);
             await servers.Kafka.KillAsync();
         });
         while (!killing.IsCompleted)
-            await told.PushAnyAsync(campaign.Random);
+            await workload.PushRandomChangeAsync(campaign.Random);
         await killing;
         await servers.Kafka.StartAsync(CancellationToken.None);
-        return after;
+        return delay;
     }
 
-    private static async Task ConvergeAsync(Campaign campaign, CrashSite site, ToldTopics told, string what)
+    private static async Task ConvergeAsync(
+        Campaign campaign,
+        CrashEnvironment environment,
+        TopicWorkload workload,
+        string phase
+    )
     {
         var started = Stopwatch.GetTimestamp();
-        await site.ConvergeAsync(told.WhyNotToldAsync, Patience);
-        campaign.Row(what, told.Commits, (long)Stopwatch.GetElapsedTime(started).TotalMilliseconds, (await site.Trail.RecordsAsync()).Count);
+        await environment.ConvergeAsync(workload.FindPendingAsync, ConvergenceTimeout);
+        campaign.AddRow(
+            phase,
+            workload.CommitCount,
+            (long)Stopwatch.GetElapsedTime(started).TotalMilliseconds,
+            (await environment.AuditLog.ReadRecordsAsync()).Count
+        );
     }
 }

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
-using GitOpsKafka.Cluster.Kafka;
+using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -13,7 +13,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration.Crashes;
 
 /// <summary>
-/// A real server is down until the worker has failed its changes. They are applied soon after it starts.
+/// Keeps a real server down until the worker has failed its changes, and checks that the changes are applied soon after
+/// the server starts.
 /// </summary>
 [Collection(CrashCollection.Name)]
 public sealed class DependencyOutageTests(CrashServers servers, ITestOutputHelper output)
@@ -40,106 +41,142 @@ public sealed class DependencyOutageTests(CrashServers servers, ITestOutputHelpe
     [InlineData(true)]
     public async Task Connectors_are_ready_within_30_seconds_of_the_return_of_Connect(bool restartsProcesses)
     {
-        Skip.If(servers.WhySkipped is not null, servers.WhySkipped);
+        Skip.If(servers.SkipReason is not null, servers.SkipReason);
         await using var connect = new ConnectPod();
-        await using var site =
-            await CrashSite.BuildAsync(servers, restartsProcesses ? "connect-restart" : "connect-outage");
-        site.Settings = [$"--Kafka:Bootstrap:KafkaConnect/{site.Name}/shop", connect.Url, .. ShortTimeout];
+        await using var environment = await CrashEnvironment.BuildAsync(
+            servers,
+            restartsProcesses ? "connect-restart" : "connect-outage"
+        );
+        environment.ExtraArguments =
+        [
+            $"--Kafka:Bootstrap:KafkaConnect/{environment.Name}/shop",
+            connect.Url,
+            .. ShortTimeout,
+        ];
         string[] names = ["first", "second"];
         var paths = names.Select(name => $"kafkaconnectors/{name}").ToArray();
         var kafka = servers.Kafka.Distribution;
-        var files = names.ToDictionary(name => $"{name}.yaml", name => (string?)Connector(site, name));
-        files["connect.yaml"] = Manifest(site, "KafkaConnect", "shop", $$"""
+        var files = names.ToDictionary(name => $"{name}.yaml", name => (string?)Connector(environment, name));
+        files["connect.yaml"] = Manifest(
+            environment,
+            "KafkaConnect",
+            "shop",
+            $$"""
             bootstrapServers: "{{servers.Kafka.BootstrapServers}}", version: {{kafka.Version}}, jvm: {heap: 256Mi}
-            """);
-        var processes = Start(site);
-        await site.PushAsync(files, "Add connectors while Connect is down");
+            """
+        );
+        var processes = StartProcesses(environment);
+        await environment.PushAsync(files, "Add connectors while Connect is down");
 
-        await FailAsync(site, processes, restartsProcesses, paths);
-        var config = await site.GetAsync("api/v1 configmaps/shop-connect-config");
-        var workers = await site.GetAsync("apis/apps/v1 statefulsets/shop-connect");
+        await WaitForFailuresAsync(environment, processes, restartsProcesses, paths);
+        var config = await environment.GetAsync("api/v1 configmaps/shop-connect-config");
+        var workers = await environment.GetAsync("apis/apps/v1 statefulsets/shop-connect");
         await connect.StartAsync(
             kafka,
             KubeObject.Of(ResourceType.ConfigMaps, config!.Value),
-            KubeObject.Of(ResourceType.StatefulSets, workers!.Value));
+            KubeObject.Of(ResourceType.StatefulSets, workers!.Value)
+        );
 
-        await AssertRecoversAsync(site, () => FindWithoutConditionAsync(site, "Ready", paths));
+        await AssertRecoversAsync(environment, () => FindWithoutConditionAsync(environment, "Ready", paths));
     }
 
     private async Task RunKafkaOutageAsync(string name, bool restartsProcesses, string[] settings)
     {
-        Skip.If(servers.WhySkipped is not null, servers.WhySkipped);
+        Skip.If(servers.SkipReason is not null, servers.SkipReason);
         await using var kafka = await KafkaBroker.StartNewAsync(default);
-        await using var site = await CrashSite.BuildAsync(servers, name);
-        site.Settings = [$"--Kafka:Bootstrap:KafkaCluster/{name}/shop", kafka.BootstrapServers, .. settings];
-        var processes = Start(site);
+        await using var environment = await CrashEnvironment.BuildAsync(servers, name);
+        environment.ExtraArguments =
+        [
+            $"--Kafka:Bootstrap:KafkaCluster/{name}/shop",
+            kafka.BootstrapServers,
+            .. settings,
+        ];
+        var processes = StartProcesses(environment);
         var files = new Dictionary<string, string?>
         {
-            ["shop.yaml"] = Manifest(site, "KafkaCluster", "shop", ClusterSpec),
-            ["payments.yaml"] = Topic(site, "payments", partitions: 1),
-            ["invoices.yaml"] = Topic(site, "invoices", partitions: 1),
+            ["shop.yaml"] = Manifest(environment, "KafkaCluster", "shop", ClusterSpec),
+            ["payments.yaml"] = Topic(environment, "payments", partitions: 1),
+            ["invoices.yaml"] = Topic(environment, "invoices", partitions: 1),
         };
-        await site.PushAsync(files, "Add the cluster");
-        await site.ConvergeAsync(
-            () => FindWithoutConditionAsync(site, "Ready", "kafkatopics/payments", "kafkatopics/invoices"),
-            FailureLimit);
+        await environment.PushAsync(files, "Add the cluster");
+        await environment.ConvergeAsync(
+            () => FindWithoutConditionAsync(environment, "Ready", "kafkatopics/payments", "kafkatopics/invoices"),
+            FailureLimit
+        );
 
         await kafka.KillAsync();
-        files["payments.yaml"] = Topic(site, "payments", partitions: 3);
+        files["payments.yaml"] = Topic(environment, "payments", partitions: 3);
         files["invoices.yaml"] = null;
-        files["returns.yaml"] = Topic(site, "returns", partitions: 1);
-        files["anna.yaml"] =
-            Manifest(site, "KafkaUser", "anna", "clusterRef: {name: shop}, quotas: {producerByteRate: 1Mi}");
-        await site.PushAsync(files, "Change topics and users while Kafka is down");
+        files["returns.yaml"] = Topic(environment, "returns", partitions: 1);
+        files["anna.yaml"] = Manifest(
+            environment,
+            "KafkaUser",
+            "anna",
+            "clusterRef: {name: shop}, quotas: {producerByteRate: 1Mi}"
+        );
+        await environment.PushAsync(files, "Change topics and users while Kafka is down");
         string[] paths = ["kafkatopics/payments", "kafkatopics/returns", "kafkausers/anna"];
-        await FailAsync(site, processes, restartsProcesses, [.. paths, "kafkatopics/invoices"]);
+        await WaitForFailuresAsync(environment, processes, restartsProcesses, [.. paths, "kafkatopics/invoices"]);
         await kafka.StartAsync(default);
 
-        await AssertRecoversAsync(site, async () => await FindWithoutConditionAsync(site, "Ready", paths)
-            ?? (await GetAsync(site, "kafkatopics/invoices") is null ? null : "the deletion of invoices"));
+        await AssertRecoversAsync(environment, async () =>
+            await FindWithoutConditionAsync(environment, "Ready", paths)
+            ?? (await GetAsync(environment, "kafkatopics/invoices") is null ? null : "the deletion of invoices")
+        );
         using var admin = new KafkaAdmin(kafka.BootstrapServers, RecoveryLimit, NullLogger<KafkaAdmin>.Instance);
         var topics = await admin.DescribeTopicsAsync(null, default);
         Assert.Equal(
-            ["payments: 3", "returns: 1"], topics.Select(topic => $"{topic.Key}: {topic.Value.Partitions.Length}"));
+            ["payments: 3", "returns: 1"],
+            topics.Select(topic => $"{topic.Key}: {topic.Value.Partitions.Length}")
+        );
         Assert.Equal(1 << 20, (await admin.DescribeUsersAsync("anna", default))["anna"].Quotas.ProducerByteRate);
     }
 
     /// <summary>
     /// Waits until each change has failed, then pushes an unrelated commit and optionally restarts the processes.
     /// </summary>
-    private static async Task FailAsync(
-        CrashSite site, ProductProcess[] processes, bool restartsProcesses, string[] paths)
+    private static async Task WaitForFailuresAsync(
+        CrashEnvironment environment,
+        ProductProcess[] processes,
+        bool restartsProcesses,
+        string[] paths
+    )
     {
         foreach (var path in paths)
-            await site.ConvergeAsync(
-                () => FindWithoutConditionAsync(site, FailedAttempt.ConditionType, path), FailureLimit);
+            await environment.ConvergeAsync(
+                () => FindWithoutConditionAsync(environment, FailedAttempt.ConditionType, path),
+                FailureLimit
+            );
         var readme = new Dictionary<string, string?> { ["README.md"] = "The Kafka platform\n" };
-        await site.PushAsync(readme, "Edit the README");
+        await environment.PushAsync(readme, "Edit the README");
         if (!restartsProcesses)
             return;
         foreach (var process in processes)
             await process.KillAsync();
-        await Task.WhenAll(site.Worker().StartAsync(default), site.Reconciler().StartAsync(default));
+        await Task.WhenAll(
+            environment.CreateWorker().StartAsync(default),
+            environment.CreateReconciler().StartAsync(default)
+        );
     }
 
-    private async Task AssertRecoversAsync(CrashSite site, Func<Task<string?>> findMissing)
+    private async Task AssertRecoversAsync(CrashEnvironment environment, Func<Task<string?>> findMissing)
     {
         var returned = Stopwatch.GetTimestamp();
         try
         {
-            await site.ConvergeAsync(findMissing, RecoveryLimit);
+            await environment.ConvergeAsync(findMissing, RecoveryLimit);
             output.WriteLine($"recovered {Stopwatch.GetElapsedTime(returned).TotalSeconds:F1} s after the return");
         }
         catch (Exception)
         {
-            output.WriteLine(site.Logs());
+            output.WriteLine(environment.ReadLogs());
             throw;
         }
     }
 
-    private static ProductProcess[] Start(CrashSite site)
+    private static ProductProcess[] StartProcesses(CrashEnvironment environment)
     {
-        ProductProcess[] processes = [site.Worker(), site.Reconciler()];
+        ProductProcess[] processes = [environment.CreateWorker(), environment.CreateReconciler()];
         foreach (var process in processes)
             process.Start();
         return processes;
@@ -149,37 +186,53 @@ public sealed class DependencyOutageTests(CrashServers servers, ITestOutputHelpe
     /// Describes the first resource whose condition is not true for its generation; null if there is none.
     /// </summary>
     private static async Task<string?> FindWithoutConditionAsync(
-        CrashSite site, string condition, params string[] paths)
+        CrashEnvironment environment,
+        string condition,
+        params string[] paths
+    )
     {
         foreach (var path in paths)
         {
-            if (await GetAsync(site, path) is not { } json)
+            if (await GetAsync(environment, path) is not { } json)
                 return path;
             var live = KubeObject.Of(ResourceKinds.Get(json.GetProperty("kind").GetString()!).Type, json);
-            if (!live.IsConditionTrue(condition)
-                || live.At("status", "observedGeneration")?.GetInt64() != live.Generation)
+            if (
+                !live.IsConditionTrue(condition)
+                || live.At("status", "observedGeneration")?.GetInt64() != live.Generation
+            )
                 return $"condition {condition} of {path} ({live.At("status")})";
         }
 
         return null;
     }
 
-    private static Task<JsonElement?> GetAsync(CrashSite site, string path) =>
-        site.GetAsync($"apis/{ResourceKinds.ApiVersion} {path}");
+    private static Task<JsonElement?> GetAsync(CrashEnvironment environment, string path) =>
+        environment.GetAsync($"apis/{ResourceKinds.ApiVersion} {path}");
 
-    private static string Topic(CrashSite site, string name, int partitions) =>
+    private static string Topic(CrashEnvironment environment, string name, int partitions) =>
         Manifest(
-            site, "KafkaTopic", name, $"clusterRef: {{name: shop}}, partitions: {partitions}, replicationFactor: 1");
+            environment,
+            "KafkaTopic",
+            name,
+            $"clusterRef: {{name: shop}}, partitions: {partitions}, replicationFactor: 1"
+        );
 
-    private static string Connector(CrashSite site, string name) => Manifest(site, "KafkaConnector", name, $$"""
-        connectRef: {name: shop}, connectorName: {{site.Name}}-{{name}},
-          class: FileStreamSource, config: {file: /dev/null, topic: letters}
-        """);
+    private static string Connector(CrashEnvironment environment, string name) =>
+        Manifest(
+            environment,
+            "KafkaConnector",
+            name,
+            $$"""
+            connectRef: {name: shop}, connectorName: {{environment.Name}}-{{name}},
+              class: FileStreamSource, config: {file: /dev/null, topic: letters}
+            """
+        );
 
-    private static string Manifest(CrashSite site, string kind, string name, string spec) => $$"""
-        apiVersion: {{ResourceKinds.ApiVersion}}
-        kind: {{kind}}
-        metadata: {name: {{name}}, namespace: {{site.Name}}}
-        spec: { {{spec}} }
-        """;
+    private static string Manifest(CrashEnvironment environment, string kind, string name, string spec) =>
+        $$"""
+            apiVersion: {{ResourceKinds.ApiVersion}}
+            kind: {{kind}}
+            metadata: {name: {{name}}, namespace: {{environment.Name}}}
+            spec: { {{spec}} }
+            """;
 }

@@ -4,36 +4,38 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;
 
-/// <summary>SIGKILL to the reconciler at random moments while people go on pushing.</summary>
+/// <summary>Sends SIGKILL to the reconciler at random moments while commits are being pushed.</summary>
 [Collection(CrashCollection.Name)]
 public sealed class ReconcilerKillTests(CrashServers servers, ITestOutputHelper output)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan ConvergenceTimeout = TimeSpan.FromMinutes(2);
 
-    /// <summary>After its start, or after it is ready.</summary>
-    private static readonly TimeSpan LongestLife = TimeSpan.FromSeconds(3);
+    /// <summary>
+    /// The maximum time until the kill, measured from the start of the process or from its readiness.
+    /// </summary>
+    private static readonly TimeSpan MaxLifetime = TimeSpan.FromSeconds(3);
 
     [SkippableFact]
     public async Task Reconciler_killed_at_random_loses_no_commit()
     {
-        Skip.If(servers.WhySkipped is not null, servers.WhySkipped);
+        Skip.If(servers.SkipReason is not null, servers.SkipReason);
         var campaign = new Campaign("reconciler killed at random");
-        var (kills, commitsPerLife) = Campaign.IsSoak ? (50, 4) : (3, 4);
-        await using var site = await CrashSite.BuildAsync(servers, "reconciler-kills");
-        using var kafka = new RealTopics(servers.Kafka.BootstrapServers);
-        var told = new ToldTopics(site, kafka);
+        var (kills, commitsPerRun) = Campaign.IsSoak ? (50, 4) : (3, 4);
+        await using var environment = await CrashEnvironment.BuildAsync(servers, "reconciler-kills");
+        using var kafka = new BrokerTopicReader(servers.Kafka.BootstrapServers);
+        var workload = new TopicWorkload(environment, kafka);
         try
         {
-            site.Worker().Start();
-            await told.PushClusterAsync();
-            campaign.Row("life", "ms lived", "killed", "commits pushed");
-            for (var life = 0; life < kills; life++)
-                await KillAsync(campaign, site, told, life, commitsPerLife);
-            await EndAsync(campaign, site, told, kills);
+            environment.CreateWorker().Start();
+            await workload.PushClusterAsync();
+            campaign.AddRow("run", "lifetime ms", "killed", "commits pushed");
+            for (var run = 0; run < kills; run++)
+                await RunAndKillAsync(campaign, environment, workload, run, commitsPerRun);
+            await AssertConvergesAsync(campaign, environment, workload, kills);
         }
         catch (Exception)
         {
-            output.WriteLine(site.Logs());
+            output.WriteLine(environment.ReadLogs());
             throw;
         }
         finally
@@ -42,51 +44,89 @@ public sealed class ReconcilerKillTests(CrashServers servers, ITestOutputHelper 
         }
     }
 
-    /// <summary>One life: some commits before it, some while it works, and the kill at a moment, or at a write, of its own.</summary>
-    private static async Task KillAsync(Campaign campaign, CrashSite site, ToldTopics told, int life, int commits)
+    /// <summary>
+    /// Runs one reconciler process. Pushes some commits before it starts and some while it runs, and kills it at a
+    /// random moment or at a random write.
+    /// </summary>
+    private static async Task RunAndKillAsync(
+        Campaign campaign,
+        CrashEnvironment environment,
+        TopicWorkload workload,
+        int run,
+        int commits
+    )
     {
         var random = campaign.Random;
-        var killAt = random.Next(5) < 2 ? $"publish {random.Next(1, 4)} {(random.Next(2) == 0 ? "before" : "after")}" : null;
-        var (isEarly, limit, before) = (killAt is null && random.Next(3) == 0, random.NextDouble() * LongestLife, random.Next(commits));
-        for (var commit = 0; commit < before; commit++)
-            await told.PushAnyAsync(random);
-        var (reconciler, started) = (site.Reconciler(killAt), Stopwatch.GetTimestamp());
+        var killAt =
+            random.Next(5) < 2 ? $"publish {random.Next(1, 4)} {(random.Next(2) == 0 ? "before" : "after")}" : null;
+        var (killsDuringStartup, lifetime, commitsBeforeStart) = (
+            killAt is null && random.Next(3) == 0,
+            random.NextDouble() * MaxLifetime,
+            random.Next(commits)
+        );
+        for (var commit = 0; commit < commitsBeforeStart; commit++)
+            await workload.PushRandomChangeAsync(random);
+        var (reconciler, started) = (environment.CreateReconciler(killAt), Stopwatch.GetTimestamp());
         reconciler.Start();
-        while (!isEarly && reconciler.IsRunning && !await reconciler.IsReadyAsync(CancellationToken.None))
+        while (!killsDuringStartup && reconciler.IsRunning && !await reconciler.IsReadyAsync(CancellationToken.None))
             await Task.Delay(50);
         var killing = Task.Run(async () =>
         {
-            await Task.Delay(limit);
+            await Task.Delay(lifetime);
             await reconciler.KillAsync();
         });
-        for (var commit = before; commit < commits; commit++)
+        for (var commit = commitsBeforeStart; commit < commits; commit++)
         {
-            await Task.Delay(limit / commits);
-            await told.PushAnyAsync(random);
+            await Task.Delay(lifetime / commits);
+            await workload.PushRandomChangeAsync(random);
         }
 
         await killing;
-        campaign.Row(life, (long)Stopwatch.GetElapsedTime(started).TotalMilliseconds, killAt ?? $"{limit.TotalMilliseconds:0} ms after {(isEarly ? "its start" : "it was ready")}", $"{before} before, {commits - before} during");
+        campaign.AddRow(
+            run,
+            (long)Stopwatch.GetElapsedTime(started).TotalMilliseconds,
+            killAt ?? $"{lifetime.TotalMilliseconds:0} ms after {(killsDuringStartup ? "its start" : "it was ready")}",
+            $"{commitsBeforeStart} before, {commits - commitsBeforeStart} during"
+        );
     }
 
-    private static async Task EndAsync(Campaign campaign, CrashSite site, ToldTopics told, int kills)
+    private static async Task AssertConvergesAsync(
+        Campaign campaign,
+        CrashEnvironment environment,
+        TopicWorkload workload,
+        int kills
+    )
     {
         var started = Stopwatch.GetTimestamp();
-        site.Reconciler().Start();
-        await site.ConvergeAsync(told.WhyNotToldAsync, Patience);
-        var events = await site.Trail.EventsAsync();
-        var report = await site.Trail.AssertSoundAsync(producers: 2);
-        var requests = events.Select(known => known.Data).OfType<PlatformEvent.ChangeRequested>().ToList();
-        AssertSameChangeIsAskedForAgain(requests);
-        told.AssertRequested(requests);
-        campaign.Row("converged", (long)Stopwatch.GetElapsedTime(started).TotalMilliseconds, $"{kills} kills, {told.Commits} commits, {events.Count(known => known.Data is PlatformEvent.RevisionObserved)} observed");
-        campaign.Row("events", report.Records, $"{requests.Count} requests of {requests.Select(request => request.ChangeId).Distinct().Count()} changes, {report.Findings.Length} records repeated");
+        environment.CreateReconciler().Start();
+        await environment.ConvergeAsync(workload.FindPendingAsync, ConvergenceTimeout);
+        var events = await environment.AuditLog.ReadEventsAsync();
+        var report = await environment.AuditLog.AssertConsistentAsync(producers: 2);
+        var requests = events.Select(envelope => envelope.Data).OfType<PlatformEvent.ChangeRequested>().ToList();
+        AssertRepeatedRequestsHaveSameId(requests);
+        workload.AssertRequested(requests);
+        campaign.AddRow(
+            "converged",
+            (long)Stopwatch.GetElapsedTime(started).TotalMilliseconds,
+            $"{kills} kills, {workload.CommitCount} commits, "
+                + $"{events.Count(envelope => envelope.Data is PlatformEvent.RevisionObserved)} observed"
+        );
+        campaign.AddRow(
+            "events",
+            report.Records,
+            $"{requests.Count} requests of {requests.Select(request => request.ChangeId).Distinct().Count()} "
+                + $"changes, {report.Findings.Length} records repeated"
+        );
     }
 
-    /// <summary>Whoever asks again after a crash, for the same commit and the same resource, asks for the same change.</summary>
-    private static void AssertSameChangeIsAskedForAgain(IEnumerable<PlatformEvent.ChangeRequested> requests)
+    /// <summary>
+    /// Asserts that a request that is repeated after a crash, for the same commit and resource, has the same change id.
+    /// </summary>
+    private static void AssertRepeatedRequestsHaveSameId(IEnumerable<PlatformEvent.ChangeRequested> requests)
     {
-        foreach (var again in requests.GroupBy(request => (request.Cause.Commit.Sha, request.Resource, request.Operation)))
-            Assert.Single(again.Select(request => request.ChangeId).Distinct());
+        foreach (
+            var repeated in requests.GroupBy(request => (request.Cause.Commit.Sha, request.Resource, request.Operation))
+        )
+            Assert.Single(repeated.Select(request => request.ChangeId).Distinct());
     }
 }

@@ -1,16 +1,18 @@
 using System.Text.Json;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;
 
-/// <summary>SIGKILL to the worker at every step of volumes that grow; the StatefulSet controller, the garbage collector and the storage are Kubernetes' own.</summary>
+/// <summary>
+/// Sends SIGKILL to the worker at every step of a volume expansion. The StatefulSet controller, the garbage collector
+/// and the storage handling are those of Kubernetes.
+/// </summary>
 [Collection(CrashCollection.Name)]
 public sealed class VolumeKillTests(CrashServers servers, ITestOutputHelper output)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan ConvergenceTimeout = TimeSpan.FromMinutes(2);
 
-    private static readonly string[] Deaths =
+    private static readonly string[] ExpectedKills =
     [
         "after apply KafkaCluster/volume-kills/orders",
         "after apply PersistentVolumeClaim/volume-kills/data-0-orders-brokers-0",
@@ -22,69 +24,103 @@ public sealed class VolumeKillTests(CrashServers servers, ITestOutputHelper outp
     ];
 
     [SkippableFact]
-    public async Task Volumes_grow_and_no_pod_restarts_however_often_the_worker_is_killed()
+    public async Task Volumes_expand_without_pod_restarts_when_the_worker_is_killed_at_every_step()
     {
-        Skip.If(servers.WhySkipped is not null, servers.WhySkipped);
-        await using var site = await CrashSite.BuildAsync(servers, "volume-kills");
-        await using var pods = new PodWitness(servers.Plane, site.Name);
-        site.Reconciler().Start();
+        Skip.If(servers.SkipReason is not null, servers.SkipReason);
+        await using var environment = await CrashEnvironment.BuildAsync(servers, "volume-kills");
+        await using var pods = new PodCreationCounter(servers.Plane, environment.Name);
+        environment.CreateReconciler().Start();
         try
         {
-            var first = site.Worker();
-            first.Start();
-            await PushAsync(site, "1Gi");
-            await site.ConvergeAsync(() => WhyNotAsync(site, "1Gi"), Patience);
-            await first.KillAsync();
-            await using var lives = new KilledLives(killAt => site.Worker(killAt: killAt), Deaths.Select(KillAt));
-            await PushAsync(site, "2Gi");
-            await site.ConvergeAsync(() => lives.Failure is { } failure ? throw failure : WhyNotAsync(site, "2Gi"), Patience);
+            var firstWorker = environment.CreateWorker();
+            firstWorker.Start();
+            await PushAsync(environment, "1Gi");
+            await environment.ConvergeAsync(() => FindPendingAsync(environment, "1Gi"), ConvergenceTimeout);
+            await firstWorker.KillAsync();
+            await using var supervisor = new KillSupervisor(
+                killAt => environment.CreateWorker(killAt: killAt),
+                ExpectedKills.Select(ToKillPoint)
+            );
+            await PushAsync(environment, "2Gi");
+            await environment.ConvergeAsync(
+                () => supervisor.Failure is { } failure ? throw failure : FindPendingAsync(environment, "2Gi"),
+                ConvergenceTimeout
+            );
 
-            Assert.Equal(Deaths, lives.Deaths.Select(death => death.Where));
-            Assert.Equal(new SortedDictionary<string, int> { ["orders-brokers-0"] = 1, ["orders-brokers-1"] = 1, ["orders-controllers-0"] = 1 }, pods.Births);
+            Assert.Equal(ExpectedKills, supervisor.Kills.Select(kill => kill.Location));
+            Assert.Equal(
+                new SortedDictionary<string, int>
+                {
+                    ["orders-brokers-0"] = 1,
+                    ["orders-brokers-1"] = 1,
+                    ["orders-controllers-0"] = 1,
+                },
+                pods.Creations
+            );
         }
         catch (Exception)
         {
-            output.WriteLine(site.Logs());
+            output.WriteLine(environment.ReadLogs());
             throw;
         }
     }
 
-    /// <summary>Each life dies at the first write of its kind: <c>apply 1 after</c>.</summary>
-    private static string KillAt(string death) => death.Split(' ') is [var when, var kind, _] ? $"{kind} 1 {when}" : throw new FormatException(death);
+    /// <summary>Returns the kill point for the first write of the same kind, such as <c>apply 1 after</c>.</summary>
+    private static string ToKillPoint(string kill) =>
+        kill.Split(' ') is [var when, var kind, _] ? $"{kind} 1 {when}" : throw new FormatException(kill);
 
-    private static Task PushAsync(CrashSite site, string size) => site.PushAsync(new Dictionary<string, string?>
+    private static Task PushAsync(CrashEnvironment environment, string size) =>
+        environment.PushAsync(
+            new Dictionary<string, string?>
+            {
+                ["clusters/orders.yaml"] = $$"""
+                apiVersion: gitopskafka.io/v1alpha1
+                kind: KafkaCluster
+                metadata: {name: orders, namespace: {{environment.Name}} }
+                spec:
+                  version: 4.2.1
+                  controllers:
+                    replicas: 1
+                    storage: {volumes: [{id: 0, size: 1Gi }]}
+                  brokers:
+                    replicas: 2
+                    storage: {volumes: [{id: 0, size: {{size}} }]}
+
+                """,
+            },
+            $"Give brokers {size}"
+        );
+
+    private static async Task<string?> FindPendingAsync(CrashEnvironment environment, string size)
     {
-        ["clusters/orders.yaml"] = $$"""
-            apiVersion: gitopskafka.io/v1alpha1
-            kind: KafkaCluster
-            metadata: {name: orders, namespace: {{site.Name}} }
-            spec:
-              version: 4.2.1
-              controllers:
-                replicas: 1
-                storage: {volumes: [{id: 0, size: 1Gi }]}
-              brokers:
-                replicas: 2
-                storage: {volumes: [{id: 0, size: {{size}} }]}
-
-            """,
-    }, $"Give brokers {size}");
-
-    private static async Task<string?> WhyNotAsync(CrashSite site, string size)
-    {
-        if (await site.GetAsync("apis/gitopskafka.io/v1alpha1 kafkaclusters/orders") is not { } cluster || !Story.IsReady(cluster))
+        if (
+            await environment.GetAsync("apis/gitopskafka.io/v1alpha1 kafkaclusters/orders") is not { } cluster
+            || !PlatformScenario.IsReady(cluster)
+        )
             return "KafkaCluster orders";
-        if (await site.GetAsync("apis/apps/v1 statefulsets/orders-brokers") is not { } set || !Requests(set.GetProperty("spec").GetProperty("volumeClaimTemplates")[0], size))
+        if (
+            await environment.GetAsync("apis/apps/v1 statefulsets/orders-brokers") is not { } statefulSet
+            || !RequestsStorage(statefulSet.GetProperty("spec").GetProperty("volumeClaimTemplates")[0], size)
+        )
             return $"a StatefulSet with {size}";
         foreach (var name in new[] { "data-0-orders-brokers-0", "data-0-orders-brokers-1" })
         {
-            if (await site.GetAsync($"api/v1 persistentvolumeclaims/{name}") is not { } claim || !Requests(claim, size)
-                || !claim.GetProperty("status").TryGetProperty("capacity", out var capacity) || !capacity.GetProperty("storage").ValueEquals(size))
+            if (
+                await environment.GetAsync($"api/v1 persistentvolumeclaims/{name}") is not { } pvc
+                || !RequestsStorage(pvc, size)
+                || !pvc.GetProperty("status").TryGetProperty("capacity", out var capacity)
+                || !capacity.GetProperty("storage").ValueEquals(size)
+            )
                 return $"{name} with {size}";
         }
 
-        return await site.WhyNotQuietAsync();
+        return await environment.FindPendingEventAsync();
     }
 
-    private static bool Requests(JsonElement claim, string size) => claim.GetProperty("spec").GetProperty("resources").GetProperty("requests").GetProperty("storage").ValueEquals(size);
+    private static bool RequestsStorage(JsonElement pvc, string size) =>
+        pvc.GetProperty("spec")
+            .GetProperty("resources")
+            .GetProperty("requests")
+            .GetProperty("storage")
+            .ValueEquals(size);
 }

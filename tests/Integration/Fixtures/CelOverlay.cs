@@ -2,22 +2,30 @@ using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 
-/// <summary>The installation with what newer API servers check themselves, as docs/install.md has it.</summary>
+/// <summary>
+/// The Kustomize overlay that installs the product with the CEL validation for newer API servers, as described in
+/// docs/install.md.
+/// </summary>
 internal static class CelOverlay
 {
-    /// <returns>The folder of its kustomization.</returns>
+    /// <summary>Writes the overlay.</summary>
+    /// <returns>The folder that contains its kustomization.</returns>
     public static string Write(TempFolder folder)
     {
-        var overlay = folder.Folder("overlay");
-        File.WriteAllText(Path.Combine(overlay, "kustomization.yaml"), $"""
+        var overlay = folder.CreateFolder("overlay");
+        File.WriteAllText(
+            Path.Combine(overlay, "kustomization.yaml"),
+            $"""
             apiVersion: kustomize.config.k8s.io/v1beta1
             kind: Kustomization
-            resources: [{Place("install")}]
-            components: [{Place("cel")}]
+            resources: [{RelativePath("install")}]
+            components: [{RelativePath("cel")}]
 
-            """);
+            """
+        );
         return overlay;
 
-        string Place(string name) => Path.GetRelativePath(overlay, Path.Combine(Checkout.Root, "manifests", name));
+        string RelativePath(string name) =>
+            Path.GetRelativePath(overlay, Path.Combine(Checkout.Root, "manifests", name));
     }
 }

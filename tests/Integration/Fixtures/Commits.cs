@@ -1,29 +1,53 @@
 using System.Text.Json;
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Worker;
-using GitOpsKafka.Worker.Applying;
+using GitOpsKafka.Tests.Unit.Controllers;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 
-/// <summary>Resources in namespace <c>streaming</c> that a worker is told of as if they had been committed.</summary>
+/// <summary>Passes resources in the namespace <c>streaming</c> to a worker as if they had been committed.</summary>
 internal static class Commits
 {
     private static readonly Commit Commit = new(
-        ResourceKey.Of("GitSource", "gitopskafka", "platform"), "https://git.example.com/platform.git", "main", new string('a', 40),
-        "Ada <ada@example.com>", "Ada <ada@example.com>", "Change the platform", DateTimeOffset.UnixEpoch, 7);
+        ResourceKey.Of("GitSource", "gitopskafka", "platform"),
+        "https://git.example.com/platform.git",
+        "main",
+        new string('a', 40),
+        "Ada <ada@example.com>",
+        "Ada <ada@example.com>",
+        "Change the platform",
+        DateTimeOffset.UnixEpoch,
+        7
+    );
 
-    /// <summary>The worker carries the resource out.</summary>
+    /// <summary>Lets the worker apply the resource, and asserts that the outcome is <c>applied</c>.</summary>
     public static async Task CommitAsync(this IServiceProvider worker, string kind, string name, string spec)
     {
         var desired = Desired(kind, name, spec);
-        var request = new PlatformEvent.ChangeRequested($"make-{name}-{desired.Hash[..8]}", "plan-1", ChangeOperation.Create, desired.Key, CauseData.Of(new Cause.FromCommit(Commit)), [], [], desired.Manifest.Json);
+        var request = new PlatformEvent.ChangeRequested(
+            $"make-{name}-{desired.Hash[..8]}",
+            "plan-1",
+            ChangeOperation.Create,
+            desired.Key,
+            CauseData.Of(new Cause.FromCommit(Commit)),
+            [],
+            [],
+            desired.Manifest.Json
+        );
 
         Assert.IsType<Outcome.Applied>(await worker.ApplyAsync(request, desired));
     }
 
-    public static DesiredResource Desired(string kind, string name, string spec) => DesiredResource.FromManifest(KubeObject.Of(ResourceKinds.Get(kind).Type, JsonElement.Parse(
-        $$"""{"apiVersion": "gitopskafka.io/v1alpha1", "kind": "{{kind}}", "metadata": {"name": "{{name}}", "namespace": "streaming"}, "spec": {{spec}} }""")));
+    public static DesiredResource Desired(string kind, string name, string spec) =>
+        DesiredResource.FromManifest(
+            KubeObject.Of(
+                ResourceKinds.Get(kind).Type,
+                JsonElement.Parse(
+                    $$"""{"apiVersion": "gitopskafka.io/v1alpha1", "kind": "{{kind}}", "metadata": {"name": "{{name}}", "namespace": "streaming"}, "spec": {{spec}} }"""
+                )
+            )
+        );
 }

@@ -2,13 +2,15 @@ using System.Diagnostics;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 
-/// <summary>Waits for the world to become what a test expects.</summary>
+/// <summary>Polls until a condition is true, and fails the test after a timeout.</summary>
 internal static class Eventually
 {
-    /// <summary>Long, because processors and disk are shared: who waits in vain waits once.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
+    /// <summary>
+    /// The timeout is long because CPU and disk are shared. Only a failing test waits for all of it, and only once.
+    /// </summary>
+    private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(90);
 
-    public static async Task<T> GetAsync<T>(Func<Task<T?>> find, string what, TimeSpan? atMost = null)
+    public static async Task<T> GetAsync<T>(Func<Task<T?>> find, string description, TimeSpan? timeout = null)
         where T : class
     {
         var started = Stopwatch.GetTimestamp();
@@ -17,12 +19,12 @@ internal static class Eventually
             if (await find() is { } found)
                 return found;
             var waited = Stopwatch.GetElapsedTime(started);
-            Assert.True(waited < (atMost ?? Patience), $"gave up waiting for {what}");
-            // Rarer the longer it takes: looking needs the processors that what is waited for needs.
+            Assert.True(waited < (timeout ?? DefaultTimeout), $"Timed out waiting for {description}");
+            // Poll less often over time, because polling competes for CPU with the awaited work.
             await Task.Delay(Math.Clamp((int)(waited.TotalMilliseconds / 20), 50, 300));
         }
     }
 
-    public static Task TrueAsync(Func<Task<bool>> isSo, string what, TimeSpan? atMost = null) =>
-        GetAsync(async () => await isSo() ? "" : null, what, atMost);
+    public static Task TrueAsync(Func<Task<bool>> condition, string description, TimeSpan? timeout = null) =>
+        GetAsync(async () => await condition() ? "" : null, description, timeout);
 }

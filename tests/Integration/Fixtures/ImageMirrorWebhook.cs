@@ -20,7 +20,7 @@ internal sealed class ImageMirrorWebhook : IAsyncDisposable
 
     public const string Prefix = "mirror.example.com/";
 
-    private const string Pod = "/spec/template/spec";
+    private const string PodSpecPath = "/spec/template/spec";
 
     private readonly WebApplication _application;
     private readonly X509Certificate2 _certificate;
@@ -47,8 +47,11 @@ internal sealed class ImageMirrorWebhook : IAsyncDisposable
             """;
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
-        builder.WebHost.UseKestrelHttpsConfiguration().ConfigureKestrel(kestrel =>
-            kestrel.Listen(IPAddress.Loopback, _port.Number, listen => listen.UseHttps(_certificate)));
+        builder
+            .WebHost.UseKestrelHttpsConfiguration()
+            .ConfigureKestrel(kestrel =>
+                kestrel.Listen(IPAddress.Loopback, _port.Number, listen => listen.UseHttps(_certificate))
+            );
         _application = builder.Build();
         _application.MapPost("/", MutateAsync);
     }
@@ -73,13 +76,33 @@ internal sealed class ImageMirrorWebhook : IAsyncDisposable
         var image = (string)pod["containers"]![0]!["image"]!;
         var operations = new List<object>();
         if (!image.StartsWith(Prefix, StringComparison.Ordinal))
-            operations.Add(new { op = "replace", path = $"{Pod}/containers/0/image", value = Prefix + image });
+            operations.Add(
+                new
+                {
+                    op = "replace",
+                    path = $"{PodSpecPath}/containers/0/image",
+                    value = Prefix + image,
+                }
+            );
         if (pod["securityContext"]?["fsGroup"] is not null)
-            operations.Add(new { op = "remove", path = $"{Pod}/securityContext/fsGroup" });
+            operations.Add(new { op = "remove", path = $"{PodSpecPath}/securityContext/fsGroup" });
 
         var patch = JsonSerializer.SerializeToUtf8Bytes(operations);
-        var response = new { uid = (string?)request["uid"], allowed = true, patchType = "JSONPatch", patch };
+        var response = new
+        {
+            uid = (string?)request["uid"],
+            allowed = true,
+            patchType = "JSONPatch",
+            patch,
+        };
         await context.Response.WriteAsJsonAsync(
-            new { apiVersion = "admission.k8s.io/v1", kind = "AdmissionReview", response }, context.RequestAborted);
+            new
+            {
+                apiVersion = "admission.k8s.io/v1",
+                kind = "AdmissionReview",
+                response,
+            },
+            context.RequestAborted
+        );
     }
 }

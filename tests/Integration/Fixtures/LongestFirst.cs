@@ -1,15 +1,21 @@
 using Xunit.Abstractions;
 
-[assembly: TestCollectionOrderer("GitOpsKafka.Tests.Integration.Fixtures.LongestFirst", "GitOpsKafka.Tests.Integration")]
+[assembly: TestCollectionOrderer(
+    "GitOpsKafka.Tests.Integration.Fixtures.LongestFirst",
+    "GitOpsKafka.Tests.Integration"
+)]
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 
 /// <summary>
-/// Begins with the collections that share servers: they take minutes, those of one class seconds. By default the order is another each time, and a
-/// long one may begin when all others have ended. Of those that share servers, crashes and the old server take longest, which is also their order by name.
+/// Runs the collections that share servers first, because they take minutes and a single class takes seconds. The
+/// default order is random, so a long collection could start after all others have finished. Among the collections that
+/// share servers, the crash tests and the old server take longest, and they also sort first by name.
 /// </summary>
 public sealed class LongestFirst : ITestCollectionOrderer
 {
     public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>
-        testCollections.OrderBy(collection => collection.CollectionDefinition is null).ThenBy(collection => collection.DisplayName, StringComparer.Ordinal);
+        testCollections
+            .OrderBy(collection => collection.CollectionDefinition is null)
+            .ThenBy(collection => collection.DisplayName, StringComparer.Ordinal);
 }

@@ -2,35 +2,39 @@ using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 
-/// <summary>One of the product's processes, as built, on a loopback port of its own.</summary>
+/// <summary>Runs one of the product's built programs on its own loopback port.</summary>
 internal sealed class ProductProcess : IAsyncDisposable
 {
-    /// <summary>Most clusters of the tests have no brokers, and some name servers drop questions that come in swarms: by default each is waited for 5 s. Source: resolv.conf(5).</summary>
-    private static readonly Dictionary<string, string?> Resolver = new() { ["RES_OPTIONS"] = "timeout:1" };
+    /// <summary>
+    /// Shortens the DNS timeout from its default of 5 s. Most test clusters have no brokers to resolve, and some DNS
+    /// servers drop queries that arrive in bursts. Source: resolv.conf(5).
+    /// </summary>
+    private static readonly Dictionary<string, string?> ResolverEnvironment = new() { ["RES_OPTIONS"] = "timeout:1" };
 
     private readonly string _dll;
     private readonly string[] _arguments;
-    private readonly string _log;
+    private readonly string _logFile;
     private readonly LoopbackPort _port = LoopbackPort.Reserve();
     private readonly HttpClient _http = new() { Timeout = TimeSpan.FromSeconds(5) };
     private ChildProcess? _process;
 
-    /// <param name="name">reconciler, worker or webhook.</param>
+    /// <summary>Creates the process without starting it.</summary>
+    /// <param name="name">The program: reconciler, worker or webhook.</param>
     public ProductProcess(string name, string folder, params string[] arguments)
     {
-        (Name, _arguments, _log) = (name, arguments, Path.Combine(folder, $"{name}.log"));
-        _dll = Checkout.Program(name);
+        (Name, _arguments, _logFile) = (name, arguments, Path.Combine(folder, $"{name}.log"));
+        _dll = Checkout.GetProgramPath(name);
         Url = new Uri($"http://{_port.Address}");
     }
 
     public string Name { get; }
 
-    /// <summary>Where health, metrics and hooks are.</summary>
+    /// <summary>The base URL of the health, metrics and Git webhook endpoints.</summary>
     public Uri Url { get; }
 
-    public string Log => File.Exists(_log) ? File.ReadAllText(_log) : "";
+    public string Log => File.Exists(_logFile) ? File.ReadAllText(_logFile) : "";
 
-    /// <summary>Of the last run, which must have ended.</summary>
+    /// <summary>The exit code of the last run, which must have ended.</summary>
     public int ExitCode => _process!.ExitCode;
 
     public bool IsRunning => _process is { HasExited: false };
@@ -38,42 +42,50 @@ internal sealed class ProductProcess : IAsyncDisposable
     /// <summary>Options of <c>dotnet exec</c>, such as <c>--runtimeconfig FILE</c>.</summary>
     public IReadOnlyList<string> HostOptions { get; init; } = [];
 
-    public void Start() => _process = ChildProcess.Start(Name, "dotnet", ["exec", .. HostOptions, _dll, .. _arguments, "--urls", Url.ToString()], _log, Resolver);
+    public void Start() =>
+        _process = ChildProcess.Start(
+            Name,
+            "dotnet",
+            ["exec", .. HostOptions, _dll, .. _arguments, "--urls", Url.ToString()],
+            _logFile,
+            ResolverEnvironment
+        );
 
-    /// <summary>Starts it and waits until it says that it is ready.</summary>
+    /// <summary>Starts the process and waits until it reports that it is ready.</summary>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         Start();
-        await _process!.UntilAsync(IsReadyAsync, TimeSpan.FromSeconds(60), cancellationToken);
+        await _process!.WaitUntilAsync(IsReadyAsync, TimeSpan.FromSeconds(60), cancellationToken);
     }
 
-    /// <summary>Starts it and waits until it answers, ready or not.</summary>
-    public async Task StartUnreadyAsync(CancellationToken cancellationToken)
+    /// <summary>Starts the process and waits until it accepts connections, whether or not it is ready.</summary>
+    public async Task StartWithoutReadinessAsync(CancellationToken cancellationToken)
     {
         Start();
-        await _process!.UntilAsync(_port.IsAnsweringAsync, TimeSpan.FromSeconds(60), cancellationToken);
+        await _process!.WaitUntilAsync(_port.IsListeningAsync, TimeSpan.FromSeconds(60), cancellationToken);
     }
 
-    /// <summary>SIGKILL.</summary>
+    /// <summary>Sends SIGKILL.</summary>
     public async Task KillAsync()
     {
         if (_process is not null)
             await _process.KillAsync();
     }
 
-    /// <summary>SIGTERM.</summary>
-    /// <returns>Whether it ended by itself within 20 seconds.</returns>
+    /// <summary>Sends SIGTERM.</summary>
+    /// <returns>Whether the process exited within 20 seconds.</returns>
     public async Task<bool> StopAsync(CancellationToken cancellationToken) =>
         _process is null || await _process.StopAsync(TimeSpan.FromSeconds(20), cancellationToken);
 
-    /// <summary>Runs the same program once, with other arguments, to its end.</summary>
-    public Task<ToolRun> RunAsync(params IEnumerable<string> arguments) => ToolRun.StartAsync("dotnet", [_dll, .. arguments], CancellationToken.None);
+    /// <summary>Runs the same program once with other arguments, and waits until it exits.</summary>
+    public Task<ToolRun> RunAsync(params IEnumerable<string> arguments) =>
+        ToolRun.RunAsync("dotnet", [_dll, .. arguments], CancellationToken.None);
 
-    /// <summary>What it answers to a GET.</summary>
+    /// <summary>Sends a GET request and returns the response.</summary>
     public async Task<(int Status, string Body)> GetAsync(string path)
     {
-        using var answer = await _http.GetAsync(new Uri(Url, path));
-        return ((int)answer.StatusCode, await answer.Content.ReadAsStringAsync());
+        using var response = await _http.GetAsync(new Uri(Url, path));
+        return ((int)response.StatusCode, await response.Content.ReadAsStringAsync());
     }
 
     public async ValueTask DisposeAsync()
@@ -83,7 +95,7 @@ internal sealed class ProductProcess : IAsyncDisposable
         _http.Dispose();
     }
 
-    /// <summary>Whether it says so; false also when it does not answer.</summary>
+    /// <summary>Returns whether the process reports that it is ready. Returns false if it does not respond.</summary>
     public async Task<bool> IsReadyAsync(CancellationToken cancellationToken)
     {
         try

@@ -9,29 +9,29 @@ using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 
-/// <summary>A webhook that allows all and keeps what it was sent last.</summary>
+/// <summary>A webhook that allows every request and records the last review that it received.</summary>
 internal sealed class ReviewRecorder : IAsyncDisposable
 {
-    /// <summary>Label of the objects that it is asked about.</summary>
+    /// <summary>The label that selects the objects for this webhook.</summary>
     public const string Label = "recorded";
 
     private readonly WebApplication _application;
     private readonly X509Certificate2 _certificate;
     private readonly LoopbackPort _port = LoopbackPort.Reserve();
 
-    public ReviewRecorder(TempFolder folder, CertificateAuthority authority)
+    public ReviewRecorder(TempFolder folder, CertificateAuthority ca)
     {
         var (certificate, key) = (folder.File("recorder.crt"), folder.File("recorder.key"));
-        authority.WriteServerCertificate(certificate, key, LoopbackPort.Host);
+        ca.WriteServerCertificate(certificate, key, LoopbackPort.Host);
         _certificate = X509Certificate2.CreateFromPemFile(certificate, key);
-        Registration = $$"""
+        Configuration = $$"""
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingWebhookConfiguration
             metadata: {name: recorder}
             webhooks:
               - name: recorder.gitopskafka.io
                 admissionReviewVersions: [v1]
-                clientConfig: {url: 'https://{{_port.Address}}/', caBundle: {{authority.CaBundle}}}
+                clientConfig: {url: 'https://{{_port.Address}}/', caBundle: {{ca.CaBundle}}}
                 rules: [{apiGroups: [gitopskafka.io], apiVersions: [v1alpha1], resources: ['*'], operations: [UPDATE]}]
                 objectSelector:
                   matchLabels: { {{Label}}: "yes" }
@@ -41,16 +41,20 @@ internal sealed class ReviewRecorder : IAsyncDisposable
             """;
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
-        builder.WebHost.UseKestrelHttpsConfiguration().ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, _port.Number, listen => listen.UseHttps(_certificate)));
+        builder
+            .WebHost.UseKestrelHttpsConfiguration()
+            .ConfigureKestrel(kestrel =>
+                kestrel.Listen(IPAddress.Loopback, _port.Number, listen => listen.UseHttps(_certificate))
+            );
         _application = builder.Build();
-        _application.MapPost("/", AnswerAsync);
+        _application.MapPost("/", RespondAsync);
     }
 
-    /// <summary>For the API server; names this address.</summary>
-    public string Registration { get; }
+    /// <summary>The ValidatingWebhookConfiguration with this webhook's address, as YAML.</summary>
+    public string Configuration { get; }
 
-    /// <summary>The bytes of a review; null before the first.</summary>
-    public byte[]? Last { get; private set; }
+    /// <summary>The body of the last review, or null before the first review.</summary>
+    public byte[]? LastReview { get; private set; }
 
     public Task StartAsync() => _application.StartAsync();
 
@@ -61,13 +65,21 @@ internal sealed class ReviewRecorder : IAsyncDisposable
         _port.Dispose();
     }
 
-    private async Task AnswerAsync(HttpContext context)
+    private async Task RespondAsync(HttpContext context)
     {
         using var body = new MemoryStream();
         await context.Request.Body.CopyToAsync(body, context.RequestAborted);
-        Last = body.ToArray();
-        using var review = JsonDocument.Parse(Last);
+        LastReview = body.ToArray();
+        using var review = JsonDocument.Parse(LastReview);
         var uid = review.RootElement.GetProperty("request").GetProperty("uid").GetString();
-        await context.Response.WriteAsJsonAsync(new { apiVersion = "admission.k8s.io/v1", kind = "AdmissionReview", response = new { uid, allowed = true } }, context.RequestAborted);
+        await context.Response.WriteAsJsonAsync(
+            new
+            {
+                apiVersion = "admission.k8s.io/v1",
+                kind = "AdmissionReview",
+                response = new { uid, allowed = true },
+            },
+            context.RequestAborted
+        );
     }
 }

@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 
-/// <summary>Every status that an object was seen with, in order. Thread-safe.</summary>
+/// <summary>Records every observed status of an object, in order. Thread-safe.</summary>
 internal sealed class StatusHistory : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stop = new();
@@ -21,7 +21,10 @@ internal sealed class StatusHistory : IAsyncDisposable
         _watching = Task.Run(WatchAsync);
     }
 
-    /// <summary>Statuses that no reader could make sense of.</summary>
+    /// <summary>
+    /// The statuses that are inconsistent: Ready together with Reconciling or Stalled, or an observed generation above
+    /// the generation.
+    /// </summary>
     public IReadOnlyList<string> Contradictions
     {
         get
@@ -31,15 +34,15 @@ internal sealed class StatusHistory : IAsyncDisposable
         }
     }
 
-    public static StatusHistory Follow(LivePlatform platform, ObjectKey key) => new(platform, key);
+    public static StatusHistory Watch(LivePlatform platform, ObjectKey key) => new(platform, key);
 
-    public void Mark(string text)
+    public void AddMarker(string text)
     {
         lock (_gate)
             _lines.Add($"— {text}");
     }
 
-    public void Show(ITestOutputHelper output)
+    public void Print(ITestOutputHelper output)
     {
         lock (_gate)
             _lines.ForEach(output.WriteLine);
@@ -57,33 +60,52 @@ internal sealed class StatusHistory : IAsyncDisposable
         try
         {
             var list = await _platform.Api.ListAsync(_key.Type, _key.Namespace, null, _stop.Token);
-            await foreach (var change in _platform.Api.WatchAsync(_key.Type, _key.Namespace, null, list.ResourceVersion, _stop.Token))
+            await foreach (
+                var change in _platform.Api.WatchAsync(
+                    _key.Type,
+                    _key.Namespace,
+                    null,
+                    list.ResourceVersion,
+                    _stop.Token
+                )
+            )
             {
-                if (change.Object is { } seen && seen.Key == _key && seen.At("status", "conditions") is { } conditions)
-                    Add(seen, conditions);
+                if (change.Object is { } live && live.Key == _key && live.At("status", "conditions") is { } conditions)
+                    Add(live, conditions);
             }
         }
         catch (OperationCanceledException) when (_stop.IsCancellationRequested)
         {
-            // Nobody looks any more.
+            // The history has been disposed.
         }
     }
 
-    private void Add(KubeObject seen, JsonElement conditions)
+    private void Add(KubeObject live, JsonElement conditions)
     {
-        var states = conditions.EnumerateArray().ToDictionary(condition => condition.GetProperty("type").GetString()!, condition => condition);
-        var text = string.Join(", ", states.Values.Select(condition => $"{condition.GetProperty("type").GetString()}={condition.GetProperty("status").GetString()}"));
-        var line = $"generation {seen.Generation}, observed {seen.At("status", "observedGeneration")}: {text}: {states["Ready"].GetProperty("message").GetString()}";
+        var conditionsByType = conditions
+            .EnumerateArray()
+            .ToDictionary(condition => condition.GetProperty("type").GetString()!, condition => condition);
+        var text = string.Join(
+            ", ",
+            conditionsByType.Values.Select(condition =>
+                $"{condition.GetProperty("type").GetString()}={condition.GetProperty("status").GetString()}"
+            )
+        );
+        var line =
+            $"generation {live.Generation}, observed {live.At("status", "observedGeneration")}: {text}: "
+            + $"{conditionsByType["Ready"].GetProperty("message").GetString()}";
         lock (_gate)
         {
             if (_lines.Count == 0 || _lines[^1] != line)
                 _lines.Add(line);
             if (IsTrue("Ready") && (IsTrue("Reconciling") || IsTrue("Stalled")))
                 _contradictions.Add(line);
-            if (seen.At("status", "observedGeneration")?.GetInt64() > seen.Generation)
+            if (live.At("status", "observedGeneration")?.GetInt64() > live.Generation)
                 _contradictions.Add(line);
         }
 
-        bool IsTrue(string type) => states.TryGetValue(type, out var condition) && condition.GetProperty("status").ValueEquals("True");
+        bool IsTrue(string type) =>
+            conditionsByType.TryGetValue(type, out var condition)
+            && condition.GetProperty("status").ValueEquals("True");
     }
 }

@@ -3,22 +3,28 @@ using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 
-/// <summary>Where an API server finds a webhook on this machine, and the certificate by which it knows it.</summary>
+/// <summary>
+/// The loopback address at which an API server calls a webhook, and the webhook's serving certificate.
+/// </summary>
 internal sealed class WebhookAddress
 {
-    /// <summary>Objects with this label are stored and deleted as if there were no webhook.</summary>
-    public const string PastLabel = "past-the-webhook";
+    /// <summary>Objects with this label bypass the webhook when they are written or deleted.</summary>
+    public const string BypassLabel = "past-the-webhook";
 
-    private readonly CertificateAuthority _authority;
+    private readonly CertificateAuthority _ca;
 
-    public WebhookAddress(string folder, CertificateAuthority authority)
+    public WebhookAddress(string folder, CertificateAuthority ca)
     {
-        (_authority, CertificateFile, KeyFile) = (authority, Path.Combine(folder, "webhook.crt"), Path.Combine(folder, "webhook.key"));
-        authority.WriteServerCertificate(CertificateFile, KeyFile, "127.0.0.1", "localhost");
+        (_ca, CertificateFile, KeyFile) = (
+            ca,
+            Path.Combine(folder, "webhook.crt"),
+            Path.Combine(folder, "webhook.key")
+        );
+        ca.WriteServerCertificate(CertificateFile, KeyFile, "127.0.0.1", "localhost");
     }
 
-    /// <summary>The registration for verdicts, as it is shipped.</summary>
-    public static string Validating => Shipped("validatingwebhookconfiguration.yaml");
+    /// <summary>The ValidatingWebhookConfiguration from the install manifests.</summary>
+    public static string ValidatingConfiguration => ReadInstallManifest("validatingwebhookconfiguration.yaml");
 
     public string CertificateFile { get; }
 
@@ -26,15 +32,22 @@ internal sealed class WebhookAddress
 
     public LoopbackPort Port { get; } = LoopbackPort.Reserve();
 
-    /// <summary>The registration for defaults that is shipped, with this address.</summary>
-    public string Defaulting => Here(Shipped("mutatingwebhookconfiguration.yaml"), "default");
+    /// <summary>The MutatingWebhookConfiguration from the install manifests, with this address.</summary>
+    public string MutatingConfiguration =>
+        WithLocalAddress(ReadInstallManifest("mutatingwebhookconfiguration.yaml"), "default");
 
-    /// <summary>A registration with this address instead of a Service, and without what has <see cref="PastLabel"/>.</summary>
-    public string Here(string registration, string path = "validate") => Regex.Replace(
-        registration,
-        @"(?<indent> +)clientConfig:\n(?:\k<indent> .*\n)+",
-        $"${{indent}}clientConfig: {{url: 'https://{Port.Address}/{path}', caBundle: {_authority.CaBundle}}}\n"
-        + $"${{indent}}objectSelector: {{matchExpressions: [{{key: {PastLabel}, operator: DoesNotExist}}]}}\n");
+    /// <summary>
+    /// Rewrites a webhook configuration to use this address instead of a Service, and to exclude objects with
+    /// <see cref="BypassLabel"/>.
+    /// </summary>
+    public string WithLocalAddress(string configuration, string path = "validate") =>
+        Regex.Replace(
+            configuration,
+            @"(?<indent> +)clientConfig:\n(?:\k<indent> .*\n)+",
+            $"${{indent}}clientConfig: {{url: 'https://{Port.Address}/{path}', caBundle: {_ca.CaBundle}}}\n"
+                + $"${{indent}}objectSelector: {{matchExpressions: [{{key: {BypassLabel}, operator: DoesNotExist}}]}}\n"
+        );
 
-    private static string Shipped(string file) => File.ReadAllText(Path.Combine(Checkout.Root, "manifests", "install", "webhook", file));
+    private static string ReadInstallManifest(string file) =>
+        File.ReadAllText(Path.Combine(Checkout.Root, "manifests", "install", "webhook", file));
 }

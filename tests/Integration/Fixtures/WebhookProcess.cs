@@ -2,34 +2,46 @@ using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 
-/// <summary>The webhook with a certificate from files, called by the real API server.</summary>
-internal sealed class WebhookProcess(string folder, CertificateAuthority authority) : IAsyncDisposable
+/// <summary>Runs the webhook with a certificate from files, for a real API server to call.</summary>
+internal sealed class WebhookProcess(string folder, CertificateAuthority ca) : IAsyncDisposable
 {
-    private readonly WebhookAddress _address = new(folder, authority);
+    private readonly WebhookAddress _address = new(folder, ca);
     private WebhookReplica? _replica;
 
-    /// <summary>Where reviews are sent.</summary>
+    /// <summary>The URL that receives admission reviews.</summary>
     public Uri Url => new($"https://{_address.Port.Address}/validate");
 
-    /// <summary>Where health and metrics are.</summary>
-    public Uri Health => _replica!.Health;
+    /// <summary>The base URL of the health and metrics endpoints.</summary>
+    public Uri HealthUrl => _replica!.HealthUrl;
 
     public double ResidentMiB => _replica!.ResidentMiB;
 
-    /// <summary>Registers it for defaults, which <see cref="StartAsync"/> does not.</summary>
-    public string Defaulting => _address.Defaulting;
+    /// <summary>
+    /// The MutatingWebhookConfiguration that enables defaulting. <see cref="StartAsync"/> does not apply it.
+    /// </summary>
+    public string MutatingConfiguration => _address.MutatingConfiguration;
 
-    /// <summary>Returns when it knows what is stored, and is registered.</summary>
-    /// <param name="registration">As it is shipped, with a Service.</param>
-    public async Task StartAsync(Kubectl kubectl, string registration, CancellationToken cancellationToken)
+    /// <summary>Starts the webhook, waits until its caches are synced and applies the webhook configuration.</summary>
+    /// <param name="configuration">
+    /// The webhook configuration as in the install manifests, which refers to a Service.
+    /// </param>
+    public async Task StartAsync(Kubectl kubectl, string configuration, CancellationToken cancellationToken)
     {
         _replica = await WebhookReplica.StartAsync(
-            Path.Combine(folder, "webhook.log"), _address.Port, kubectl.KubeconfigPath, Niceness.Usual, "--certificate-file", _address.CertificateFile, "--key-file", _address.KeyFile);
-        (await kubectl.ApplyAsync(_address.Here(registration), cancellationToken)).MustSucceed();
+            Path.Combine(folder, "webhook.log"),
+            _address.Port,
+            kubectl.KubeconfigPath,
+            Niceness.Default,
+            "--certificate-file",
+            _address.CertificateFile,
+            "--key-file",
+            _address.KeyFile
+        );
+        (await kubectl.ApplyAsync(_address.WithLocalAddress(configuration), cancellationToken)).EnsureSuccess();
     }
 
-    /// <inheritdoc cref="WebhookReplica.ReviewsAsync"/>
-    public Task<double> ReviewsAsync() => _replica!.ReviewsAsync();
+    /// <inheritdoc cref="WebhookReplica.GetReviewCountAsync"/>
+    public Task<double> GetReviewCountAsync() => _replica!.GetReviewCountAsync();
 
     public async ValueTask DisposeAsync()
     {

@@ -3,10 +3,10 @@ using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 
-/// <summary>One process of the webhook over TLS.</summary>
+/// <summary>One webhook process that serves TLS.</summary>
 internal sealed class WebhookReplica : IAsyncDisposable
 {
-    private readonly LoopbackPort _health = LoopbackPort.Reserve();
+    private readonly LoopbackPort _healthPort = LoopbackPort.Reserve();
     private readonly HttpClient _http = new() { Timeout = TimeSpan.FromSeconds(20) };
     private readonly ChildProcess _process;
 
@@ -14,15 +14,26 @@ internal sealed class WebhookReplica : IAsyncDisposable
     {
         Port = port;
         _process = ChildProcess.Start(
-            "webhook", "dotnet",
-            [Checkout.Program("webhook"), "--listen", port.Address, "--health-port", $"{_health}", "--Kubernetes:Kubeconfig", kubeconfig, .. arguments],
-            logFile);
+            "webhook",
+            "dotnet",
+            [
+                Checkout.GetProgramPath("webhook"),
+                "--listen",
+                port.Address,
+                "--health-port",
+                $"{_healthPort}",
+                "--Kubernetes:Kubeconfig",
+                kubeconfig,
+                .. arguments,
+            ],
+            logFile
+        );
     }
 
     public LoopbackPort Port { get; }
 
-    /// <summary>Where health and metrics are.</summary>
-    public Uri Health => new($"http://{_health.Address}");
+    /// <summary>The base URL of the health and metrics endpoints.</summary>
+    public Uri HealthUrl => new($"http://{_healthPort.Address}");
 
     public double ResidentMiB
     {
@@ -33,17 +44,27 @@ internal sealed class WebhookReplica : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts one and waits until it says that it is ready.</summary>
-    /// <param name="port">Given back when the replica is disposed of.</param>
-    /// <param name="niceness">Its <see cref="Niceness"/> until then.</param>
-    public static async Task<WebhookReplica> StartAsync(string logFile, LoopbackPort port, string kubeconfig, int niceness, params string[] arguments)
+    /// <summary>Starts a replica and waits until it reports that it is ready.</summary>
+    /// <param name="port">The port to listen on. It is released when the replica is disposed.</param>
+    /// <param name="niceness">The <see cref="Niceness"/> of the process until it is ready.</param>
+    public static async Task<WebhookReplica> StartAsync(
+        string logFile,
+        LoopbackPort port,
+        string kubeconfig,
+        int niceness,
+        params string[] arguments
+    )
     {
         var replica = new WebhookReplica(logFile, port, kubeconfig, arguments);
         try
         {
             await Niceness.SetAsync(replica._process, niceness);
-            await replica._process.UntilAsync(replica.IsReadyAsync, TimeSpan.FromSeconds(60), CancellationToken.None);
-            await Niceness.SetAsync(replica._process, Niceness.Usual);
+            await replica._process.WaitUntilAsync(
+                replica.IsReadyAsync,
+                TimeSpan.FromSeconds(60),
+                CancellationToken.None
+            );
+            await Niceness.SetAsync(replica._process, Niceness.Default);
             return replica;
         }
         catch
@@ -53,22 +74,24 @@ internal sealed class WebhookReplica : IAsyncDisposable
         }
     }
 
-    /// <summary>How many it has answered, as its metrics say; they may be a moment old.</summary>
-    public async Task<double> ReviewsAsync()
+    /// <summary>Returns the number of completed reviews from the replica's metrics, which may lag slightly.</summary>
+    public async Task<double> GetReviewCountAsync()
     {
-        var metrics = PrometheusText.Parse(await _http.GetStringAsync(new Uri(Health, "metrics")));
-        return metrics.Families.TryGetValue("gitopskafka_webhook_requests_total", out var requests) ? requests.Samples.Sum(sample => sample.Value) : 0;
+        var metrics = PrometheusText.Parse(await _http.GetStringAsync(new Uri(HealthUrl, "metrics")));
+        return metrics.Families.TryGetValue("gitopskafka_webhook_requests_total", out var requests)
+            ? requests.Samples.Sum(sample => sample.Value)
+            : 0;
     }
 
-    /// <summary>SIGTERM.</summary>
-    /// <returns>Whether it ended by itself within 20 seconds.</returns>
+    /// <summary>Sends SIGTERM.</summary>
+    /// <returns>Whether the process exited within 20 seconds.</returns>
     public Task<bool> StopAsync() => _process.StopAsync(TimeSpan.FromSeconds(20), CancellationToken.None);
 
     public async ValueTask DisposeAsync()
     {
         await _process.DisposeAsync();
         _http.Dispose();
-        _health.Dispose();
+        _healthPort.Dispose();
         Port.Dispose();
     }
 
@@ -76,8 +99,8 @@ internal sealed class WebhookReplica : IAsyncDisposable
     {
         try
         {
-            using var answer = await _http.GetAsync(new Uri(Health, "readyz"), cancellationToken);
-            return answer.IsSuccessStatusCode;
+            using var response = await _http.GetAsync(new Uri(HealthUrl, "readyz"), cancellationToken);
+            return response.IsSuccessStatusCode;
         }
         catch (HttpRequestException)
         {

@@ -76,12 +76,14 @@ public sealed class AllowedSignersTests : IDisposable
     {
         var key = await CreateKeyAsync("ada", "ed25519");
         var other = await CreateKeyAsync("bob", "ed25519");
-        var commit = Store(await SignAsync("ada"));
+        var commit = WriteCommit(await SignAsync("ada"));
 
         foreach (var (isAllowed, file) in Files)
         {
             var text = string.Join(
-                key, file.Split("KEY").Select(part => part.Replace("OTHER", other, StringComparison.Ordinal)));
+                key,
+                file.Split("KEY").Select(part => part.Replace("OTHER", other, StringComparison.Ordinal))
+            );
             await ExpectAsync(isAllowed, commit, text);
         }
     }
@@ -92,30 +94,30 @@ public sealed class AllowedSignersTests : IDisposable
     [InlineData("ecdsa", "384")]
     [InlineData("ecdsa", "521")]
     [InlineData("rsa", "2048")]
-    public async Task Key_signs_and_certifies(string type, string bits)
+    public async Task Key_type_is_verified_as_a_signer_and_as_a_ca(string type, string bits)
     {
         var key = await CreateKeyAsync("ada", type, bits);
         await KeygenAsync("-s", "ada", "-I", "ada", "-n", "ada", "ada.pub");
 
-        await ExpectAsync(true, Store(await SignAsync("ada")), $"ada {key}");
-        await ExpectAsync(true, Store(await SignAsync("ada-cert.pub")), $"ada cert-authority {key}");
-        await ExpectAsync(false, Store(await SignAsync("ada"), "\nForged\n"), $"ada {key}");
-        await ExpectAsync(false, Store(await SignAsync("ada", "file")), $"ada {key}");
+        await ExpectAsync(true, WriteCommit(await SignAsync("ada")), $"ada {key}");
+        await ExpectAsync(true, WriteCommit(await SignAsync("ada-cert.pub")), $"ada cert-authority {key}");
+        await ExpectAsync(false, WriteCommit(await SignAsync("ada"), "\nForged\n"), $"ada {key}");
+        await ExpectAsync(false, WriteCommit(await SignAsync("ada", "file")), $"ada {key}");
     }
 
     [SkippableTheory]
     [InlineData("ed25519-sk")]
     [InlineData("ecdsa-sk")]
     [InlineData("webauthn")]
-    public async Task Fido_key_signs(string kind)
+    public async Task Fido_key_signature_is_verified(string kind)
     {
         using var ada = new SoftwareAuthenticator(kind);
         using var bob = new SoftwareAuthenticator(kind);
         var signature = ada.Sign(Headers + Message);
 
-        await ExpectAsync(true, Store(signature), $"ada {ada.PublicKey}");
-        await ExpectAsync(false, Store(signature), $"bob {bob.PublicKey}");
-        await ExpectAsync(false, Store(signature, "\nForged\n"), $"ada {ada.PublicKey}");
+        await ExpectAsync(true, WriteCommit(signature), $"ada {ada.PublicKey}");
+        await ExpectAsync(false, WriteCommit(signature), $"bob {bob.PublicKey}");
+        await ExpectAsync(false, WriteCommit(signature, "\nForged\n"), $"ada {ada.PublicKey}");
     }
 
     [SkippableTheory]
@@ -129,14 +131,18 @@ public sealed class AllowedSignersTests : IDisposable
     [InlineData(false, "* cert-authority,valid-before=\"20260101\"", "-n ada@example.com")]
     [InlineData(false, "* cert-authority", "-n ada@example.com -h")]
     [InlineData(false, "* cert-authority", "-z 1")]
-    public async Task Certificate_needs_its_ca_a_principal_and_validity(bool isAllowed, string line, string certificate)
+    public async Task Certificate_requires_a_trusted_ca_a_matching_principal_and_a_valid_period(
+        bool isAllowed,
+        string line,
+        string certificate
+    )
     {
-        var authority = await CreateKeyAsync("ca", "ed25519");
+        var caKey = await CreateKeyAsync("ca", "ed25519");
         var key = await CreateKeyAsync("ada", "ed25519");
         await KeygenAsync(["-s", "ca", "-I", "ada", .. certificate.Split(' '), "ada.pub"]);
-        var commit = Store(await SignAsync("ada-cert.pub"));
+        var commit = WriteCommit(await SignAsync("ada-cert.pub"));
 
-        await ExpectAsync(isAllowed, commit, $"{line} {authority}");
+        await ExpectAsync(isAllowed, commit, $"{line} {caKey}");
         await ExpectAsync(false, commit, $"* cert-authority {key}");
     }
 
@@ -148,14 +154,21 @@ public sealed class AllowedSignersTests : IDisposable
 
     private async Task ExpectAsync(bool isAllowed, Commit commit, string signers)
     {
-        Skip.If(Parts.Current.WhyNoSsh is not null, Parts.Current.WhyNoSsh);
+        Skip.If(TestDependencies.Current.SshSkipReason is not null, TestDependencies.Current.SshSkipReason);
         var file = _folder.File("allowed_signers", signers + "\n");
-        var git = await ToolRun.StartAsync(
+        var git = await ToolRun.RunAsync(
             "git",
-            ["--git-dir", _repository.Info.Path, "-c", $"gpg.ssh.allowedSignersFile={file}", "verify-commit",
-                commit.Sha],
+            [
+                "--git-dir",
+                _repository.Info.Path,
+                "-c",
+                $"gpg.ssh.allowedSignersFile={file}",
+                "verify-commit",
+                commit.Sha,
+            ],
             default,
-            new Dictionary<string, string?> { ["GIT_CONFIG_GLOBAL"] = "/dev/null", ["GIT_CONFIG_NOSYSTEM"] = "1" });
+            new Dictionary<string, string?> { ["GIT_CONFIG_GLOBAL"] = "/dev/null", ["GIT_CONFIG_NOSYSTEM"] = "1" }
+        );
 
         Assert.True(isAllowed == (git.ExitCode == 0), $"git exited with {git.ExitCode} for {signers}: {git.Error}");
         Assert.True(isAllowed == IsAllowed(commit, signers), $"expected {isAllowed} for {signers}");
@@ -165,7 +178,7 @@ public sealed class AllowedSignersTests : IDisposable
     {
         try
         {
-            return CommitSigners.Parse(signers, "allowed_signers").HaveSigned(_repository, commit);
+            return CommitSigners.Parse(signers, "allowed_signers").Verify(_repository, commit);
         }
         catch (DesiredSourceException failure) when (failure.Reason == "SignersUnusable")
         {
@@ -173,7 +186,7 @@ public sealed class AllowedSignersTests : IDisposable
         }
     }
 
-    private Commit Store(string signature, string message = Message)
+    private Commit WriteCommit(string signature, string message = Message)
     {
         var text = $"{Headers}gpgsig {signature.TrimEnd().Replace("\n", "\n ", StringComparison.Ordinal)}\n{message}";
         return _repository.Lookup<Commit>(_repository.ObjectDatabase.Write<Commit>(Encoding.UTF8.GetBytes(text)));
@@ -185,14 +198,19 @@ public sealed class AllowedSignersTests : IDisposable
         return (await File.ReadAllTextAsync(Path.Combine(_folder.Path, name + ".pub"))).Trim();
     }
 
-    private Task<string> SignAsync(string keyFile, string purpose = "git") =>
-        KeygenAsync("-Y", "sign", "-n", purpose, "-f", keyFile);
+    private Task<string> SignAsync(string keyFile, string signatureNamespace = "git") =>
+        KeygenAsync("-Y", "sign", "-n", signatureNamespace, "-f", keyFile);
 
     private async Task<string> KeygenAsync(params string[] arguments)
     {
-        Skip.If(Parts.Current.WhyNoSsh is not null, Parts.Current.WhyNoSsh);
-        var run =
-            await ToolRun.StartAsync("ssh-keygen", arguments, default, folder: _folder.Path, input: Headers + Message);
-        return run.MustSucceed().Output;
+        Skip.If(TestDependencies.Current.SshSkipReason is not null, TestDependencies.Current.SshSkipReason);
+        var run = await ToolRun.RunAsync(
+            "ssh-keygen",
+            arguments,
+            default,
+            folder: _folder.Path,
+            input: Headers + Message
+        );
+        return run.EnsureSuccess().Output;
     }
 }

@@ -10,12 +10,14 @@ public sealed class GitServers : IAsyncLifetime
     private GitServer? _git;
     private SshServer? _ssh;
 
-    private static string? WhyUnavailable =>
-        Parts.Current.WhyNoGit ?? Parts.Current.WhyNoGitHttps ?? Parts.Current.WhyNoSsh;
+    private static string? SkipReason =>
+        TestDependencies.Current.GitSkipReason
+        ?? TestDependencies.Current.GitHttpsSkipReason
+        ?? TestDependencies.Current.SshSkipReason;
 
     public async Task InitializeAsync()
     {
-        if (WhyUnavailable is not null)
+        if (SkipReason is not null)
             return;
         _git = await GitServer.StartAsync(default);
         _ssh = await SshServer.StartAsync(default);
@@ -31,12 +33,17 @@ public sealed class GitServers : IAsyncLifetime
 
     public Task<GitRepository> CreateRepositoryAsync()
     {
-        Skip.If(WhyUnavailable is not null, WhyUnavailable);
+        Skip.If(SkipReason is not null, SkipReason);
         return _git!.CreateRepositoryAsync(Guid.NewGuid().ToString("n"), default);
     }
 
+    /// <summary>Creates a source that tracks the repository.</summary>
     /// <param name="transport">git, https, ssh or file.</param>
-    internal Follower Follow(GitRepository repository, string transport, Action<GitSourceOptions>? adjust = null)
+    internal GitSourceFixture Track(
+        GitRepository repository,
+        string transport,
+        Action<GitSourceOptions>? configure = null
+    )
     {
         var url = transport switch
         {
@@ -45,13 +52,13 @@ public sealed class GitServers : IAsyncLifetime
             "ssh" => _ssh!.Url(repository.Path),
             _ => repository.Path,
         };
-        return new Follower(url, options =>
+        return new GitSourceFixture(url, options =>
         {
             if (transport == "https")
-                options.CaFile = _git!.AuthorityFile;
+                options.CaFile = _git!.CaFile;
             if (transport == "ssh")
                 (options.SshKeyFile, options.KnownHostsFile) = (_ssh!.KeyFile, _ssh.KnownHostsFile);
-            adjust?.Invoke(options);
+            configure?.Invoke(options);
         });
     }
 }

@@ -4,7 +4,7 @@ using LibGit2Sharp;
 
 namespace GitOpsKafka.Tests.Integration.Git;
 
-/// <summary>Repositories whose history is too long or too large to fetch, on real Git servers.</summary>
+/// <summary>Tests repositories whose history is too long or too large to fetch, on real Git servers.</summary>
 public sealed class ShallowFetchTests(GitServers servers) : IClassFixture<GitServers>
 {
     private const int BlobBytes = 100_000;
@@ -18,27 +18,27 @@ public sealed class ShallowFetchTests(GitServers servers) : IClassFixture<GitSer
         var repository = await servers.CreateRepositoryAsync();
         using var origin = new OriginRepository(repository.Path);
         CommitLargeHistory(origin, 12);
-        using var follower = servers.Follow(repository, transport, options => options.MaxFetchBytes = 3 * BlobBytes);
-        var first = await follower.ReadAsync();
-        var before = PackBytes(follower);
+        using var source = servers.Track(repository, transport, options => options.MaxFetchBytes = 3 * BlobBytes);
+        var first = await source.ReadAsync();
+        var before = PackBytes(source);
         origin.Commit("main", ("orders.yaml", "more orders"));
 
-        var second = await follower.ReadAsync();
+        var second = await source.ReadAsync();
 
-        Assert.Equal(["orders.yaml=more orders"], follower.Files);
+        Assert.Equal(["orders.yaml=more orders"], source.Files);
         Assert.True(second.Commit.Sequence > first.Commit.Sequence);
-        Assert.InRange(PackBytes(follower) - before, 1, 2000);
-        await AssertSoundAsync(follower);
+        Assert.InRange(PackBytes(source) - before, 1, 2000);
+        await AssertCloneIntactAsync(source);
     }
 
     [SkippableTheory]
     [MemberData(nameof(Transports))]
-    public async Task Shallow_copy_follows_merges_resets_and_rewrites(string transport)
+    public async Task Shallow_clone_tracks_merges_resets_and_rewrites(string transport)
     {
         var repository = await servers.CreateRepositoryAsync();
         using var origin = new OriginRepository(repository.Path);
         var commits = CommitLargeHistory(origin, 20);
-        using var follower = servers.Follow(repository, transport, options =>
+        using var source = servers.Track(repository, transport, options =>
         {
             options.FetchDepth = 3;
             options.MaxFetchBytes = 8 * BlobBytes;
@@ -46,11 +46,11 @@ public sealed class ShallowFetchTests(GitServers servers) : IClassFixture<GitSer
         var sequence = 0L;
         async Task ExpectAsync(string sha)
         {
-            var commit = (await follower.ReadAsync()).Commit;
+            var commit = (await source.ReadAsync()).Commit;
             Assert.Equal(sha, commit.Sha);
             Assert.True(commit.Sequence > sequence);
             sequence = commit.Sequence;
-            await AssertSoundAsync(follower);
+            await AssertCloneIntactAsync(source);
         }
 
         await ExpectAsync(commits[^1]);
@@ -61,7 +61,7 @@ public sealed class ShallowFetchTests(GitServers servers) : IClassFixture<GitSer
             await ExpectAsync(older);
         }
 
-        origin.Forget("main");
+        origin.DeleteBranch("main");
         await ExpectAsync(origin.Commit("main", ("orders.yaml", "rewritten")));
     }
 
@@ -69,7 +69,7 @@ public sealed class ShallowFetchTests(GitServers servers) : IClassFixture<GitSer
     /// An earlier release numbered commits by counting them, and such a change may still be on the topic.
     /// </summary>
     [SkippableFact]
-    public async Task Sequence_does_not_go_back_when_a_complete_copy_is_replaced_by_a_shallow_one()
+    public async Task Sequence_does_not_decrease_when_a_full_clone_is_replaced_by_a_shallow_one()
     {
         var repository = await servers.CreateRepositoryAsync();
         using var origin = new OriginRepository(repository.Path);
@@ -78,7 +78,7 @@ public sealed class ShallowFetchTests(GitServers servers) : IClassFixture<GitSer
         {
             foreach (var change in Enumerable.Range(1, 10))
                 origin.Commit("main", ("orders.yaml", $"orders {change}"));
-            using var restarted = servers.Follow(repository, "git", options => options.FetchDepth = depth);
+            using var restarted = servers.Track(repository, "git", options => options.FetchDepth = depth);
             sequences.Add((await restarted.ReadAsync()).Commit.Sequence);
         }
 
@@ -87,7 +87,7 @@ public sealed class ShallowFetchTests(GitServers servers) : IClassFixture<GitSer
     }
 
     [SkippableFact]
-    public async Task Existing_copy_keeps_its_history_and_a_shallow_one_can_be_completed()
+    public async Task Full_clone_keeps_its_history_and_a_shallow_clone_can_be_unshallowed()
     {
         var repository = await servers.CreateRepositoryAsync();
         using var origin = new OriginRepository(repository.Path);
@@ -97,8 +97,9 @@ public sealed class ShallowFetchTests(GitServers servers) : IClassFixture<GitSer
         {
             foreach (var change in Enumerable.Range(1, 5))
                 origin.Commit("main", ("orders.yaml", $"orders {change}"));
-            using var restarted = servers.Follow(
-                repository, "https", options => (options.FetchDepth, options.CacheDirectory) = (depth, cache.Path));
+            using var restarted = servers.Track(repository, "https", options =>
+                (options.FetchDepth, options.CacheDirectory) = (depth, cache.Path)
+            );
             await restarted.ReadAsync();
             isShallow.Add(Directory.EnumerateFiles(cache.Path, "shallow", SearchOption.AllDirectories).Any());
         }
@@ -107,16 +108,17 @@ public sealed class ShallowFetchTests(GitServers servers) : IClassFixture<GitSer
     }
 
     [SkippableFact]
-    public async Task Valid_commit_behind_an_invalid_tip_is_found_in_a_shallow_copy()
+    public async Task Valid_commit_behind_an_invalid_tip_is_found_in_a_shallow_clone()
     {
         var repository = await servers.CreateRepositoryAsync();
         using var origin = new OriginRepository(repository.Path);
         var valid = CommitLargeHistory(origin, 5)[^1];
         origin.Commit("main", ("large.yaml", new string('#', 2000)));
-        using var follower = servers.Follow(
-            repository, "git", options => (options.FetchDepth, options.MaxFileBytes) = (3, 1000));
+        using var source = servers.Track(repository, "git", options =>
+            (options.FetchDepth, options.MaxFileBytes) = (3, 1000)
+        );
 
-        Assert.Equal(valid, (await follower.ReadAsync()).LastUsable?.Commit.Sha);
+        Assert.Equal(valid, (await source.ReadAsync()).LastValid?.Commit.Sha);
     }
 
     [SkippableTheory]
@@ -129,21 +131,21 @@ public sealed class ShallowFetchTests(GitServers servers) : IClassFixture<GitSer
         var commits = CommitLargeHistory(origin, 3);
         await File.WriteAllTextAsync(Path.Combine(repository.Path, "shallow"), commits[1] + "\n");
         File.Delete(Path.Combine(repository.Path, "objects", commits[0][..2], commits[0][2..]));
-        using var follower = servers.Follow(repository, transport);
-        await follower.ReadAsync();
+        using var source = servers.Track(repository, transport);
+        await source.ReadAsync();
         var sha = origin.Commit("main", ("orders.yaml", "more orders"));
 
-        Assert.Equal(sha, (await follower.ReadAsync()).Commit.Sha);
-        await AssertSoundAsync(follower);
+        Assert.Equal(sha, (await source.ReadAsync()).Commit.Sha);
+        await AssertCloneIntactAsync(source);
     }
 
     [SkippableFact]
     public async Task Error_line_of_git_daemon_is_reported()
     {
         var repository = await servers.CreateRepositoryAsync();
-        using var follower = new Follower(repository.GitUrl + ".missing");
+        using var source = new GitSourceFixture(repository.GitUrl + ".missing");
 
-        var failure = await follower.FailAsync();
+        var failure = await source.AssertReadFailsAsync();
 
         Assert.Equal("RepositoryNotFound", failure.Reason);
         Assert.Contains("access denied or repository not exported", failure.Message);
@@ -158,16 +160,21 @@ public sealed class ShallowFetchTests(GitServers servers) : IClassFixture<GitSer
         var repository = await servers.CreateRepositoryAsync();
         using var origin = new OriginRepository(repository.Path);
         await File.AppendAllTextAsync(
-            Path.Combine(repository.Path, "config"), "[core]\ncompression = 0\n[pack]\nwindow = 0\n");
+            Path.Combine(repository.Path, "config"),
+            "[core]\ncompression = 0\n[pack]\nwindow = 0\n"
+        );
         foreach (var number in Enumerable.Range(1, 20))
             origin.Commit(
-                "main", ("orders.yaml", "orders"), ($"model-{number}.bin", new string('x', 10 << 20) + number));
-        using var follower = servers.Follow(repository, transport);
+                "main",
+                ("orders.yaml", "orders"),
+                ($"model-{number}.bin", new string('x', 10 << 20) + number)
+            );
+        using var source = servers.Track(repository, transport);
 
-        await follower.ReadAsync();
+        await source.ReadAsync();
 
-        Assert.Equal(["orders.yaml=orders"], follower.Files);
-        Assert.True(PackBytes(follower) > 200 << 20);
+        Assert.Equal(["orders.yaml=orders"], source.Files);
+        Assert.True(PackBytes(source) > 200 << 20);
     }
 
     /// <summary>Each commit replaces a file that compresses to about <see cref="BlobBytes"/>.</summary>
@@ -175,12 +182,20 @@ public sealed class ShallowFetchTests(GitServers servers) : IClassFixture<GitSer
     {
         var random = new Random(1);
         var bytes = new byte[BlobBytes];
-        return [.. Enumerable.Range(1, count).Select(change =>
-        {
-            random.NextBytes(bytes);
-            return origin.Commit(
-                "main", ("orders.yaml", $"orders {change}"), ("model.bin", Convert.ToBase64String(bytes)));
-        })];
+        return
+        [
+            .. Enumerable
+                .Range(1, count)
+                .Select(change =>
+                {
+                    random.NextBytes(bytes);
+                    return origin.Commit(
+                        "main",
+                        ("orders.yaml", $"orders {change}"),
+                        ("model.bin", Convert.ToBase64String(bytes))
+                    );
+                }),
+        ];
     }
 
     private static string Merge(GitRepository repository, string forkPoint)
@@ -194,16 +209,19 @@ public sealed class ShallowFetchTests(GitServers servers) : IClassFixture<GitSer
         return merge.Sha;
     }
 
-    private static long PackBytes(Follower follower) =>
-        new DirectoryInfo(follower.Cache)
-            .EnumerateFiles("*.pack", SearchOption.AllDirectories).Sum(file => file.Length);
+    private static long PackBytes(GitSourceFixture source) =>
+        new DirectoryInfo(source.CacheDirectory)
+            .EnumerateFiles("*.pack", SearchOption.AllDirectories)
+            .Sum(file => file.Length);
 
-    /// <summary>Git finds no missing object in the copy, and the source never had to rebuild it.</summary>
-    private static async Task AssertSoundAsync(Follower follower)
+    /// <summary>
+    /// Asserts that Git finds no missing object in the clone, and that the source never had to rebuild it.
+    /// </summary>
+    private static async Task AssertCloneIntactAsync(GitSourceFixture source)
     {
-        var copy = Directory.GetDirectories(follower.Cache, "*.git").Single();
-        var check = await ToolRun.StartAsync("git", ["--git-dir", copy, "fsck", "--connectivity-only"], default);
+        var clone = Directory.GetDirectories(source.CacheDirectory, "*.git").Single();
+        var check = await ToolRun.RunAsync("git", ["--git-dir", clone, "fsck", "--connectivity-only"], default);
         Assert.True(check.ExitCode == 0, check.Output + check.Error);
-        Assert.DoesNotContain(follower.Log.Lines, line => line.StartsWith("Warning 1001", StringComparison.Ordinal));
+        Assert.DoesNotContain(source.Log.Lines, line => line.StartsWith("Warning 1001", StringComparison.Ordinal));
     }
 }

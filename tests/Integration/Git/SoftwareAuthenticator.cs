@@ -30,7 +30,11 @@ internal sealed class SoftwareAuthenticator(string kind) : IDisposable
     {
         byte[] parameters = [.. Block("git"), .. Block(""), .. Block("sha512")];
         byte[] data =
-            [.. "SSHSIG"u8, .. parameters, .. SshReader.Block(SHA512.HashData(Encoding.UTF8.GetBytes(message)))];
+        [
+            .. "SSHSIG"u8,
+            .. parameters,
+            .. SshReader.Block(SHA512.HashData(Encoding.UTF8.GetBytes(message))),
+        ];
         byte[] signature;
         if (kind == "webauthn")
         {
@@ -38,8 +42,11 @@ internal sealed class SoftwareAuthenticator(string kind) : IDisposable
                 $$"""{"type":"webauthn.get","challenge":"{{Base64Url.EncodeToString(data)}}","origin":"{{Origin}}"}""";
             signature =
             [
-                .. Block("webauthn-" + Type), .. Authenticate(Encoding.UTF8.GetBytes(client)),
-                .. Block(Origin), .. Block(client), .. Block(""),
+                .. Block("webauthn-" + Type),
+                .. Authenticate(Encoding.UTF8.GetBytes(client)),
+                .. Block(Origin),
+                .. Block(client),
+                .. Block(""),
             ];
         }
         else
@@ -48,7 +55,16 @@ internal sealed class SoftwareAuthenticator(string kind) : IDisposable
         }
 
         byte[] blob =
-            [.. "SSHSIG"u8, 0, 0, 0, 1, .. SshReader.Block(Blob()), .. parameters, .. SshReader.Block(signature)];
+        [
+            .. "SSHSIG"u8,
+            0,
+            0,
+            0,
+            1,
+            .. SshReader.Block(Blob()),
+            .. parameters,
+            .. SshReader.Block(signature),
+        ];
         return PemEncoding.WriteString("SSH SIGNATURE", blob) + "\n";
     }
 
@@ -57,7 +73,11 @@ internal sealed class SoftwareAuthenticator(string kind) : IDisposable
     private byte[] Authenticate(byte[] data)
     {
         byte[] signed =
-            [.. SHA256.HashData(Encoding.UTF8.GetBytes(Application)), .. FlagsAndCounter, .. SHA256.HashData(data)];
+        [
+            .. SHA256.HashData(Encoding.UTF8.GetBytes(Application)),
+            .. FlagsAndCounter,
+            .. SHA256.HashData(data),
+        ];
         if (!IsEd25519)
         {
             var numbers = _ecdsa.SignData(signed, HashAlgorithmName.SHA256);
@@ -76,12 +96,19 @@ internal sealed class SoftwareAuthenticator(string kind) : IDisposable
         if (IsEd25519)
             return [.. Block(Type), .. SshReader.Block(_ed25519.GeneratePublicKey().GetEncoded()), .. application];
         var point = _ecdsa.ExportParameters(includePrivateParameters: false).Q;
-        return [.. Block(Type), .. Block("nistp256"), .. SshReader.Block([4, .. point.X!, .. point.Y!]), .. application];
+        return
+        [
+            .. Block(Type),
+            .. Block("nistp256"),
+            .. SshReader.Block([4, .. point.X!, .. point.Y!]),
+            .. application,
+        ];
     }
 
     private static byte[] Number(byte[] unsigned) =>
-        SshReader.Block(new System.Numerics.BigInteger(unsigned, isUnsigned: true, isBigEndian: true)
-            .ToByteArray(isBigEndian: true));
+        SshReader.Block(
+            new System.Numerics.BigInteger(unsigned, isUnsigned: true, isBigEndian: true).ToByteArray(isBigEndian: true)
+        );
 
     private static byte[] Block(string text) => SshReader.Block(Encoding.UTF8.GetBytes(text));
 }

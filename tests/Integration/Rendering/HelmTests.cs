@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Reconciler.Rendering;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Reconciler.Files;
@@ -31,8 +31,11 @@ public sealed class HelmTests : IDisposable
 
     public HelmTests()
     {
-        Skip.If(Parts.Current.WhyNoRenderTools is not null, Parts.Current.WhyNoRenderTools);
-        _repository = new SampleRepository(Parts.Current.RenderToolPath)
+        Skip.If(
+            TestDependencies.Current.RenderToolsSkipReason is not null,
+            TestDependencies.Current.RenderToolsSkipReason
+        );
+        _repository = new SampleRepository(TestDependencies.Current.RenderToolPath)
             .Chart("charts/topics", Template)
             .Write("charts/topics/values.yaml", "topics: [orders]\npartitions: 3\nretention: 604800000\n");
         _repository.Options.DefaultNamespace = "streaming";
@@ -41,7 +44,8 @@ public sealed class HelmTests : IDisposable
     [SkippableFact]
     public async Task Inline_values_override_values_files_which_override_the_chart()
     {
-        _repository.Write("env/a.yaml", "topics: [a]\npartitions: 4")
+        _repository
+            .Write("env/a.yaml", "topics: [a]\npartitions: 4")
             .Write("env/b.yaml", "topics: [b, c]\npartitions: 5");
         _repository.Options.Helm = new HelmOptions
         {
@@ -53,8 +57,17 @@ public sealed class HelmTests : IDisposable
 
         var revision = await _repository.CommitAndReadAsync();
         var (code, text) = await _repository.ValidateAsync(
-            "--helm-values-files", "env/a.yaml", "--helm-values-files", "env/b.yaml", "--helm-values", "partitions: 0",
-            "--helm-release-name", "shop", "--helm-namespace", "eu");
+            "--helm-values-files",
+            "env/a.yaml",
+            "--helm-values-files",
+            "env/b.yaml",
+            "--helm-values",
+            "partitions: 0",
+            "--helm-release-name",
+            "shop",
+            "--helm-namespace",
+            "eu"
+        );
 
         Assert.Equal(["eu/shop.b", "eu/shop.c"], Names(revision));
         var topic = (KafkaTopic)revision.Resources.Values.First().Value;
@@ -62,7 +75,10 @@ public sealed class HelmTests : IDisposable
         Assert.Equal(1, code);
         Assert.StartsWith("charts/topics/templates/topics.yaml: error: spec.partitions", text);
         Assert.Contains(
-            "(in KafkaTopic/shop.c, rendered from charts/topics/Chart.yaml) [KT-07]", text, StringComparison.Ordinal);
+            "(in KafkaTopic/shop.c, rendered from charts/topics/Chart.yaml) [KT-07]",
+            text,
+            StringComparison.Ordinal
+        );
     }
 
     [SkippableFact]
@@ -80,24 +96,33 @@ public sealed class HelmTests : IDisposable
     }
 
     [SkippableFact]
-    public async Task Template_that_is_named_on_the_command_line_renders_its_chart() => Assert.Equal(
-        (0, "1 file, 1 resource, 0 errors, 0 warnings\n"),
-        await _repository.ValidateAsync("charts/topics/templates/topics.yaml", "-n", "streaming"));
+    public async Task Template_that_is_named_on_the_command_line_renders_its_chart() =>
+        Assert.Equal(
+            (0, "1 file, 1 resource, 0 errors, 0 warnings\n"),
+            await _repository.ValidateAsync("charts/topics/templates/topics.yaml", "-n", "streaming")
+        );
 
     [SkippableFact]
     public async Task Local_dependencies_are_rendered_once_and_library_charts_not_at_all()
     {
-        _repository.Chart("charts/helpers", "", "type: library").Chart("charts/shop", "", """
-            dependencies: [{name: topics, version: 1.0.0, repository: "file://../topics"}]
-            """);
+        _repository
+            .Chart("charts/helpers", "", "type: library")
+            .Chart(
+                "charts/shop",
+                "",
+                """
+                dependencies: [{name: topics, version: 1.0.0, repository: "file://../topics"}]
+                """
+            );
 
         Assert.Equal(["streaming/shop.orders"], Names(await _repository.CommitAndReadAsync()));
     }
 
     [SkippableFact]
-    public async Task Failed_template_has_the_message_of_the_tool()
+    public async Task Template_error_includes_the_message_from_Helm()
     {
-        var error = await _repository.Chart("charts/topics", "{{ required \"set cluster\" .Values.cluster }}")
+        var error = await _repository
+            .Chart("charts/topics", "{{ required \"set cluster\" .Values.cluster }}")
             .RejectedAsync();
 
         Assert.Equal(("charts/topics/Chart.yaml", "GIT-20"), (error.File, error.RuleId));
@@ -105,17 +130,28 @@ public sealed class HelmTests : IDisposable
     }
 
     [SkippableTheory]
-    [InlineData("Chart.yaml", "apiVersion: v2\nname: a\nversion: 1.0.0\ndependencies: [{name: b, repository: 'URL'}]",
-        "missing in charts/")]
     [InlineData(
-        "values.schema.json", "{\"$ref\": \"URL/schema.json\"}", "charts/topics/values.schema.json: $ref in line 1")]
+        "Chart.yaml",
+        "apiVersion: v2\nname: a\nversion: 1.0.0\ndependencies: [{name: b, repository: 'URL'}]",
+        "missing in charts/"
+    )]
+    [InlineData(
+        "values.schema.json",
+        "{\"$ref\": \"URL/schema.json\"}",
+        "charts/topics/values.schema.json: $ref in line 1"
+    )]
     public async Task Chart_that_needs_the_network_is_rejected_without_a_connection(
-        string file, string content, string message)
+        string file,
+        string content,
+        string message
+    )
     {
         using var server = new TcpListener(IPAddress.Loopback, 0);
         server.Start();
-        _repository.Write($"charts/topics/{file}",
-            content.Replace("URL", $"http://{server.LocalEndpoint}", StringComparison.Ordinal));
+        _repository.Write(
+            $"charts/topics/{file}",
+            content.Replace("URL", $"http://{server.LocalEndpoint}", StringComparison.Ordinal)
+        );
 
         Assert.Contains(message, (await _repository.RejectedAsync()).Message, StringComparison.Ordinal);
         Assert.False(server.Pending());
@@ -125,7 +161,10 @@ public sealed class HelmTests : IDisposable
     [InlineData("{{ range until 50000 }}{{ range until 50000 }}{{ end }}{{ end }}", 1, "did not finish within 1 s")]
     [InlineData("{{ range until 5000 }}\n---\na: {{ repeat 100 \"x\" }}{{ end }}", 60, "exceed 100000 bytes")]
     [InlineData(
-        "{{ $a := repeat 200000000 \"x\" }}{{ range until 50 }}{{ sha256sum $a }}{{ end }}", 60, "bytes of memory")]
+        "{{ $a := repeat 200000000 \"x\" }}{{ range until 50 }}{{ sha256sum $a }}{{ end }}",
+        60,
+        "bytes of memory"
+    )]
     public async Task Render_that_exceeds_a_limit_is_stopped(string template, int seconds, string message)
     {
         _repository.Options.RenderTimeout = TimeSpan.FromSeconds(seconds);

@@ -36,22 +36,32 @@ internal static class JavaProperties
     /// <returns>The values of each file. The options of <c>sasl.jaas.config</c> have the prefix <c>jaas:</c>.</returns>
     public static async Task<Dictionary<string, string>[]> LoadAsync(params string[] files)
     {
-        var kafka = Parts.Current.Kafka();
+        var kafka = TestDependencies.Current.Kafka();
         using var folder = new TempFolder("properties");
         await File.WriteAllTextAsync(folder.File("Load.java"), Program);
         var libraries = Path.Combine(kafka.Home, "libs");
-        var jars = Directory.GetFiles(libraries, "kafka-clients-*.jar")
+        var jars = Directory
+            .GetFiles(libraries, "kafka-clients-*.jar")
             .Concat(Directory.GetFiles(libraries, "slf4j-api-*"));
         string[] arguments =
-            ["-XX:TieredStopAtLevel=1", "-cp", string.Join(':', jars), folder.File("Load.java"), .. files];
+        [
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            string.Join(':', jars),
+            folder.File("Load.java"),
+            .. files,
+        ];
 
-        var run = (await ToolRun.StartAsync(kafka.Java, arguments, default)).MustSucceed();
+        var run = (await ToolRun.RunAsync(kafka.Java, arguments, default)).EnsureSuccess();
 
         var lines = run.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' '));
         return
         [
-            .. lines.GroupBy(words => words[0], StringComparer.Ordinal).Select(file =>
-                file.ToDictionary(words => Decode(words[1]), words => Decode(words[2]), StringComparer.Ordinal)),
+            .. lines
+                .GroupBy(fields => fields[0], StringComparer.Ordinal)
+                .Select(file =>
+                    file.ToDictionary(fields => Decode(fields[1]), fields => Decode(fields[2]), StringComparer.Ordinal)
+                ),
         ];
     }
 

@@ -1,4 +1,5 @@
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Reconciler.Files;
 using static GitOpsKafka.Tests.Unit.Reconciler.Files.SampleRepository;
@@ -12,8 +13,11 @@ public sealed class KustomizeTests : IDisposable
 
     public KustomizeTests()
     {
-        Skip.If(Parts.Current.WhyNoRenderTools is not null, Parts.Current.WhyNoRenderTools);
-        _repository = new SampleRepository(Parts.Current.RenderToolPath)
+        Skip.If(
+            TestDependencies.Current.RenderToolsSkipReason is not null,
+            TestDependencies.Current.RenderToolsSkipReason
+        );
+        _repository = new SampleRepository(TestDependencies.Current.RenderToolPath)
             .Write("base/kustomization.yaml", "resources: [topics.yaml]")
             .Write("base/topics.yaml", Topic("orders", @namespace: null))
             .Write("prod/namespace.yaml", "apiVersion: v1\nkind: Namespace\nmetadata: {name: streaming}\n")
@@ -36,7 +40,8 @@ public sealed class KustomizeTests : IDisposable
     [SkippableFact]
     public async Task Error_is_reported_in_the_patch_that_sets_the_value()
     {
-        _repository.Write("prod/partitions.yaml", Patch(0))
+        _repository
+            .Write("prod/partitions.yaml", Patch(0))
             .Write("prod/kustomization.yaml", Overlay("namePrefix: eu-"));
 
         var error = await _repository.RejectedAsync();
@@ -44,12 +49,14 @@ public sealed class KustomizeTests : IDisposable
         Assert.Equal(("prod/partitions.yaml", 4, 8, "KT-07"), (error.File, error.Line, error.Column, error.RuleId));
         Assert.EndsWith("(in KafkaTopic/streaming/eu-orders, rendered from prod/kustomization.yaml)", error.Message);
         Assert.StartsWith(
-            "prod/partitions.yaml:4:8: error", (await _repository.ValidateAsync("--revision", "HEAD")).Text);
+            "prod/partitions.yaml:4:8: error",
+            (await _repository.ValidateAsync("--revision", "HEAD")).Text
+        );
         Assert.Contains("<failure", (await _repository.ValidateAsync("-o", "junit")).Text, StringComparison.Ordinal);
     }
 
     [SkippableFact]
-    public async Task Failed_render_has_the_message_of_the_tool_and_keeps_the_previous_revision()
+    public async Task Failed_render_includes_the_message_from_Kustomize_and_keeps_the_previous_revision()
     {
         var good = await _repository.CommitAndReadAsync();
         _repository.Write("prod/partitions.yaml", Patch(24).Replace("orders", "absent", StringComparison.Ordinal));
@@ -58,13 +65,13 @@ public sealed class KustomizeTests : IDisposable
 
         Assert.Equal(("prod/kustomization.yaml", "GIT-20"), (error.File, error.RuleId));
         Assert.Contains("failed to find unique target for patch", error.Message, StringComparison.Ordinal);
-        Assert.Same(good, (await _repository.PollAsync()).LastUsable);
+        Assert.Same(good, (await _repository.PollAsync()).LastValid);
     }
 
     [SkippableTheory]
     [InlineData("secretGenerator: [{name: a, literals: [key=hunter2, =]}]", "key=[redacted]")]
     [InlineData("patches: [{patch: 'stringData: {key: hunter2'}]", "unable to parse")]
-    public async Task Message_of_the_tool_does_not_reveal_secrets(string kustomization, string message)
+    public async Task Message_from_Kustomize_does_not_reveal_secrets(string kustomization, string message)
     {
         _repository.Options.Path = "prod";
 
@@ -77,7 +84,9 @@ public sealed class KustomizeTests : IDisposable
     [SkippableFact]
     public async Task Overlays_with_the_same_resources_are_validated_separately_and_never_applied_together()
     {
-        _repository.Write("dev/kustomization.yaml", Overlay()).Write("dev/partitions.yaml", Patch(1))
+        _repository
+            .Write("dev/kustomization.yaml", Overlay())
+            .Write("dev/partitions.yaml", Patch(1))
             .Write("dev/namespace.yaml", "");
 
         var valid = await _repository.ValidateAsync();
@@ -92,10 +101,11 @@ public sealed class KustomizeTests : IDisposable
     }
 
     [SkippableFact]
-    public async Task Changed_patch_stands_for_its_overlay_in_a_pre_commit_check()
+    public async Task Pre_commit_check_of_a_changed_patch_validates_its_overlay()
     {
         var valid = await _repository.ValidateAsync("prod/partitions.yaml", "base/kustomization.yaml", "--among", ".");
-        var invalid = await _repository.Write("prod/partitions.yaml", Patch(0))
+        var invalid = await _repository
+            .Write("prod/partitions.yaml", Patch(0))
             .ValidateAsync("prod/partitions.yaml", "--among", ".");
 
         Assert.True(valid.Code == 0, valid.Text);
@@ -105,16 +115,23 @@ public sealed class KustomizeTests : IDisposable
     [SkippableFact]
     public async Task Components_links_built_in_plugins_and_files_of_other_folders_work()
     {
-        _repository.Write("library/refunds.yaml", Topic("refunds")).Link("prod/common", "../base")
+        _repository
+            .Write("library/refunds.yaml", Topic("refunds"))
+            .Link("prod/common", "../base")
             .Write("labels/kustomization.yaml", "kind: Component\ncommonAnnotations: {team: \"shop \U0001F6D2\"}")
-            .Write("prod/suffix.yaml", """
+            .Write(
+                "prod/suffix.yaml",
+                """
                 apiVersion: builtin
                 kind: SuffixTransformer
                 metadata: {name: suffix}
                 suffix: -v1
                 fieldSpecs: [{path: metadata/name}]
-                """)
-            .Write("prod/kustomization.yaml", $"""
+                """
+            )
+            .Write(
+                "prod/kustomization.yaml",
+                $"""
                 namespace: streaming
                 resources: [common, ../library/refunds.yaml]
                 components: [../labels]
@@ -122,7 +139,8 @@ public sealed class KustomizeTests : IDisposable
                 patchesStrategicMerge:
                   - |
                     {Patch(12).ReplaceLineEndings("\n    ")}
-                """);
+                """
+            );
 
         Assert.Equal(["streaming/orders-v1", "streaming/refunds-v1"], await _repository.AcceptedAsync());
         var topic = (KafkaTopic)(await _repository.PollAsync()).Resources.Values.First().Value;
@@ -133,13 +151,18 @@ public sealed class KustomizeTests : IDisposable
     [SkippableFact]
     public async Task Overlay_can_patch_a_chart_of_the_repository()
     {
-        _repository.Chart(
-            "charts/topics", Topic("NAME").Replace("NAME", "{{ .Values.topic }}", StringComparison.Ordinal))
-            .Write("prod/kustomization.yaml", Overlay("""
-                helmGlobals: {chartHome: ../charts}
-                helmCharts: [{name: topics, releaseName: shop, valuesInline: {topic: carts}}]
-                nameSuffix: -v1
-                """));
+        _repository
+            .Chart("charts/topics", Topic("NAME").Replace("NAME", "{{ .Values.topic }}", StringComparison.Ordinal))
+            .Write(
+                "prod/kustomization.yaml",
+                Overlay(
+                    """
+                    helmGlobals: {chartHome: ../charts}
+                    helmCharts: [{name: topics, releaseName: shop, valuesInline: {topic: carts}}]
+                    nameSuffix: -v1
+                    """
+                )
+            );
 
         Assert.Equal(["streaming/carts-v1", "streaming/orders-v1"], await _repository.AcceptedAsync());
     }
@@ -147,7 +170,9 @@ public sealed class KustomizeTests : IDisposable
     [SkippableFact]
     public async Task Base_cannot_be_reached_through_the_copy_of_a_link_in_a_chart()
     {
-        _repository.Chart("prod/charts/topics", "").Link("prod/charts/topics/base", "../../../base")
+        _repository
+            .Chart("prod/charts/topics", "")
+            .Link("prod/charts/topics/base", "../../../base")
             .Write("prod/kustomization.yaml", "resources: [charts/topics/base]\nhelmCharts: [{name: topics}]");
 
         Assert.Equal("GIT-22", (await _repository.RejectedAsync()).RuleId);
@@ -157,20 +182,26 @@ public sealed class KustomizeTests : IDisposable
     public async Task Schema_file_is_relative_to_the_file_that_names_it()
     {
         _repository.Options.Path = "prod";
-        _repository.Write("base/kustomization.yaml", "resources: [topics.yaml, schemas/order.yaml]")
+        _repository
+            .Write("base/kustomization.yaml", "resources: [topics.yaml, schemas/order.yaml]")
             .Write("base/schemas/order.avsc", "\"int\"")
-            .Write("base/schemas/order.yaml", """
+            .Write(
+                "base/schemas/order.yaml",
+                """
                 apiVersion: gitopskafka.io/v1alpha1
                 kind: Schema
                 metadata: {name: orders-value}
                 spec: {schemaRegistryRef: {name: main}, schemaFile: order.avsc}
-                """);
+                """
+            );
         await _repository.AcceptedAsync();
 
         var revision = await _repository.Write("base/schemas/order.avsc", "\"long\"").CommitAndReadAsync();
 
         Assert.Equal(
-            "\"long\"", revision.Resources.Values.Select(found => found.Value).OfType<Schema>().Single().Spec.Schema);
+            "\"long\"",
+            revision.Resources.Values.Select(resource => resource.Value).OfType<Schema>().Single().Spec.Schema
+        );
     }
 
     [SkippableFact]
@@ -178,8 +209,10 @@ public sealed class KustomizeTests : IDisposable
     {
         _repository.Options.Path = "eu";
 
-        Assert.Equal(["eu/orders"],
-            await _repository.Write("eu/Kustomization", "namespace: eu\nbases: [../base]").AcceptedAsync());
+        Assert.Equal(
+            ["eu/orders"],
+            await _repository.Write("eu/Kustomization", "namespace: eu\nbases: [../base]").AcceptedAsync()
+        );
     }
 
     [SkippableFact]
@@ -188,20 +221,22 @@ public sealed class KustomizeTests : IDisposable
         _repository.Options.ToolPath = "";
         Assert.Equal("GIT-21", Assert.Single((await _repository.CommitAndReadAsync()).Errors).RuleId);
 
-        _repository.Options.ToolPath = Parts.Current.RenderToolPath;
+        _repository.Options.ToolPath = TestDependencies.Current.RenderToolPath;
 
         Assert.Equal(["streaming/orders"], Names(await _repository.PollAsync()));
     }
 
     public void Dispose() => _repository.Dispose();
 
-    private static string Overlay(string more = "") =>
-        $"namespace: streaming\nresources: [../base, namespace.yaml]\npatches: [{{path: partitions.yaml}}]\n{more}\n";
+    private static string Overlay(string extraFields = "") =>
+        $"namespace: streaming\nresources: [../base, namespace.yaml]\npatches: [{{path: partitions.yaml}}]\n"
+        + $"{extraFields}\n";
 
-    private static string Patch(int partitions) => $$"""
-        apiVersion: gitopskafka.io/v1alpha1
-        kind: KafkaTopic
-        metadata: {name: orders}
-        spec: {partitions: {{partitions}}}
-        """;
+    private static string Patch(int partitions) =>
+        $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaTopic
+            metadata: {name: orders}
+            spec: {partitions: {{partitions}}}
+            """;
 }

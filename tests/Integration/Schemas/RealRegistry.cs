@@ -1,15 +1,18 @@
 using System.Globalization;
 using System.Text.Json;
-using GitOpsKafka.Cluster.Registries;
+using GitOpsKafka.Adapters.Registries;
+using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rendering.Karapace;
 using GitOpsKafka.TestCluster;
-using static GitOpsKafka.Tests.Unit.Platform.Rules.Registries;
+using static GitOpsKafka.Tests.Unit.Platform.Rules.RegistrySamples;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
 
 namespace GitOpsKafka.Tests.Integration.Schemas;
 
-/// <summary>Karapace beside a real broker, started as in its pods and told the same, but for addresses.</summary>
+/// <summary>
+/// Runs Karapace next to a real broker, with the same start script and configuration as in its pods, except for the
+/// addresses.
+/// </summary>
 internal sealed class RealRegistry : IAsyncDisposable
 {
     private readonly TempFolder _folder = new("registry");
@@ -32,8 +35,18 @@ internal sealed class RealRegistry : IAsyncDisposable
         try
         {
             registry._broker = await KafkaBroker.StartNewAsync(cancellationToken);
-            registry._process = ChildProcess.Start("karapace", Parts.Current.PythonWithKarapace!, ["-c", KarapaceStart.Text, "karapace"], registry._folder.File("log"), registry.Environment(registry._broker.BootstrapServers));
-            await registry._process.UntilAsync(registry.LeadsAsync, TimeSpan.FromSeconds(90), cancellationToken);
+            registry._process = ChildProcess.Start(
+                "karapace",
+                TestDependencies.Current.PythonWithKarapace!,
+                ["-c", KarapaceStartScript.Text, "karapace"],
+                registry._folder.File("log"),
+                registry.BuildEnvironment(registry._broker.BootstrapServers)
+            );
+            await registry._process.WaitUntilAsync(
+                registry.IsPrimaryAsync,
+                TimeSpan.FromSeconds(90),
+                cancellationToken
+            );
             return registry;
         }
         catch
@@ -54,28 +67,41 @@ internal sealed class RealRegistry : IAsyncDisposable
         _folder.Dispose();
     }
 
-    private Dictionary<string, string?> Environment(string bootstrapServers)
+    private Dictionary<string, string?> BuildEnvironment(string bootstrapServers)
     {
-        var (identity, neighbours) = (KarapaceIdentity.Of(Shop)!, new KarapaceNeighbours(Dev));
-        return new(KarapaceEnvironment.Of(identity, neighbours, neighbours.ListenerFor(identity)!).Select(variable => KeyValuePair.Create(KarapaceEnvironment.Prefix + variable.Name, (string?)variable.Value)))
+        var (identity, related) = (KarapaceIdentity.Of(Shop)!, new KarapaceRelatedResources(Dev));
+        return new(
+            KarapaceEnvironment
+                .Variables(identity, related, related.ListenerFor(identity)!)
+                .Select(variable =>
+                    KeyValuePair.Create(KarapaceEnvironment.Prefix + variable.Name, (string?)variable.Value)
+                )
+        )
         {
-            [KarapacePods.NameVariable] = "shop-registry-0",
+            [KarapacePods.PodNameVariable] = "shop-registry-0",
             ["KARAPACE_BOOTSTRAP_URI"] = bootstrapServers,
             ["KARAPACE_HOST"] = LoopbackPort.Host,
             ["KARAPACE_PORT"] = _port.Number.ToString(CultureInfo.InvariantCulture),
             ["KARAPACE_ADVERTISED_HOSTNAME"] = LoopbackPort.Host,
             ["KARAPACE_ADVERTISED_PORT"] = _port.Number.ToString(CultureInfo.InvariantCulture),
             ["KARAPACE_CLIENT_ID"] = "shop-registry-0",
-            ["KARAPACE_PROTOBUF_RUNTIME_DIRECTORY"] = _folder.Folder("protobuf"),
+            ["KARAPACE_PROTOBUF_RUNTIME_DIRECTORY"] = _folder.CreateFolder("protobuf"),
         };
     }
 
-    /// <summary>Who leads has read all schemas, and takes writes: not so in the first seconds after its election.</summary>
-    private async Task<bool> LeadsAsync(CancellationToken cancellationToken)
+    /// <summary>
+    /// Returns whether Karapace reports itself as the primary, which means that it has read all schemas and accepts
+    /// writes. That is not yet the case in the first seconds after its election.
+    /// </summary>
+    private async Task<bool> IsPrimaryAsync(CancellationToken cancellationToken)
     {
         try
         {
-            return JsonElement.Parse(await _http.GetStringAsync(new Uri("_health", UriKind.Relative), cancellationToken)).GetProperty("status").GetProperty("schema_registry_is_primary").GetBoolean();
+            return JsonElement
+                .Parse(await _http.GetStringAsync(new Uri("_health", UriKind.Relative), cancellationToken))
+                .GetProperty("status")
+                .GetProperty("schema_registry_is_primary")
+                .GetBoolean();
         }
         catch (HttpRequestException)
         {

@@ -1,76 +1,88 @@
+using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
-using static GitOpsKafka.Tests.Unit.Platform.Rules.Registries;
+using GitOpsKafka.Tests.Unit.Platform.Rules;
+using static GitOpsKafka.Tests.Unit.Platform.Rules.RegistrySamples;
 
 namespace GitOpsKafka.Tests.Integration.Schemas;
 
-/// <summary>What workers ask of a registry, asked of Karapace itself. Only by name: no machine has it unless somebody installed it.</summary>
+/// <summary>
+/// Tests the worker's registry requests against real Karapace. Run these tests by name: they need a Karapace
+/// installation, which no machine has by default.
+/// </summary>
 [Trait("Category", "Soak")]
 public sealed class RealRegistryTests
 {
-    private const string Name = "orders-value";
+    private const string Subject = "orders-value";
 
     private static readonly CancellationToken None = CancellationToken.None;
 
-    private static readonly Schema Text = OrderValue.Of("""{"type":"string"}""");
+    private static readonly Schema StringSchema = OrderValue.WithSchema("""{"type":"string"}""");
 
-    private static readonly Schema Number = OrderValue.Of("""{"type":"long"}""");
+    private static readonly Schema LongSchema = OrderValue.WithSchema("""{"type":"long"}""");
 
     [SkippableFact]
-    public async Task Subject_lives_as_its_Schema_says()
+    public async Task Subject_is_registered_evolved_and_deleted()
     {
-        Skip.If(Parts.Current.WhyNoRegistry is not null, Parts.Current.WhyNoRegistry);
-        await using var site = await RealRegistry.StartAsync(None);
-        var registry = site.Client;
-        Assert.Equal(SchemaCompatibility.Backward, (await registry.DescribeAsync([Name], None)).Compatibility);
-        Assert.Equal(SchemaPlace.None, (await registry.FindAsync(Text, None)).Place);
+        Skip.If(TestDependencies.Current.RegistrySkipReason is not null, TestDependencies.Current.RegistrySkipReason);
+        await using var server = await RealRegistry.StartAsync(None);
+        var registry = server.Client;
+        Assert.Equal(SchemaCompatibility.Backward, (await registry.DescribeAsync([Subject], None)).Compatibility);
+        Assert.Equal(SchemaRegistration.None, (await registry.FindAsync(StringSchema, None)).Place);
 
-        await registry.RegisterAsync(Text, None);
-        await registry.RegisterAsync(Text, None);
-        Assert.Equal(1, (await registry.FindAsync(Text, None)).Place?.Version);
+        await registry.RegisterAsync(StringSchema, None);
+        await registry.RegisterAsync(StringSchema, None);
+        Assert.Equal(1, (await registry.FindAsync(StringSchema, None)).Place?.Version);
 
-        var refusal = await Assert.ThrowsAsync<KafkaAdminException>(() => registry.RegisterAsync(Number, None));
-        Assert.True(refusal.IsRefusal, refusal.Message);
-        Assert.Contains("Incompatible schema", refusal.Message, StringComparison.Ordinal);
+        var rejection = await Assert.ThrowsAsync<KafkaAdminException>(() => registry.RegisterAsync(LongSchema, None));
+        Assert.True(rejection.IsRejection, rejection.Message);
+        Assert.Contains("Incompatible schema", rejection.Message, StringComparison.Ordinal);
 
-        await registry.SetCompatibilityAsync(Name, SchemaCompatibility.None, None);
-        await registry.RegisterAsync(Number, None);
-        var view = await registry.DescribeAsync([Name], None);
-        Assert.Equal(2, view.Subjects[Name]);
-        Assert.Equal(SchemaCompatibility.None, view.Levels[Name]);
+        await registry.SetCompatibilityAsync(Subject, SchemaCompatibility.None, None);
+        await registry.RegisterAsync(LongSchema, None);
+        var view = await registry.DescribeAsync([Subject], None);
+        Assert.Equal(2, view.Subjects[Subject]);
+        Assert.Equal(SchemaCompatibility.None, view.Levels[Subject]);
 
-        Assert.True(await registry.DeleteAsync(Name, None));
+        Assert.True(await registry.DeleteAsync(Subject, None));
         Assert.Empty((await registry.DescribeAsync([], None)).Subjects);
-        Assert.False(await registry.DeleteAsync(Name, None));
+        Assert.False(await registry.DeleteAsync(Subject, None));
     }
 
     [SkippableFact]
-    public async Task Subject_that_a_deleted_schema_refers_to_stays()
+    public async Task Subject_referenced_by_a_deleted_schema_is_retained()
     {
-        Skip.If(Parts.Current.WhyNoRegistry is not null, Parts.Current.WhyNoRegistry);
-        await using var site = await RealRegistry.StartAsync(None);
-        var registry = site.Client;
-        var returns = OrderValue.Named("returns-value").Using(Name).Of("""{"type":"record","name":"Return","namespace":"com.example","fields":[{"name":"order","type":"Order"}]}""");
+        Skip.If(TestDependencies.Current.RegistrySkipReason is not null, TestDependencies.Current.RegistrySkipReason);
+        await using var server = await RealRegistry.StartAsync(None);
+        var registry = server.Client;
+        var returns = OrderValue
+            .Named("returns-value")
+            .WithReference(Subject)
+            .WithSchema(
+                """{"type":"record","name":"Return","namespace":"com.example","fields":[{"name":"order","type":"Order"}]}"""
+            );
         await registry.RegisterAsync(OrderValue, None);
         await registry.RegisterAsync(returns, None);
 
-        Assert.False((await Assert.ThrowsAsync<KafkaAdminException>(() => registry.DeleteAsync(Name, None))).IsRefusal);
+        Assert.False(
+            (await Assert.ThrowsAsync<KafkaAdminException>(() => registry.DeleteAsync(Subject, None))).IsRejection
+        );
         Assert.True(await registry.DeleteAsync("returns-value", None));
-        Assert.False(await registry.DeleteAsync(Name, None));
+        Assert.False(await registry.DeleteAsync(Subject, None));
 
-        Assert.Equal([Name], (await registry.DescribeAsync([], None)).Subjects.Keys);
+        Assert.Equal([Subject], (await registry.DescribeAsync([], None)).Subjects.Keys);
     }
 
     [SkippableFact]
-    public async Task Level_of_all_is_set_and_read()
+    public async Task Global_compatibility_level_is_set_and_read_back()
     {
-        Skip.If(Parts.Current.WhyNoRegistry is not null, Parts.Current.WhyNoRegistry);
-        await using var site = await RealRegistry.StartAsync(None);
+        Skip.If(TestDependencies.Current.RegistrySkipReason is not null, TestDependencies.Current.RegistrySkipReason);
+        await using var server = await RealRegistry.StartAsync(None);
 
-        await site.Client.SetCompatibilityAsync(null, SchemaCompatibility.FullTransitive, None);
+        await server.Client.SetCompatibilityAsync(null, SchemaCompatibility.FullTransitive, None);
 
-        Assert.Equal(SchemaCompatibility.FullTransitive, (await site.Client.DescribeAsync([], None)).Compatibility);
+        Assert.Equal(SchemaCompatibility.FullTransitive, (await server.Client.DescribeAsync([], None)).Compatibility);
     }
 }

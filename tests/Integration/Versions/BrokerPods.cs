@@ -9,7 +9,7 @@ namespace GitOpsKafka.Tests.Integration.Versions;
 /// Acts as the kubelet for the pods of one cluster. Each pod is backed by a real broker on loopback, which restarts
 /// with the Kafka version of the pod's image whenever the pod is replaced.
 /// </summary>
-internal sealed class BrokerPods(IKubernetesApi api, PodKeeper pods, ResourceKey cluster)
+internal sealed class BrokerPods(IKubernetesApi api, FakeKubelet pods, ResourceKey cluster)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
 
@@ -23,15 +23,15 @@ internal sealed class BrokerPods(IKubernetesApi api, PodKeeper pods, ResourceKey
     {
         var key = new ObjectKey(ResourceType.Pods, cluster.Namespace, $"{cluster.Name}-brokers-{broker.NodeId}");
         pods.Hold(key.Namespace, key.Name);
-        string? running = null;
+        string? runningUid = null;
         while (!cancellationToken.IsCancellationRequested)
         {
-            if (await api.GetAsync(key, CancellationToken.None) is { } pod && pod.Uid != running)
+            if (await api.GetAsync(key, CancellationToken.None) is { } pod && pod.Uid != runningUid)
             {
-                running = pod.Uid;
+                runningUid = pod.Uid;
                 var image = pod.At("spec", "containers")!.Value[0].GetProperty("image").GetString()!;
                 await broker.StopAsync(CancellationToken.None);
-                broker.Distribution = Parts.Current.Kafka(image.Split(':')[1]);
+                broker.Distribution = TestDependencies.Current.Kafka(image.Split(':')[1]);
                 await broker.StartAsync(CancellationToken.None);
                 await pods.SetReadyAsync(key.Namespace, key.Name, isReady: true, CancellationToken.None);
             }

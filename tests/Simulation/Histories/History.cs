@@ -3,113 +3,150 @@ using GitOpsKafka.Simulation.Time;
 namespace GitOpsKafka.Tests.Simulation.Histories;
 
 /// <summary>
-/// One life of a platform, made from a seed: commits, people who change things by hand, faults, crashes; then peace, in which it must
-/// become what the last commit wants.
+/// One simulated run of a platform, generated from a seed. It starts with commits, manual changes, faults and crashes.
+/// A fault-free phase follows, in which the platform must converge on the last commit.
 /// </summary>
 internal sealed class History
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromHours(2);
+    private static readonly TimeSpan ConvergenceTimeout = TimeSpan.FromHours(2);
 
-    /// <summary>Longer than the reconciler waits before it repeats a request.</summary>
-    private static readonly TimeSpan Quiet = TimeSpan.FromMinutes(6);
+    /// <summary>
+    /// The time for which the platform must stay converged. It exceeds the delay after which the reconciler repeats a
+    /// request.
+    /// </summary>
+    private static readonly TimeSpan QuietPeriod = TimeSpan.FromMinutes(6);
 
     private readonly Random _random;
-    private readonly Surroundings _around;
-    private readonly Author _author;
-    private readonly Hand _hand;
-    private readonly Processes _processes;
-    private readonly ProcessKeeper _worker;
-    private readonly ProcessKeeper _reconciler;
-    private readonly Weather _weather;
+    private readonly SimulationEnvironment _environment;
+    private readonly CommitGenerator _commits;
+    private readonly ManualChangeGenerator _manualChanges;
+    private readonly SimulatedProcesses _processes;
+    private readonly ProcessSupervisor _worker;
+    private readonly ProcessSupervisor _reconciler;
+    private readonly FaultScheduler _faults;
 
-    private History(int seed, Sabotage sabotage)
+    private History(int seed, InjectedBug bug)
     {
-        // Neighbouring seeds would draw alike.
+        // Scramble the seed, because adjacent seeds would produce similar random sequences.
         _random = new Random(unchecked((int)(seed * 2654435761L)));
-        _around = new Surroundings(Surroundings.Branch(_random));
-        _author = new Author(Surroundings.Branch(_random));
-        _hand = new Hand(_around, Surroundings.Branch(_random));
-        _processes = new Processes(_around, Surroundings.Branch(_random), sabotage);
-        _worker = new ProcessKeeper("worker", _around, Surroundings.Branch(_random), _processes.WorkAsync);
-        _reconciler = new ProcessKeeper("reconciler", _around, Surroundings.Branch(_random), _processes.ReconcileAsync);
-        _weather = new Weather(_around, Surroundings.Branch(_random), _worker, _reconciler);
+        _environment = new SimulationEnvironment(SimulationEnvironment.ForkRandom(_random));
+        _commits = new CommitGenerator(SimulationEnvironment.ForkRandom(_random));
+        _manualChanges = new ManualChangeGenerator(_environment, SimulationEnvironment.ForkRandom(_random));
+        _processes = new SimulatedProcesses(_environment, SimulationEnvironment.ForkRandom(_random), bug);
+        _worker = new ProcessSupervisor(
+            "worker",
+            _environment,
+            SimulationEnvironment.ForkRandom(_random),
+            _processes.RunWorkerAsync
+        );
+        _reconciler = new ProcessSupervisor(
+            "reconciler",
+            _environment,
+            SimulationEnvironment.ForkRandom(_random),
+            _processes.RunReconcilerAsync
+        );
+        _faults = new FaultScheduler(_environment, SimulationEnvironment.ForkRandom(_random), _worker, _reconciler);
     }
 
-    public static HistoryReport Run(int seed, Sabotage sabotage = Sabotage.None)
+    public static HistoryReport Run(int seed, InjectedBug bug = InjectedBug.None)
     {
-        var history = new History(seed, sabotage);
-        var loop = new SimulationLoop(history._around.Clock, SimulationLimits.Strict with { MaxSteps = 5_000_000, MaxTime = TimeSpan.FromDays(2) });
+        var history = new History(seed, bug);
+        var loop = new SimulationLoop(
+            history._environment.Clock,
+            SimulationLimits.Strict with
+            {
+                MaxSteps = 5_000_000,
+                MaxTime = TimeSpan.FromDays(2),
+            }
+        );
         string? failure;
         try
         {
-            failure = loop.Run(history.LiveAsync);
+            failure = loop.Run(history.RunAsync);
         }
-        catch (Exception broken)
+        catch (Exception exception)
         {
-            failure = broken.ToString();
+            failure = exception.ToString();
         }
 
-        return HistoryReport.Of(seed, failure, history._around, loop.Steps);
+        return HistoryReport.Of(seed, failure, history._environment, loop.Steps);
     }
 
-    /// <returns>What is wrong; null when nothing is.</returns>
-    private async Task<string?> LiveAsync()
+    /// <summary>Runs the history.</summary>
+    /// <returns>A description of the failure, or null if the history passed.</returns>
+    private async Task<string?> RunAsync()
     {
-        using var over = new CancellationTokenSource();
-        Push(_author.First());
-        Task[] running = [_around.Nodes.RunAsync(over.Token), _worker.RunAsync(over.Token), _reconciler.RunAsync(over.Token)];
-        _weather.Begin();
-        await Task.WhenAll(RepeatAsync(_random.Next(2, 9), 200, PushNextAsync), RepeatAsync(_random.Next(6), 300, _hand.ActAsync), RepeatAsync(_random.Next(6), 300, _weather.StormAsync));
-        _weather.End();
-        Push(_author.Last());
-        var failure = await SettleAsync();
-        over.Cancel();
+        using var shutdown = new CancellationTokenSource();
+        Push(_commits.First());
+        Task[] running =
+        [
+            _environment.Nodes.RunAsync(shutdown.Token),
+            _worker.RunAsync(shutdown.Token),
+            _reconciler.RunAsync(shutdown.Token),
+        ];
+        _faults.Start();
+        await Task.WhenAll(
+            RepeatAsync(_random.Next(2, 9), 200, PushNextAsync),
+            RepeatAsync(_random.Next(6), 300, _manualChanges.ApplyRandomChangeAsync),
+            RepeatAsync(_random.Next(6), 300, _faults.RunRandomIncidentAsync)
+        );
+        _faults.Stop();
+        Push(_commits.Last());
+        var failure = await VerifyConvergenceAsync();
+        shutdown.Cancel();
         await Task.WhenAll(running);
         return failure;
     }
 
-    private async Task<string?> SettleAsync()
+    private async Task<string?> VerifyConvergenceAsync()
     {
-        var convergence = new Convergence(_around);
-        var began = _around.Clock.Elapsed;
-        string? missing;
-        while ((missing = await convergence.WhatIsMissingAsync()) is not null && _around.Clock.Elapsed - began < Patience)
-            await Task.Delay(TimeSpan.FromSeconds(20), _around.Clock);
-        _around.Witness.Count("seconds to converge", (long)(_around.Clock.Elapsed - began).TotalSeconds);
-        if (missing is not null)
-            return $"not converged after {Patience}: {missing}";
-        var news = News;
-        await Task.Delay(Quiet, _around.Clock);
-        return await convergence.WhatIsMissingAsync() is { } later ? $"converged, and then: {later}"
-            : News > news ? "converged, and more was requested or told as blocked"
-            : convergence.OpenRequests().FirstOrDefault()
-            ?? _around.Bus.Verify().Findings.FirstOrDefault()?.Describe();
+        var convergence = new ConvergenceChecker(_environment);
+        var start = _environment.Clock.Elapsed;
+        string? difference;
+        while (
+            (difference = await convergence.FindDifferenceAsync()) is not null
+            && _environment.Clock.Elapsed - start < ConvergenceTimeout
+        )
+            await Task.Delay(TimeSpan.FromSeconds(20), _environment.Clock);
+        _environment.Recorder.Increment("seconds to converge", (long)(_environment.Clock.Elapsed - start).TotalSeconds);
+        if (difference is not null)
+            return $"not converged after {ConvergenceTimeout}: {difference}";
+        var eventCount = PlanEventCount;
+        await Task.Delay(QuietPeriod, _environment.Clock);
+        return await convergence.FindDifferenceAsync() is { } laterDifference
+                ? $"diverged again after converging: {laterDifference}"
+            : PlanEventCount > eventCount ? "more changes were requested, blocked or unblocked after converging"
+            : convergence.FindUnfinishedRequests().FirstOrDefault()
+                ?? _environment.Bus.Verify().Findings.FirstOrDefault()?.Describe();
     }
 
-    private long News => new[] { "requested", "blocked", "unblocked" }.Sum(what => _around.Witness.Counts.GetValueOrDefault($"event change.{what}.v1"));
+    private long PlanEventCount =>
+        new[] { "requested", "blocked", "unblocked" }.Sum(eventName =>
+            _environment.Recorder.Counts.GetValueOrDefault($"event change.{eventName}.v1")
+        );
 
     private Task PushNextAsync()
     {
-        Push(_author.Next());
+        Push(_commits.Next());
         return Task.CompletedTask;
     }
 
     private void Push(Push push)
     {
-        _around.Trace.Add($"push {push.What}");
-        _around.Witness.Count("commits");
-        _around.Repository.Push(push);
+        _environment.Trace.Add($"push {push.Message}");
+        _environment.Recorder.Increment("commits");
+        _environment.Repository.Push(push);
         if (_random.Next(3) > 0)
             _processes.Hook?.Signal();
     }
 
-    private async Task RepeatAsync(int times, int seconds, Func<Task> happen)
+    private async Task RepeatAsync(int times, int maxDelaySeconds, Func<Task> action)
     {
-        var random = Surroundings.Branch(_random);
+        var random = SimulationEnvironment.ForkRandom(_random);
         for (var done = 0; done < times; done++)
         {
-            await Task.Delay(TimeSpan.FromSeconds(random.NextDouble() * seconds), _around.Clock);
-            await happen();
+            await Task.Delay(TimeSpan.FromSeconds(random.NextDouble() * maxDelaySeconds), _environment.Clock);
+            await action();
         }
     }
 }

@@ -1,12 +1,20 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Simulation.Histories;
 
-/// <summary>Makes the servers of chosen resources fail for the processes. Their pods stay ready.</summary>
-internal sealed class Outage(IKafkaAdmins kafka, IConnectApis connects) : IKafkaAdmins, IConnectApis
+/// <summary>
+/// Makes the processes' calls to the servers of a chosen resource fail. The pods of those servers stay ready.
+/// </summary>
+internal sealed class Outage(IKafkaAdminProvider kafka, IConnectApiProvider connects)
+    : IKafkaAdminProvider,
+        IConnectApiProvider
 {
     /// <summary>The resource whose servers fail; null while all servers work.</summary>
     public ResourceKey? Target { get; set; }
@@ -14,11 +22,12 @@ internal sealed class Outage(IKafkaAdmins kafka, IConnectApis connects) : IKafka
     /// <inheritdoc cref="OutageCase.OnlyWritesFail"/>
     public bool OnlyWritesFail { get; set; }
 
-    public ISchemaRegistry Registry(ResourceKey registry) => new RegistryApi(this, registry, kafka.Registry(registry));
+    public ISchemaRegistry ForRegistry(ResourceKey registry) =>
+        new RegistryApi(this, registry, kafka.ForRegistry(registry));
 
-    IKafkaAdmin IKafkaAdmins.For(ResourceKey cluster) => new Admin(this, cluster, kafka.For(cluster));
+    IKafkaAdmin IKafkaAdminProvider.For(ResourceKey cluster) => new Admin(this, cluster, kafka.For(cluster));
 
-    IConnectApi IConnectApis.For(ResourceKey connect) => new ConnectApi(this, connect, connects.For(connect));
+    IConnectApi IConnectApiProvider.For(ResourceKey connect) => new ConnectApi(this, connect, connects.For(connect));
 
     private Task<T> ReadAsync<T>(ResourceKey key, Func<Task<T>> call) =>
         key == Target && !OnlyWritesFail ? Task.FromException<T>(Failure(key)) : call();
@@ -29,23 +38,27 @@ internal sealed class Outage(IKafkaAdmins kafka, IConnectApis connects) : IKafka
     private Task WriteAsync(ResourceKey key, Func<Task> call) =>
         key == Target ? Task.FromException(Failure(key)) : call();
 
-    private static KafkaAdminException Failure(ResourceKey key) => new(isRefusal: false, $"{key} did not respond")
-    {
-        Server = key.Kind == SchemaRegistry.KindName ? ISchemaRegistry.Server : "Kafka",
-    };
+    private static KafkaAdminException Failure(ResourceKey key) =>
+        new(isRejection: false, $"{key} did not respond")
+        {
+            Server = key.Kind == SchemaRegistry.KindName ? ISchemaRegistry.Server : "Kafka",
+        };
 
-    private sealed class Admin(Outage outage, ResourceKey key, IKafkaAdmin inner) : RelayedKafkaAdmin
+    private sealed class Admin(Outage outage, ResourceKey key, IKafkaAdmin inner) : DelegatingKafkaAdmin
     {
         protected override Task<T> CallAsync<T>(
-            KafkaCall call, Func<IKafkaAdmin, Task<T>> ask, CancellationToken cancellationToken) =>
-            call.IsWrite ? outage.WriteAsync(key, () => ask(inner)) : outage.ReadAsync(key, () => ask(inner));
+            KafkaCall call,
+            Func<IKafkaAdmin, Task<T>> invoke,
+            CancellationToken cancellationToken
+        ) => call.IsWrite ? outage.WriteAsync(key, () => invoke(inner)) : outage.ReadAsync(key, () => invoke(inner));
     }
 
     private sealed class RegistryApi(Outage outage, ResourceKey key, ISchemaRegistry inner) : ISchemaRegistry
     {
         public Task<RegistryView> DescribeAsync(
-            IReadOnlyCollection<string> levels, CancellationToken cancellationToken) =>
-            outage.ReadAsync(key, () => inner.DescribeAsync(levels, cancellationToken));
+            IReadOnlyCollection<string> subjectsWithCompatibility,
+            CancellationToken cancellationToken
+        ) => outage.ReadAsync(key, () => inner.DescribeAsync(subjectsWithCompatibility, cancellationToken));
 
         public Task<RegistryView> FindAsync(Schema schema, CancellationToken cancellationToken) =>
             outage.ReadAsync(key, () => inner.FindAsync(schema, cancellationToken));
@@ -54,8 +67,10 @@ internal sealed class Outage(IKafkaAdmins kafka, IConnectApis connects) : IKafka
             outage.WriteAsync(key, () => inner.RegisterAsync(schema, cancellationToken));
 
         public Task SetCompatibilityAsync(
-            string? subject, SchemaCompatibility? level, CancellationToken cancellationToken) =>
-            outage.WriteAsync(key, () => inner.SetCompatibilityAsync(subject, level, cancellationToken));
+            string? subject,
+            SchemaCompatibility? level,
+            CancellationToken cancellationToken
+        ) => outage.WriteAsync(key, () => inner.SetCompatibilityAsync(subject, level, cancellationToken));
 
         public Task<bool> DeleteAsync(string subject, CancellationToken cancellationToken) =>
             outage.WriteAsync(key, () => inner.DeleteAsync(subject, cancellationToken));
@@ -64,8 +79,8 @@ internal sealed class Outage(IKafkaAdmins kafka, IConnectApis connects) : IKafka
     private sealed class ConnectApi(Outage outage, ResourceKey key, IConnectApi inner) : IConnectApi
     {
         public Task<ImmutableSortedDictionary<string, ConnectorView>> DescribeConnectorsAsync(
-            CancellationToken cancellationToken) =>
-            outage.ReadAsync(key, () => inner.DescribeConnectorsAsync(cancellationToken));
+            CancellationToken cancellationToken
+        ) => outage.ReadAsync(key, () => inner.DescribeConnectorsAsync(cancellationToken));
 
         public Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken) =>
             outage.ReadAsync(key, () => inner.DescribePluginsAsync(cancellationToken));
@@ -74,12 +89,14 @@ internal sealed class Outage(IKafkaAdmins kafka, IConnectApis connects) : IKafka
             string name,
             ConnectorState state,
             IReadOnlyDictionary<string, string> config,
-            CancellationToken cancellationToken) =>
-            outage.WriteAsync(key, () => inner.CreateConnectorAsync(name, state, config, cancellationToken));
+            CancellationToken cancellationToken
+        ) => outage.WriteAsync(key, () => inner.CreateConnectorAsync(name, state, config, cancellationToken));
 
         public Task ConfigureConnectorAsync(
-            string name, IReadOnlyDictionary<string, string> config, CancellationToken cancellationToken) =>
-            outage.WriteAsync(key, () => inner.ConfigureConnectorAsync(name, config, cancellationToken));
+            string name,
+            IReadOnlyDictionary<string, string> config,
+            CancellationToken cancellationToken
+        ) => outage.WriteAsync(key, () => inner.ConfigureConnectorAsync(name, config, cancellationToken));
 
         public Task SetStateAsync(string name, ConnectorState state, CancellationToken cancellationToken) =>
             outage.WriteAsync(key, () => inner.SetStateAsync(name, state, cancellationToken));

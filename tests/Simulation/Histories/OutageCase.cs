@@ -1,8 +1,12 @@
 namespace GitOpsKafka.Tests.Simulation.Histories;
 
-/// <summary>One outage history: what fails, and what else happens during the outage. Immutable.</summary>
-/// <param name="Kind">Kind of the resources whose servers fail: KafkaCluster, KafkaConnect or SchemaRegistry.</param>
-/// <param name="Seed">Decides the length of the outage, and with it the phase of every timer at its end.</param>
+/// <summary>
+/// The parameters of one outage history: what fails, and what else happens during the outage. Immutable.
+/// </summary>
+/// <param name="Kind">
+/// The kind of the resource whose servers fail: KafkaCluster, KafkaConnect or SchemaRegistry.
+/// </param>
+/// <param name="Seed">Determines the length of the outage, and therefore the phase of every timer when it ends.</param>
 internal sealed record OutageCase(string Kind, OutageRestart Restart, int Seed)
 {
     /// <summary>The servers respond to reads and fail writes, as brokers without a controller do.</summary>
@@ -22,11 +26,11 @@ internal sealed record OutageCase(string Kind, OutageRestart Restart, int Seed)
     /// <summary>Number of additional topics that are created during the outage.</summary>
     public int ExtraTopics { get; init; }
 
-    /// <summary>The shortest length of the outage. The default exceeds every deadline of the worker.</summary>
+    /// <summary>The minimum length of the outage. The default exceeds every deadline of the worker.</summary>
     public TimeSpan Length { get; init; } = TimeSpan.FromSeconds(200);
 }
 
-/// <summary>Which processes are killed, and when.</summary>
+/// <summary>Selects which processes are killed, and when.</summary>
 internal enum OutageRestart
 {
     None,

@@ -1,5 +1,12 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Cluster.Kubernetes;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -18,12 +25,15 @@ internal static class OutageConvergence
     /// </summary>
     /// <param name="desired">All resources, including those that are applied with kubectl.</param>
     public static async Task<HashSet<ResourceKey>> FindDifferingAsync(
-        Surroundings around, Revision desired, bool usesKubectl)
+        SimulationEnvironment environment,
+        Revision desired,
+        bool usesKubectl
+    )
     {
         ObservedState observed;
         try
         {
-            observed = await ObserveAsync(around);
+            observed = await ObserveAsync(environment);
         }
         catch (KafkaAdminException)
         {
@@ -31,9 +41,11 @@ internal static class OutageConvergence
             return [Cluster];
         }
 
-        var revision = around.Repository.Of(around.Repository.Head);
-        var differing = Planner.Plan(revision, observed, PlanPolicy.Default, withUnderWay: true)
-            .Changes.Select(change => change.Key).ToHashSet();
+        var revision = environment.Repository.RevisionOf(environment.Repository.Head);
+        var differing = Planner
+            .Plan(revision, observed, PlanPolicy.Default, includeInProgress: true)
+            .Changes.Select(change => change.Key)
+            .ToHashSet();
         differing.UnionWith(desired.Resources.Keys.Where(key => !IsReady(key, observed)));
         differing.UnionWith(FindLeftovers(observed, usesKubectl).Where(key => !desired.Resources.ContainsKey(key)));
         return differing;
@@ -46,32 +58,42 @@ internal static class OutageConvergence
 
     /// <summary>A topic or subject stays on its server when its resource is deleted with kubectl.</summary>
     private static IEnumerable<ResourceKey> FindLeftovers(ObservedState observed, bool usesKubectl) =>
-    [
-        .. ResourceKinds.All.SelectMany(kind => observed.OfType(kind.Type).Keys).Select(ResourceKinds.ResourceOf),
-        .. observed.Users[Cluster].Keys.Select(name => Key(KafkaUser.KindName, name)),
-        .. observed.Connectors[Connect].Keys.Select(name => Key(KafkaConnector.KindName, name)),
-        .. observed.Topics[Cluster].Keys.Where(_ => !usesKubectl).Select(name => Key(KafkaTopic.KindName, name)),
-        .. observed.Registries[Registry].Subjects.Keys.Where(_ => !usesKubectl)
-            .Select(name => Key(Schema.KindName, name)),
-    ];
+        [
+            .. ResourceKinds.All.SelectMany(kind => observed.OfType(kind.Type).Keys).Select(ResourceKinds.ResourceOf),
+            .. observed.Users[Cluster].Keys.Select(name => Key(KafkaUser.KindName, name)),
+            .. observed.Connectors[Connect].Keys.Select(name => Key(KafkaConnector.KindName, name)),
+            .. observed.Topics[Cluster].Keys.Where(_ => !usesKubectl).Select(name => Key(KafkaTopic.KindName, name)),
+            .. observed
+                .Registries[Registry]
+                .Subjects.Keys.Where(_ => !usesKubectl)
+                .Select(name => Key(Schema.KindName, name)),
+        ];
 
-    private static async Task<ObservedState> ObserveAsync(Surroundings around)
+    private static async Task<ObservedState> ObserveAsync(SimulationEnvironment environment)
     {
-        var objects = WatchScope.All(null).Select(scope => scope.Type).ToImmutableDictionary(
-            type => type,
-            type => around.Kubernetes.Store.List(type, null).Items.ToImmutableDictionary(live => live.Key));
-        var kafka = around.Kafka.For(Cluster);
-        var none = ObservedState.Unknown;
-        return new ObservedState(objects, none.Topics.Add(Cluster, await kafka.DescribeTopicsAsync(null, default)))
+        var objects = WatchScope
+            .All(null)
+            .Select(scope => scope.Type)
+            .ToImmutableDictionary(
+                type => type,
+                type => environment.Kubernetes.Store.List(type, null).Items.ToImmutableDictionary(live => live.Key)
+            );
+        var kafka = environment.Kafka.For(Cluster);
+        var unknown = ObservedState.Unknown;
+        return new ObservedState(objects, unknown.Topics.Add(Cluster, await kafka.DescribeTopicsAsync(null, default)))
         {
-            Users = none.Users.Add(Cluster, await kafka.DescribeUsersAsync(null, default)),
-            Settings = none.Settings.Add(Cluster, await kafka.DescribeSettingsAsync(default)),
-            Registries =
-                none.Registries.Add(Registry, await around.Kafka.Registry(Registry).DescribeAsync([], default)),
-            Connectors =
-                none.Connectors.Add(Connect, await around.Connects.For(Connect).DescribeConnectorsAsync(default)),
+            Users = unknown.Users.Add(Cluster, await kafka.DescribeUsersAsync(null, default)),
+            Settings = unknown.Settings.Add(Cluster, await kafka.DescribeBrokerConfigsAsync(default)),
+            Registries = unknown.Registries.Add(
+                Registry,
+                await environment.Kafka.ForRegistry(Registry).DescribeAsync([], default)
+            ),
+            Connectors = unknown.Connectors.Add(
+                Connect,
+                await environment.Connects.For(Connect).DescribeConnectorsAsync(default)
+            ),
         };
     }
 
-    private static ResourceKey Key(string kind, string name) => ResourceKey.Of(kind, PlatformText.Namespace, name);
+    private static ResourceKey Key(string kind, string name) => ResourceKey.Of(kind, PlatformManifests.Namespace, name);
 }

@@ -1,12 +1,14 @@
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Registries;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Histories;
 
-/// <summary>Changes that fail during an outage are applied within 30 seconds of its end.</summary>
+/// <summary>Tests that changes that fail during an outage are applied within 30 seconds of its end.</summary>
 public sealed class OutageTests(ITestOutputHelper output)
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxRecoveryTime = TimeSpan.FromSeconds(30);
     private static readonly bool IsSoak = Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1";
 
     [Theory]
@@ -18,23 +20,24 @@ public sealed class OutageTests(ITestOutputHelper output)
         // Nine is coprime to the sizes of all dimensions, so the sample contains every value of each.
         var cases = Matrix(kind).Where((_, index) => IsSoak || index % 9 == 0);
 
-        var results = cases.Select(each => (Case: each, Report: OutageHistory.Run(each))).ToList();
+        var results = cases.Select(outageCase => (Case: outageCase, Report: OutageHistory.Run(outageCase))).ToList();
 
         foreach (var times in results.SelectMany(result => result.Report.Recovery).GroupBy(time => time.Key))
             output.WriteLine($"{times.Key}: at most {times.Max(time => time.Value).TotalSeconds:F0} s");
-        foreach (var (each, report) in results)
-            output.WriteLine($"{report.Slowest.TotalSeconds:F0} s, {report.EventsDuringOutage} events: {each}");
-        foreach (var (each, report) in results)
-            AssertRecovered(each, report);
+        foreach (var (outageCase, report) in results)
+            output.WriteLine($"{report.Slowest.TotalSeconds:F0} s, {report.EventsDuringOutage} events: {outageCase}");
+        foreach (var (outageCase, report) in results)
+            AssertRecovered(outageCase, report);
     }
 
     [Fact]
     public void Every_kind_is_ready_within_30_seconds_of_the_return_of_a_broker_pod()
     {
-        var cases = Matrix(KafkaCluster.KindName).Where(each => !each.OnlyWritesFail)
+        var cases = Matrix(KafkaCluster.KindName)
+            .Where(outageCase => !outageCase.OnlyWritesFail)
             .Where((_, index) => IsSoak || index == 13);
 
-        foreach (var outage in cases.Select(each => each with { LosesBrokerPod = true }))
+        foreach (var outage in cases.Select(outageCase => outageCase with { LosesBrokerPod = true }))
         {
             var report = OutageHistory.Run(outage);
 
@@ -64,22 +67,25 @@ public sealed class OutageTests(ITestOutputHelper output)
         // An attempt is three events. If Kafka responds to reads, the restarted reconciler retries every topic once,
         // and the restarted worker replays the events after the cluster's unfinished change.
         var attemptsPerTopic = onlyWritesFail ? 3 : 1;
-        var forCanaries = 30 * (int)outage.Length.TotalMinutes;
-        var limit = (3 * attemptsPerTopic * outage.ExtraTopics) + forCanaries;
+        var canaryEvents = 30 * (int)outage.Length.TotalMinutes;
+        var limit = (3 * attemptsPerTopic * outage.ExtraTopics) + canaryEvents;
         Assert.True(report.EventsDuringOutage <= limit, $"more than {limit} events\n{string.Join('\n', report.Trace)}");
     }
 
     private static void AssertRecovered(OutageCase outage, OutageReport report)
     {
-        var isGood = report.Slowest <= Limit && report.BystanderDelay <= Limit
+        var hasRecovered =
+            report.Slowest <= MaxRecoveryTime
+            && report.BystanderDelay <= MaxRecoveryTime
             && report is { RequestsAtRest: 0, DriftEvents: 0 };
-        if (isGood)
+        if (hasRecovered)
             return;
         var summary =
             $"{outage}: {string.Join(", ", report.Recovery)}; another cluster waited {report.BystanderDelay}; "
             + $"{report.RequestsAtRest} requests at rest; {report.DriftEvents} drift events";
 
-        // The witness of the other histories knows only clusters and topics from Git, so its findings do not apply.
+        // The invariant checks cover only clusters and topics from Git, so their violations do not apply to outage
+        // histories.
         var trace = report.Trace.Where(line => !line.Contains(" VIOLATION ", StringComparison.Ordinal));
         Assert.Fail($"{summary}\n{string.Join('\n', trace)}");
     }
@@ -98,6 +104,6 @@ public sealed class OutageTests(ITestOutputHelper output)
                 UsesKubectl = usesKubectl,
                 HasUnrelatedCommits = hasCommits,
             };
-        return cases.Select((each, index) => each with { Seed = index + 1 });
+        return cases.Select((outageCase, index) => outageCase with { Seed = index + 1 });
     }
 }

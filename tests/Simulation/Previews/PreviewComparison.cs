@@ -2,15 +2,23 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Tests.Simulation.Previews;
 
-/// <summary>What the plan of one change named beforehand next to what came of it. Immutable.</summary>
-/// <param name="Change">What was asked for.</param>
-internal sealed record PreviewComparison(int Seed, string Change, ImmutableSortedSet<string> Foretold, ImmutableSortedSet<string> Happened)
+/// <summary>The predicted and the observed effects of one change. Immutable.</summary>
+/// <param name="Change">A description of the requested change.</param>
+internal sealed record PreviewComparison(
+    int Seed,
+    string Change,
+    ImmutableSortedSet<string> Predicted,
+    ImmutableSortedSet<string> Observed
+)
 {
-    public bool IsEqual => Foretold.SetEquals(Happened);
+    public bool IsEqual => Predicted.SetEquals(Observed);
 
-    /// <summary>The seed, and a line for each difference.</summary>
+    /// <summary>Returns the seed and one line for each difference.</summary>
     public override string ToString() => string.Join("\n  ", Differences().Prepend($"seed {Seed}, {Change}"));
 
     private IEnumerable<string> Differences() =>
-        Foretold.Except(Happened).Select(what => $"only foretold: {what}").Concat(Happened.Except(Foretold).Select(what => $"only happened: {what}"));
+        Predicted
+            .Except(Observed)
+            .Select(effect => $"predicted but not observed: {effect}")
+            .Concat(Observed.Except(Predicted).Select(effect => $"observed but not predicted: {effect}"));
 }

@@ -7,67 +7,91 @@ using GitOpsKafka.Tests.Simulation.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Previews;
 
-/// <summary>A platform without faults, made from a seed: it comes to rest, its plan for one more commit is kept, and the commit is carried out.</summary>
+/// <summary>
+/// Generates a fault-free platform from a seed, waits until it converges, records the plan for one more commit and then
+/// applies that commit.
+/// </summary>
 internal sealed class PreviewedChange
 {
-    private readonly Surroundings _around;
-    private readonly Wishes _wishes;
-    private readonly CalmPlatform _platform;
+    private readonly SimulationEnvironment _environment;
+    private readonly ChangeGenerator _changes;
+    private readonly FaultFreePlatform _platform;
 
     private PreviewedChange(int seed)
     {
-        // Neighbouring seeds would draw alike.
+        // Scramble the seed, because adjacent seeds would produce similar random sequences.
         var random = new Random(unchecked((int)(seed * 2654435761L)));
-        _around = new Surroundings(Surroundings.Branch(random));
-        _wishes = new Wishes(Surroundings.Branch(random));
-        _platform = new CalmPlatform(_around, random);
+        _environment = new SimulationEnvironment(SimulationEnvironment.ForkRandom(random));
+        _changes = new ChangeGenerator(SimulationEnvironment.ForkRandom(random));
+        _platform = new FaultFreePlatform(_environment, random);
     }
 
-    /// <exception cref="InvalidOperationException">The platform did not come to rest; the message names the seed.</exception>
+    /// <summary>Compares the plan with its result for one seed.</summary>
+    /// <exception cref="InvalidOperationException">
+    /// The platform did not converge. The message contains the seed.
+    /// </exception>
     public static PreviewComparison Run(int seed)
     {
         var change = new PreviewedChange(seed);
         try
         {
-            return new SimulationLoop(change._around.Clock, SimulationLimits.Strict).Run(() => change.LiveAsync(seed));
+            return new SimulationLoop(change._environment.Clock, SimulationLimits.Strict).Run(() =>
+                change.RunAsync(seed)
+            );
         }
-        catch (Exception broken)
+        catch (Exception exception)
         {
-            throw new InvalidOperationException($"seed {seed}: {broken.Message}", broken);
+            throw new InvalidOperationException($"seed {seed}: {exception.Message}", exception);
         }
     }
 
-    private Task<PreviewComparison> LiveAsync(int seed)
+    private Task<PreviewComparison> RunAsync(int seed)
     {
-        var first = _wishes.First();
-        _around.Repository.Push(new Push("first", first.Files(), 1));
+        var first = _changes.First();
+        _environment.Repository.Push(new Push("first", first.ToFiles(), 1));
         return _platform.RunAsync(() => ChangeAsync(seed, first));
     }
 
-    private async Task<PreviewComparison> ChangeAsync(int seed, PlatformText first)
+    private async Task<PreviewComparison> ChangeAsync(int seed, PlatformManifests first)
     {
-        await _platform.RestAsync();
-        var (what, next) = _wishes.Next(first);
-        _around.Repository.Push(new Push(what, next.Files(), 2));
-        var told = _around.Log.Records.Count;
+        await _platform.WaitForConvergenceAsync();
+        var (description, next) = _changes.Next(first);
+        _environment.Repository.Push(new Push(description, next.ToFiles(), 2));
+        var firstEvent = _environment.EventLog.Records.Count;
         var before = await ObserveAsync();
-        var foretold = Foretold.Of(await PlanAsync(before));
-        _platform.Signal();
-        await _platform.RestAsync();
-        var happened = Happened.Between(before, await ObserveAsync(), _around.Log.Records.Skip(told).Select(record => record.Event));
-        return new PreviewComparison(seed, what, foretold, happened);
+        var predicted = PredictedEffects.Of(await PlanAsync(before));
+        _platform.TriggerReconcile();
+        await _platform.WaitForConvergenceAsync();
+        var actual = ObservedEffects.Between(
+            before,
+            await ObserveAsync(),
+            _environment.EventLog.Records.Skip(firstEvent).Select(record => record.Event)
+        );
+        return new PreviewComparison(seed, description, predicted, actual);
     }
 
-    /// <summary>As <c>gitopskafka plan</c> does: where replicas are is asked once brokers come or go.</summary>
+    /// <summary>
+    /// Plans as <c>gitopskafka plan</c> does: it queries the replica placement only when the first plan needs it, such
+    /// as when brokers are added or removed.
+    /// </summary>
     private async Task<Plan> PlanAsync(ObservedState observed)
     {
-        var revision = _around.Repository.Of(_around.Repository.Head);
+        var revision = _environment.Repository.RevisionOf(_environment.Repository.Head);
         var plan = Planner.Plan(revision, observed, PlanPolicy.Default);
-        return Planner.Plan(revision, await observed.WithPlacementsAsync(plan, _around.Kafka, Fail, CancellationToken.None), PlanPolicy.Default);
+        return Planner.Plan(
+            revision,
+            await observed.WithPlacementsAsync(plan, _environment.Kafka, Fail, CancellationToken.None),
+            PlanPolicy.Default
+        );
     }
 
     private async Task<ObservedState> ObserveAsync() =>
-        await (await Observer.ObserveAsync(_around.Kubernetes, CancellationToken.None)).WithKafkaAsync(_around.Kafka, Fail, CancellationToken.None);
+        await (await LiveStateReader.ObserveAsync(_environment.Kubernetes, CancellationToken.None)).WithKafkaAsync(
+            _environment.Kafka,
+            Fail,
+            CancellationToken.None
+        );
 
-    private static void Fail(ResourceKey cluster, KafkaAdminException failure) => throw new InvalidOperationException($"{cluster} did not answer", failure);
+    private static void Fail(ResourceKey cluster, KafkaAdminException failure) =>
+        throw new InvalidOperationException($"{cluster} did not respond", failure);
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Time;
 using GitOpsKafka.Tests.Simulation.Histories;
@@ -11,42 +12,67 @@ public sealed class WaveTests
     private static readonly ResourceKey Canary = ResourceKey.Of(KafkaCluster.KindName, "staging", "canary");
     private static readonly ResourceKey Orders = ResourceKey.Of(KafkaCluster.KindName, "production", "orders");
 
-    private static readonly ImmutableSortedDictionary<string, string> NoConfig = ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
+    private static readonly ImmutableSortedDictionary<string, string> NoConfig = ImmutableSortedDictionary.Create<
+        string,
+        string
+    >(StringComparer.Ordinal);
 
     [Fact]
-    public void One_commit_upgrades_the_canary_of_one_namespace_and_then_the_cluster_of_another()
+    public void One_commit_upgrades_the_canary_before_the_cluster_in_another_namespace()
     {
-        var around = new Surroundings(new Random(1));
-        var platform = new CalmPlatform(around, new Random(2));
+        var environment = new SimulationEnvironment(new Random(1));
+        var platform = new FaultFreePlatform(environment, new Random(2));
 
-        var trail = new SimulationLoop(around.Clock, SimulationLimits.Strict).Run(() => UpgradeAsync(around, platform));
+        var events = new SimulationLoop(environment.Clock, SimulationLimits.Strict).Run(() =>
+            UpgradeAsync(environment, platform)
+        );
 
-        var finalized = trail.FindIndex(data => data is PlatformEvent.ChangeRequested request && request.Resource == Canary && request.Effects.Any(effect => effect.Kind == "finalize"));
-        var followed = trail.FindIndex(data => data is PlatformEvent.ChangeRequested request && request.Resource == Orders);
-        Assert.InRange(finalized, 0, followed);
-        Assert.Contains(trail, data => data is PlatformEvent.ChangeBlocked blocked && blocked.Resource == Orders && blocked.Reason.Explanation.StartsWith("KafkaCluster staging/canary comes first", StringComparison.Ordinal));
-        Assert.Empty(around.Witness.Violations);
+        var canaryFinalizeIndex = events.FindIndex(data =>
+            data is PlatformEvent.ChangeRequested request
+            && request.Resource == Canary
+            && request.Effects.Any(effect => effect.Kind == "finalize")
+        );
+        var productionUpgradeIndex = events.FindIndex(data =>
+            data is PlatformEvent.ChangeRequested request && request.Resource == Orders
+        );
+        Assert.InRange(canaryFinalizeIndex, 0, productionUpgradeIndex);
+        Assert.Contains(events, data =>
+            data is PlatformEvent.ChangeBlocked blocked
+            && blocked.Resource == Orders
+            && blocked.Reason.Explanation.StartsWith(
+                "KafkaCluster staging/canary must be upgraded first",
+                StringComparison.Ordinal
+            )
+        );
+        Assert.Empty(environment.Recorder.Violations);
     }
 
-    /// <returns>What the trail tells of the upgrade, which both clusters have completed.</returns>
-    private static Task<List<PlatformEvent>> UpgradeAsync(Surroundings around, CalmPlatform platform)
+    /// <summary>Upgrades both clusters with one commit and waits until they have converged.</summary>
+    /// <returns>The events of the upgrade.</returns>
+    private static Task<List<PlatformEvent>> UpgradeAsync(SimulationEnvironment environment, FaultFreePlatform platform)
     {
-        around.Repository.Push(new Push("first", Files("4.2.1"), 1));
+        environment.Repository.Push(new Push("first", Files("4.2.1"), 1));
         return platform.RunAsync(async () =>
         {
-            await platform.RestAsync();
-            var told = around.Log.Records.Count;
-            around.Repository.Push(new Push("upgrade", Files("4.3.1"), 2));
-            platform.Signal();
-            await platform.RestAsync();
-            return around.Log.Records.Skip(told).Select(record => record.Event).ToList();
+            await platform.WaitForConvergenceAsync();
+            var firstEvent = environment.EventLog.Records.Count;
+            environment.Repository.Push(new Push("upgrade", Files("4.3.1"), 2));
+            platform.TriggerReconcile();
+            await platform.WaitForConvergenceAsync();
+            return environment.EventLog.Records.Skip(firstEvent).Select(record => record.Event).ToList();
         });
     }
 
-    private static ImmutableSortedDictionary<string, string> Files(string version) => NoConfig
-        .Add("staging.yaml", Cluster(Canary, version, "visibleTo: [production]"))
-        .Add("production.yaml", Cluster(Orders, version, "after: [staging/canary]"));
+    private static ImmutableSortedDictionary<string, string> Files(string version) =>
+        NoConfig
+            .Add("staging.yaml", Cluster(Canary, version, "visibleTo: [production]"))
+            .Add("production.yaml", Cluster(Orders, version, "after: [staging/canary]"));
 
     private static string Cluster(ResourceKey key, string version, string upgrade) =>
-        new ClusterText(key.Name, Controllers: 0, Brokers: 1, version, NoConfig) { More = $"  upgrade:\n    {upgrade}\n" }.ToYaml().Replace(PlatformText.Namespace, key.Namespace);
+        new ClusterManifest(key.Name, Controllers: 0, Brokers: 1, version, NoConfig)
+        {
+            ExtraYaml = $"  upgrade:\n    {upgrade}\n",
+        }
+            .ToYaml()
+            .Replace(PlatformManifests.Namespace, key.Namespace);
 }

@@ -2,27 +2,27 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Events;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 
-public sealed class AuditCommandTests : AuditedWorldTests
+public sealed class AuditCommandTests : AuditTestBase
 {
     [Fact]
-    public async Task List_prints_one_line_a_change_with_who_and_how_it_ended()
+    public async Task List_prints_one_line_per_change_with_its_author_and_outcome()
     {
-        var result = await World.RunAsync("audit", "list");
+        var result = await Harness.RunAsync("audit", "list");
 
         Assert.Equal(
             """
-            TIME                   CHANGE     RESOURCE                        OPERATION   COMMIT     AUTHOR                OUTCOME   TOOK   REMARK
-            2026-03-01 12:00:00Z   4f2a91c0   KafkaTopic/streaming/orders     update      aaaaaaaa   Ada                   applied   5s     
-            2026-03-01 12:01:00Z   4f770000   KafkaCluster/streaming/orders   update      aaaaaaaa   Ada                   open      -      restarted orders-brokers-1 (2 of 3)
-            2026-03-01 12:01:30Z   b10c       KafkaTopic/streaming/payments   delete      aaaaaaaa   drift: kubectl-edit   blocked   -      Remove the protection first. [DeletionProtected]
+            TIME                   CHANGE     RESOURCE                        OPERATION   COMMIT     AUTHOR                OUTCOME   DURATION   MESSAGE
+            2026-03-01 12:00:00Z   4f2a91c0   KafkaTopic/streaming/orders     update      aaaaaaaa   Ada                   applied   5s         
+            2026-03-01 12:01:00Z   4f770000   KafkaCluster/streaming/orders   update      aaaaaaaa   Ada                   open      -          restarted orders-brokers-1 (2 of 3)
+            2026-03-01 12:01:30Z   b10c       KafkaTopic/streaming/payments   delete      aaaaaaaa   drift: kubectl-edit   blocked   -          Remove the protection first. [DeletionProtected]
 
             """,
-            result.Output);
+            result.Output
+        );
         Assert.Equal("3 changes, 1 open\n", result.Error);
     }
 
@@ -33,24 +33,34 @@ public sealed class AuditCommandTests : AuditedWorldTests
     [InlineData("0", "--commit", "bbbb")]
     [InlineData("2", "--since", "2026-03-01T12:00:30Z")]
     [InlineData("2", "--since", "179.5m")]
-    public async Task List_can_be_narrowed(string count, params string[] options) =>
-        Assert.StartsWith($"{count} changes", (await World.RunAsync(["audit", "list", .. options])).Error, StringComparison.Ordinal);
+    public async Task List_can_be_filtered(string count, params string[] options) =>
+        Assert.StartsWith(
+            $"{count} change",
+            (await Harness.RunAsync(["audit", "list", .. options])).Error,
+            StringComparison.Ordinal
+        );
 
     [Fact]
-    public async Task List_is_there_for_programs()
+    public async Task List_supports_json_output()
     {
-        var changes = JsonElement.Parse((await World.RunAsync("audit", "list", "-o", "json")).Output);
+        var changes = JsonElement.Parse((await Harness.RunAsync("audit", "list", "-o", "json")).Output);
 
-        Assert.Equal(["applied", "open", "blocked"], changes.EnumerateArray().Select(change => change.GetProperty("outcome").GetString()));
+        Assert.Equal(
+            ["applied", "open", "blocked"],
+            changes.EnumerateArray().Select(change => change.GetProperty("outcome").GetString())
+        );
         Assert.Equal(5000, changes[0].GetProperty("durationMs").GetDouble());
     }
 
     [Fact]
-    public async Task Show_tells_the_whole_story_of_one_change()
+    public async Task Show_prints_the_full_history_of_one_change()
     {
-        var result = await World.RunAsync("audit", "show", "4f2a");
+        var result = await Harness.RunAsync("audit", "show", "4f2a");
 
-        var heads = World.Trail.ToLookup(record => SampleTrail.Envelope(record).Producer, record => SampleTrail.Envelope(record).Chain[..12]);
+        var heads = Harness.AuditLog.ToLookup(
+            record => SampleAuditLog.Envelope(record).Producer,
+            record => SampleAuditLog.Envelope(record).Chain[..12]
+        );
         Assert.Equal(
             $"""
             change     4f2a91c0d1e2f3a4b5c6d7e8f9a0b1c2d3e4f5a6
@@ -67,99 +77,182 @@ public sealed class AuditCommandTests : AuditedWorldTests
               spec.config[retention.ms]: 1000 → absent
               spec.partitions: absent → 6
             effects
-              1. set on topic orders: retention.ms=1000 (data goes away)
+              1. set on topic orders: retention.ms=1000 (data loss)
 
-            TIME                   EVENT              PARTITION   OFFSET   PRODUCER          CHAIN          WHAT
-            2026-03-01 12:00:00Z   change.requested   0           0        reconciler-1 #1   {heads["reconciler-1"].First()}   update because of commit aaaaaaaa by Ada: set on topic orders: retention.ms=1000
-            2026-03-01 12:00:01Z   change.started     0           3        worker-1 #1       {heads["worker-1"].First()}   by worker-1, attempt 1
-            2026-03-01 12:00:05Z   change.applied     0           4        worker-1 #2       {heads["worker-1"].ElementAt(1)}   set retention.ms in 1.2s
+            TIME                   EVENT              PARTITION   OFFSET   PRODUCER          CHAIN          MESSAGE
+            2026-03-01 12:00:00Z   change.requested   0           0        reconciler-1 #1   {heads[
+                "reconciler-1"
+            ].First()}   update because of commit aaaaaaaa by Ada: set on topic orders: retention.ms=1000
+            2026-03-01 12:00:01Z   change.started     0           3        worker-1 #1       {heads[
+                "worker-1"
+            ].First()}   by worker-1, attempt 1
+            2026-03-01 12:00:05Z   change.applied     0           4        worker-1 #2       {heads[
+                "worker-1"
+            ].ElementAt(1)}   set retention.ms in 1.2s
 
             """,
-            result.Output);
+            result.Output
+        );
     }
 
     [Fact]
-    public async Task Show_as_json_holds_the_events_as_published()
+    public async Task Show_as_json_contains_the_events_as_published()
     {
-        var json = JsonElement.Parse((await World.RunAsync("audit", "show", Applied, "-o", "json")).Output);
+        var json = JsonElement.Parse((await Harness.RunAsync("audit", "show", AppliedChangeId, "-o", "json")).Output);
 
         Assert.Equal(3, json.GetProperty("events").GetArrayLength());
-        Assert.Equal("io.gitopskafka.change.requested.v1", json.GetProperty("events")[0].GetProperty("event").GetProperty("type").GetString());
+        Assert.Equal(
+            "io.gitopskafka.change.requested.v1",
+            json.GetProperty("events")[0].GetProperty("event").GetProperty("type").GetString()
+        );
     }
 
     [Fact]
-    public async Task Show_names_every_partition_that_moved()
+    public async Task Show_lists_every_partition_that_moved()
     {
         var move = new PartitionMove("orders", 3, [1, 2], [4, 2], 1000, "broker 1 is drained");
-        Publish("worker-2", (80, new PlatformEvent.ChangeProgressed(Moving, Cluster, "move partitions off broker 1", 0, 1) { Moves = [move] }));
+        Publish(
+            "worker-2",
+            (
+                80,
+                new PlatformEvent.ChangeProgressed(OpenChangeId, Cluster, "move partitions off broker 1", 0, 1)
+                {
+                    Moves = [move],
+                }
+            )
+        );
 
-        Assert.Contains("moves\n  orders-3: 1, 2 → 4, 2 (broker 1 is drained)\n", (await World.RunAsync("audit", "show", Moving)).Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "moves\n  orders-3: 1, 2 → 4, 2 (broker 1 is drained)\n",
+            (await Harness.RunAsync("audit", "show", OpenChangeId)).Output,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
-    public async Task Show_tells_how_far_copies_are_and_not_how_far_they_were()
+    public async Task Show_prints_only_the_latest_copy_progress()
     {
-        PlatformEvent Copying(long left) => new PlatformEvent.ChangeProgressed(Moving, Cluster, "move partitions off broker 1", 0, 1) { Copying = new CopyingData(left << 30, null, null, "orders-3") };
+        PlatformEvent Copying(long left) =>
+            new PlatformEvent.ChangeProgressed(OpenChangeId, Cluster, "move partitions off broker 1", 0, 1)
+            {
+                Copying = new CopyProgressData(left << 30, null, null, "orders-3"),
+            };
         Publish("worker-2", (80, Copying(5)), (83, Copying(4)));
 
-        var shown = (await World.RunAsync("audit", "show", Moving)).Output;
+        var shown = (await Harness.RunAsync("audit", "show", OpenChangeId)).Output;
 
-        Assert.Contains("open: move partitions off broker 1 (0 of 1): 4 GiB left; copying orders-3\n", shown, StringComparison.Ordinal);
+        Assert.Contains(
+            "open: move partitions off broker 1 (0 of 1): 4 GiB left; copying orders-3\n",
+            shown,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain("5 GiB left", shown, StringComparison.Ordinal);
     }
 
-    /// <summary>A commit is in force all the time, and has nothing to do with it.</summary>
+    /// <summary>
+    /// A commit is always active, but it has nothing to do with a resource that is not managed by Git.
+    /// </summary>
     [Fact]
-    public async Task Change_by_hand_is_that_of_who_made_it_and_of_no_author()
+    public async Task Change_to_an_unmanaged_resource_is_attributed_to_its_field_manager_not_the_commit_author()
     {
-        var cause = CauseData.Of(new Cause.FromKubectl(SampleEvents.Commit, ["kubectl-edit"])) with { IsHandApplied = true };
-        Publish("reconciler-2", (95, SampleEvents.Requested("4a4d", SampleEvents.Topic("trial")) with { Cause = cause }));
+        var cause = CauseData.Of(new Cause.FromKubectl(SampleEvents.Commit, ["kubectl-edit"])) with
+        {
+            IsHandApplied = true,
+        };
+        Publish(
+            "reconciler-2",
+            (95, SampleEvents.Requested("4a4d", SampleEvents.Topic("trial")) with { Cause = cause })
+        );
 
-        var listed = await World.RunAsync("audit", "list", "--resource", "KafkaTopic/streaming/trial");
-        var shown = await World.RunAsync("audit", "show", "4a4d");
+        var listed = await Harness.RunAsync("audit", "list", "--resource", "KafkaTopic/streaming/trial");
+        var shown = await Harness.RunAsync("audit", "show", "4a4d");
 
-        Assert.Contains("   update      -        by hand: kubectl-edit   open ", listed.Output, StringComparison.Ordinal);
-        Assert.Contains("cause      the cluster was changed by kubectl-edit; no repository holds the resource\n", shown.Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "   update      -        manual: kubectl-edit   open ",
+            listed.Output,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "cause      changed in the cluster by kubectl-edit; the resource is not managed by Git\n",
+            shown.Output,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain("Ada", listed.Output + shown.Output, StringComparison.Ordinal);
-        Assert.StartsWith("3 changes", (await World.RunAsync("audit", "list", "--commit", "aaaa")).Error, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "3 changes",
+            (await Harness.RunAsync("audit", "list", "--commit", "aaaa")).Error,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
-    public async Task Change_that_a_worker_let_go_is_superseded_by_the_next_one()
+    public async Task Failed_change_is_superseded_by_the_next_change()
     {
-        Publish("worker-2", (80, new PlatformEvent.ChangeFailed(Moving, Cluster, "DeadlineExceeded", "Nothing moved.", true, 1)));
-        Assert.Contains(" retrying   -      Nothing moved. [DeadlineExceeded]", (await World.RunAsync("audit", "list", "--open")).Output, StringComparison.Ordinal);
+        Publish(
+            "worker-2",
+            (80, new PlatformEvent.ChangeFailed(OpenChangeId, Cluster, "DeadlineExceeded", "Nothing moved.", true, 1))
+        );
+        Assert.Contains(
+            " retrying   -          Nothing moved. [DeadlineExceeded]",
+            (await Harness.RunAsync("audit", "list", "--open")).Output,
+            StringComparison.Ordinal
+        );
 
         Publish("reconciler-2", (95, SampleEvents.Requested("4a4d", Cluster)));
 
-        Assert.Contains(" superseded   35s    by change 4a4d", (await World.RunAsync("audit", "list")).Output, StringComparison.Ordinal);
-        Assert.EndsWith("1 changes, 1 open\n", (await World.RunAsync("audit", "list", "--open")).Error, StringComparison.Ordinal);
+        Assert.Contains(
+            " superseded   35s        by change 4a4d",
+            (await Harness.RunAsync("audit", "list")).Output,
+            StringComparison.Ordinal
+        );
+        Assert.EndsWith(
+            "1 change, 1 open\n",
+            (await Harness.RunAsync("audit", "list", "--open")).Error,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
-    public async Task Who_asks_for_something_by_annotation_is_named_beside_the_commit_in_force()
+    public async Task Request_by_annotation_shows_the_requester_and_the_active_commit()
     {
-        Publish("reconciler-2", (95, SampleEvents.Requested("4a4d", Cluster) with { Cause = CauseData.Of(new Cause.FromKubectl(SampleEvents.Commit, ["gitopskafka-cli"])) }));
+        Publish(
+            "reconciler-2",
+            (
+                95,
+                SampleEvents.Requested("4a4d", Cluster) with
+                {
+                    Cause = CauseData.Of(new Cause.FromKubectl(SampleEvents.Commit, ["gitopskafka-cli"])),
+                }
+            )
+        );
 
-        Assert.Contains("   aaaaaaaa   by hand: gitopskafka-cli ", (await World.RunAsync("audit", "list")).Output, StringComparison.Ordinal);
-        Assert.Contains("changed by gitopskafka-cli; this is in force:\n           commit aaaa", (await World.RunAsync("audit", "show", "4a4d")).Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "   aaaaaaaa   manual: gitopskafka-cli ",
+            (await Harness.RunAsync("audit", "list")).Output,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "changed in the cluster by gitopskafka-cli; the active revision is:\n           commit aaaa",
+            (await Harness.RunAsync("audit", "show", "4a4d")).Output,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
-    [InlineData("4f", "2 changes begin with 4f")]
-    [InlineData("dead", "no change begins with dead")]
-    public async Task Show_wants_the_beginning_of_one_change(string id, string message)
+    [InlineData("4f", "2 change ids start with 4f")]
+    [InlineData("dead", "no change id starts with dead")]
+    public async Task Show_requires_a_prefix_that_matches_exactly_one_change(string id, string message)
     {
-        var result = await World.RunAsync("audit", "show", id);
+        var result = await Harness.RunAsync("audit", "show", id);
 
         Assert.Equal(1, result.Code);
         Assert.Contains(message, result.Error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Follow_prints_a_line_an_event()
+    public async Task Follow_prints_one_line_per_event()
     {
-        var result = await World.RunAsync("audit", "follow", "--resource", "KafkaCluster/streaming/orders");
+        var result = await Harness.RunAsync("audit", "follow", "--resource", "KafkaCluster/streaming/orders");
 
         Assert.Equal(
             """
@@ -168,46 +261,59 @@ public sealed class AuditCommandTests : AuditedWorldTests
             2026-03-01 12:01:10Z  change.progressed   4f770000  KafkaCluster/streaming/orders  restarted orders-brokers-1 (2 of 3)
 
             """,
-            result.Output);
+            result.Output
+        );
     }
 
     [Fact]
-    public async Task Follow_as_json_prints_one_object_a_line()
+    public async Task Follow_as_json_prints_one_object_per_line()
     {
-        var lines = (await World.RunAsync("audit", "follow", "-o", "json")).Output.TrimEnd().Split('\n');
+        var lines = (await Harness.RunAsync("audit", "follow", "-o", "json")).Output.TrimEnd().Split('\n');
 
         Assert.Equal(7, lines.Length);
-        Assert.All(lines, line => Assert.StartsWith("io.gitopskafka.change.", JsonElement.Parse(line).GetProperty("event").GetProperty("type").GetString(), StringComparison.Ordinal));
+        Assert.All(lines, line =>
+            Assert.StartsWith(
+                "io.gitopskafka.change.",
+                JsonElement.Parse(line).GetProperty("event").GetProperty("type").GetString(),
+                StringComparison.Ordinal
+            )
+        );
     }
 
     [Fact]
-    public async Task Records_of_others_are_counted_and_left_out()
+    public async Task Records_that_are_not_events_are_counted_and_skipped()
     {
-        World.Trail.Add(new TrailRecord(2, 0, "orders", "hello"u8.ToArray(), SampleEvents.Noon));
+        Harness.AuditLog.Add(new AuditLogRecord(2, 0, "orders", "hello"u8.ToArray(), SampleEvents.Noon));
 
-        Assert.Contains("warning: 1 records are no events", (await World.RunAsync("audit", "list")).Error, StringComparison.Ordinal);
-        Assert.Equal(1, (await World.RunAsync("audit", "verify")).Code);
+        Assert.Contains(
+            "warning: skipped 1 unrecognized record",
+            (await Harness.RunAsync("audit", "list")).Error,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(1, (await Harness.RunAsync("audit", "verify")).Code);
     }
 
     [Fact]
-    public async Task It_must_be_said_where_the_trail_is()
+    public async Task Missing_bootstrap_address_is_a_usage_error()
     {
-        World.Environment.Clear();
+        Harness.Environment.Clear();
 
-        var result = await World.RunAsync("audit", "list");
+        var result = await Harness.RunAsync("audit", "list");
 
         Assert.Equal(2, result.Code);
-        Assert.StartsWith("error: where is the event topic? Give --bootstrap", result.Error, StringComparison.Ordinal);
+        Assert.StartsWith("error: no audit log is specified; pass --bootstrap", result.Error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_file_of_Kafka_settings_is_read_and_its_values_never_printed()
+    public async Task Kafka_config_file_is_read_and_its_values_are_never_printed()
     {
-        World.Environment.Clear();
-        World.Write("kafka.properties", "# the bus\nbootstrap.servers = kafka:9093\nsasl.password=hunter2\n");
+        Harness.Environment.Clear();
+        Harness.Write("kafka.properties", "# the bus\nbootstrap.servers = kafka:9093\nsasl.password=hunter2\n");
 
-        Assert.Equal(0, (await World.RunAsync("audit", "list", "--kafka-config", "kafka.properties")).Code);
-        var broken = await World.Write("kafka.properties", "sasl.username=ada\nhunter2\n").RunAsync("audit", "list", "--kafka-config", "kafka.properties");
-        Assert.Equal("error: kafka.properties:2: expected name=value\n", broken.Error);
+        Assert.Equal(0, (await Harness.RunAsync("audit", "list", "--kafka-config", "kafka.properties")).Code);
+        var malformed = await Harness
+            .Write("kafka.properties", "sasl.username=ada\nhunter2\n")
+            .RunAsync("audit", "list", "--kafka-config", "kafka.properties");
+        Assert.Equal("error: kafka.properties:2: expected name=value\n", malformed.Error);
     }
 }

@@ -1,5 +1,5 @@
 using CsCheck;
-using GitOpsKafka.Cli.Trail;
+using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Tests.Unit.Platform.Events;
 
@@ -9,29 +9,36 @@ public sealed class AuditSnapshotTests
 {
     [Fact]
     public void Snapshot_is_intact_wherever_the_first_read_ends_in_each_partition() =>
-        Gen.Select(SampleTrail.Generator, Gen.Int[0, 5].Array[3], Gen.Int[0, 3].Array[3]).Sample(
-            (log, ends, growth) =>
-            {
-                var snapshot = new AuditSnapshot();
-                var read = log.Where(record => record.Offset < ends[record.Partition]).ToList();
-                read.ForEach(snapshot.Add);
+        Gen.Select(SampleAuditLog.Generator, Gen.Int[0, 5].Array[3], Gen.Int[0, 3].Array[3])
+            .Sample(
+                (log, ends, growth) =>
+                {
+                    var snapshot = new AuditSnapshot();
+                    var read = log.Where(record => record.Offset < ends[record.Partition]).ToList();
+                    read.ForEach(snapshot.Add);
 
-                snapshot.FillGaps(Unread().Where(record =>
-                    record.Offset < ends[record.Partition] + growth[record.Partition]));
-                snapshot.FillGaps(Unread());
+                    snapshot.FillGaps(
+                        Unread().Where(record => record.Offset < ends[record.Partition] + growth[record.Partition])
+                    );
+                    snapshot.FillGaps(Unread());
 
-                Assert.False(snapshot.HasGaps);
-                Assert.Empty(TrailVerifier.Verify([.. read, .. snapshot.LateRecords]).Findings);
+                    Assert.False(snapshot.HasGaps);
+                    Assert.Empty(AuditLogVerifier.Verify([.. read, .. snapshot.LateRecords]).Findings);
 
-                List<TrailRecord> Unread() =>
-                    [.. log.Where(record => record.Offset >= snapshot.NextOffsets.GetValueOrDefault(record.Partition))];
-            },
-            iter: 500);
+                    List<AuditLogRecord> Unread() =>
+                        [
+                            .. log.Where(record =>
+                                record.Offset >= snapshot.NextOffsets.GetValueOrDefault(record.Partition)
+                            ),
+                        ];
+                },
+                iter: 500
+            );
 
     [Fact]
-    public void Later_records_that_fill_no_gap_are_left_out()
+    public void Later_records_that_fill_no_gap_are_omitted()
     {
-        var log = SampleTrail.Build((false, 0, 1), (false, 1, 1), (false, 0, 3));
+        var log = SampleAuditLog.Build((false, 0, 1), (false, 1, 1), (false, 0, 3));
         var snapshot = new AuditSnapshot();
         snapshot.Add(log.Single(record => record.Partition == 1));
 
@@ -41,9 +48,9 @@ public sealed class AuditSnapshotTests
     }
 
     [Fact]
-    public void Removed_event_stays_a_gap()
+    public void Removed_event_remains_a_gap()
     {
-        var log = SampleTrail.Build((false, 0, 1), (false, 0, 1), (false, 0, 1), (false, 0, 3));
+        var log = SampleAuditLog.Build((false, 0, 1), (false, 0, 1), (false, 0, 1), (false, 0, 3));
         var snapshot = new AuditSnapshot();
         snapshot.Add(log[0]);
         snapshot.Add(log[2]);

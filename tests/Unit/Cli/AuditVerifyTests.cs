@@ -3,88 +3,103 @@ using System.Text;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 
-public sealed class AuditVerifyTests : AuditedWorldTests
+public sealed class AuditVerifyTests : AuditTestBase
 {
     [Fact]
-    public async Task Verify_is_content_with_a_trail_as_published()
+    public async Task Verify_accepts_an_unmodified_audit_log()
     {
-        var result = await World.RunAsync("audit", "verify");
+        var result = await Harness.RunAsync("audit", "verify");
 
-        Assert.Equal((0, "7 records of 2 producers: intact\n"), (result.Code, result.Error));
-        Assert.StartsWith("PRODUCER       EVENTS   FIRST   LAST   HEAD\nreconciler-1   3        1       3      ", result.Output, StringComparison.Ordinal);
+        Assert.Equal((0, "7 records from 2 producers: intact\n"), (result.Code, result.Error));
+        Assert.StartsWith(
+            "PRODUCER       EVENTS   FIRST   LAST   HEAD\nreconciler-1   3        1       3      ",
+            result.Output,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
-    public async Task Verify_names_the_place_of_one_flipped_byte()
+    public async Task Verify_reports_the_position_of_one_altered_byte()
     {
-        var bytes = World.Trail[4].Bytes.ToArray();
+        var bytes = Harness.AuditLog[4].Bytes.ToArray();
         bytes[bytes.AsSpan().IndexOf("retention"u8)] = (byte)'R';
-        World.Trail[4] = World.Trail[4] with { Bytes = bytes };
+        Harness.AuditLog[4] = Harness.AuditLog[4] with { Bytes = bytes };
 
-        var result = await World.RunAsync("audit", "verify");
+        var result = await Harness.RunAsync("audit", "verify");
 
         Assert.Equal(1, result.Code);
         Assert.Contains("altered: worker-1 #2 (partition 0 offset 4)", result.Output, StringComparison.Ordinal);
-        Assert.Equal("7 records of 2 producers: NOT intact, 1 finding\n", result.Error);
+        Assert.Equal("7 records from 2 producers: NOT intact, 1 finding\n", result.Error);
     }
 
     [Fact]
-    public async Task Verify_names_an_event_that_lies_there_twice_and_is_content()
+    public async Task Verify_reports_a_duplicate_event_and_succeeds()
     {
-        World.Trail.Add(World.Trail[0] with { Offset = 7 });
+        Harness.AuditLog.Add(Harness.AuditLog[0] with { Offset = 7 });
 
-        var result = await World.RunAsync("audit", "verify");
+        var result = await Harness.RunAsync("audit", "verify");
 
-        Assert.Equal((0, "8 records of 2 producers: intact (1 harmless repetition)\n"), (result.Code, result.Error));
-        Assert.Contains("repeated: reconciler-1 #1 (partition 0 offset 7); first at reconciler-1 #1 (partition 0 offset 0)", result.Output, StringComparison.Ordinal);
+        Assert.Equal((0, "8 records from 2 producers: intact (1 harmless duplicate)\n"), (result.Code, result.Error));
+        Assert.Contains(
+            "repeated: reconciler-1 #1 (partition 0 offset 7); first at reconciler-1 #1 (partition 0 offset 0)",
+            result.Output,
+            StringComparison.Ordinal
+        );
     }
 
-    /// <summary>A shell makes one of <c>--file &lt;(zcat trail.jsonl.gz)</c>.</summary>
+    /// <summary>A shell passes a pipe for <c>--file &lt;(zcat audit.jsonl.gz)</c>.</summary>
     [Fact]
-    public async Task A_pipe_that_must_be_read_again_is_refused()
+    public async Task Verify_rejects_a_pipe_that_it_would_have_to_read_twice()
     {
-        World.Trail.Add(World.Trail[0] with { Offset = 7 });
-        var trail = (await World.RunAsync("audit", "export")).Output;
+        Harness.AuditLog.Add(Harness.AuditLog[0] with { Offset = 7 });
+        var exported = (await Harness.RunAsync("audit", "export")).Output;
         await using var pipe = new AnonymousPipeServerStream(PipeDirection.Out);
-        using var end = pipe.ClientSafePipeHandle;
-        await pipe.WriteAsync(Encoding.UTF8.GetBytes(trail));
+        using var readHandle = pipe.ClientSafePipeHandle;
+        await pipe.WriteAsync(Encoding.UTF8.GetBytes(exported));
         await pipe.DisposeAsync();
 
-        var result = await World.RunAsync("audit", "verify", "--file", $"/dev/fd/{end.DangerousGetHandle()}");
+        var result = await Harness.RunAsync("audit", "verify", "--file", $"/dev/fd/{readHandle.DangerousGetHandle()}");
 
         Assert.Equal(2, result.Code);
         Assert.Contains("save it as a file first", result.Error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Verify_sees_a_tail_that_was_cut_off_only_against_heads_kept_elsewhere()
+    public async Task Verify_detects_a_truncated_log_only_with_saved_heads()
     {
-        World.Write("heads.json", (await World.RunAsync("audit", "verify", "-o", "json")).Output);
-        World.Trail.RemoveAt(World.Trail.Count - 1);
+        Harness.Write("heads.json", (await Harness.RunAsync("audit", "verify", "-o", "json")).Output);
+        Harness.AuditLog.RemoveAt(Harness.AuditLog.Count - 1);
 
-        Assert.Equal(0, (await World.RunAsync("audit", "verify")).Code);
-        var result = await World.RunAsync("audit", "verify", "--heads", "heads.json");
+        Assert.Equal(0, (await Harness.RunAsync("audit", "verify")).Code);
+        var result = await Harness.RunAsync("audit", "verify", "--heads", "heads.json");
 
         Assert.Equal(1, result.Code);
         Assert.Contains("missing: worker-1 #4", result.Output, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task An_exported_trail_verifies_without_the_bus()
+    public async Task Exported_audit_log_is_verified_without_Kafka()
     {
-        World.Write("trail.jsonl", (await World.RunAsync("audit", "export")).Output);
-        World.Trail.Clear();
-        World.Environment.Clear();
+        Harness.Write("trail.jsonl", (await Harness.RunAsync("audit", "export")).Output);
+        Harness.AuditLog.Clear();
+        Harness.Environment.Clear();
 
-        Assert.Equal("7 records of 2 producers: intact\n", (await World.RunAsync("audit", "verify", "--file", "trail.jsonl")).Error);
-        Assert.Equal("3 changes, 1 open\n", (await World.RunAsync("audit", "list", "--file", "trail.jsonl")).Error);
+        Assert.Equal(
+            "7 records from 2 producers: intact\n",
+            (await Harness.RunAsync("audit", "verify", "--file", "trail.jsonl")).Error
+        );
+        Assert.Equal("3 changes, 1 open\n", (await Harness.RunAsync("audit", "list", "--file", "trail.jsonl")).Error);
     }
 
     [Fact]
-    public async Task A_broken_line_of_an_exported_trail_is_named()
+    public async Task Malformed_line_of_an_exported_audit_log_is_reported()
     {
-        World.Write("trail.jsonl", (await World.RunAsync("audit", "export")).Output + "{\"partition\":\n");
+        Harness.Write("trail.jsonl", (await Harness.RunAsync("audit", "export")).Output + "{\"partition\":\n");
 
-        Assert.Contains("trail.jsonl:8: not a line of an exported trail", (await World.RunAsync("audit", "verify", "--file", "trail.jsonl")).Error, StringComparison.Ordinal);
+        Assert.Contains(
+            "trail.jsonl:8: not a valid record of an audit log export",
+            (await Harness.RunAsync("audit", "verify", "--file", "trail.jsonl")).Error,
+            StringComparison.Ordinal
+        );
     }
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -8,71 +9,89 @@ namespace GitOpsKafka.Tests.Unit.Cli;
 
 public sealed class GetCommandTests : IDisposable
 {
-    private const string Ready = """{"observedGeneration":2,"conditions":[{"type":"Ready","status":"True","reason":"TopicReady","message":"6 partitions"}]}""";
+    private const string ReadyStatus =
+        """{"observedGeneration":2,"conditions":[{"type":"Ready","status":"True","reason":"TopicReady","message":"6 partitions"}]}""";
 
-    private const string Stuck = """
+    private const string StalledStatus = """
         {"observedGeneration":2,"conditions":[{"type":"Ready","status":"False","reason":"PartitionsCannotDecrease","message":"raise spec.partitions"},{"type":"Stalled","status":"True"}]}
         """;
 
-    private const string Blocked = """
+    private const string BlockedStatus = """
         {"observedGeneration":2,"conditions":[{"type":"Ready","status":"True","reason":"TopicReady","message":"6 partitions"},{"type":"Blocked","status":"True","reason":"DeletionProtected","message":"undo it"}]}
         """;
 
-    private readonly CliWorld _world = new();
+    private readonly CliHarness _harness = new();
 
-    public void Dispose() => _world.Dispose();
+    public void Dispose() => _harness.Dispose();
 
     [Fact]
-    public async Task Get_prints_the_columns_of_the_kind_and_the_state_in_words()
+    public async Task Get_prints_the_columns_of_the_kind_and_a_state_summary()
     {
-        Holds(KubernetesFake.Topic("orders.v1", Ready), KubernetesFake.Topic("payments", Stuck), KubernetesFake.Topic("refunds", "{}"), KubernetesFake.Topic("returns", Blocked));
+        AddObjects(
+            KubernetesFake.Topic("orders.v1", ReadyStatus),
+            KubernetesFake.Topic("payments", StalledStatus),
+            KubernetesFake.Topic("refunds", "{}"),
+            KubernetesFake.Topic("returns", BlockedStatus)
+        );
 
         Assert.Equal(
             """
             NAME        CLUSTER   PARTITIONS   REPLICATION   READY    REASON                     BLOCKED             AGE   STATE     MESSAGE
             orders.v1   orders    6            3             True     TopicReady                 <none>              2d    ready     6 partitions
-            payments    orders    6            3             False    PartitionsCannotDecrease   <none>              2d    stuck     raise spec.partitions
-            refunds     orders    6            3             <none>   <none>                     <none>              2d    unknown   no worker has reported on it yet
+            payments    orders    6            3             False    PartitionsCannotDecrease   <none>              2d    stalled   raise spec.partitions
+            refunds     orders    6            3             <none>   <none>                     <none>              2d    unknown   no status has been reported yet
             returns     orders    6            3             True     TopicReady                 DeletionProtected   2d    blocked   undo it
 
             """,
-            (await _world.RunAsync("get", "gkt")).Output);
+            (await _harness.RunAsync("get", "gkt")).Output
+        );
     }
 
     [Fact]
-    public async Task Get_waits_for_the_status_to_speak_of_the_newest_spec()
+    public async Task Get_shows_waiting_while_the_observed_generation_is_behind()
     {
-        Holds(KubernetesFake.Topic("orders.v1", Ready.Replace("\"observedGeneration\":2", "\"observedGeneration\":1", StringComparison.Ordinal)));
+        AddObjects(
+            KubernetesFake.Topic(
+                "orders.v1",
+                ReadyStatus.Replace("\"observedGeneration\":2", "\"observedGeneration\":1", StringComparison.Ordinal)
+            )
+        );
 
-        Assert.Contains("waiting", (await _world.RunAsync("get", "kafkatopics")).Output, StringComparison.Ordinal);
+        Assert.Contains("waiting", (await _harness.RunAsync("get", "kafkatopics")).Output, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Get_shows_namespaces_and_origin_when_asked_to()
+    public async Task Get_shows_namespaces_and_origin_on_request()
     {
-        Holds(KubernetesFake.Topic("orders.v1", Ready), KubernetesFake.Topic("clicks", Ready, "web"));
+        AddObjects(KubernetesFake.Topic("orders.v1", ReadyStatus), KubernetesFake.Topic("clicks", ReadyStatus, "web"));
 
-        var result = await _world.RunAsync("get", "KafkaTopic", "-A", "-o", "wide");
+        var result = await _harness.RunAsync("get", "KafkaTopic", "-A", "-o", "wide");
 
-        Assert.Equal(["NAMESPACE", "streaming", "web"], result.Output.TrimEnd().Split('\n').Select(line => line.Split(' ')[0]));
+        Assert.Equal(
+            ["NAMESPACE", "streaming", "web"],
+            result.Output.TrimEnd().Split('\n').Select(line => line.Split(' ')[0])
+        );
         Assert.Contains("platform   aaaaaaaa   c1c1c1c1", result.Output, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Get_stays_in_the_namespace_of_the_context()
+    public async Task Get_defaults_to_the_namespace_of_the_context()
     {
-        Holds(KubernetesFake.Topic("orders.v1", Ready), KubernetesFake.Topic("clicks", Ready, "web"));
+        AddObjects(KubernetesFake.Topic("orders.v1", ReadyStatus), KubernetesFake.Topic("clicks", ReadyStatus, "web"));
 
-        Assert.Equal("kafkatopic.gitopskafka.io/orders.v1\n", (await _world.RunAsync("get", "-o", "name")).Output);
-        Assert.Equal("kafkatopic.gitopskafka.io/clicks\n", (await _world.RunAsync("get", "-n", "web", "-o", "name")).Output);
+        Assert.Equal("kafkatopic.gitopskafka.io/orders.v1\n", (await _harness.RunAsync("get", "-o", "name")).Output);
+        Assert.Equal(
+            "kafkatopic.gitopskafka.io/clicks\n",
+            (await _harness.RunAsync("get", "-n", "web", "-o", "name")).Output
+        );
     }
 
     [Fact]
     public async Task Get_prints_one_object_as_kubectl_does()
     {
-        Holds(KubernetesFake.Topic("orders.v1", Ready));
+        AddObjects(KubernetesFake.Topic("orders.v1", ReadyStatus));
 
-        var json = JsonElement.Parse((await _world.RunAsync("get", "gkt", "orders.v1", "-o", "json")).Output);
+        var json = JsonElement.Parse((await _harness.RunAsync("get", "gkt", "orders.v1", "-o", "json")).Output);
 
         Assert.Equal("KafkaTopic", json.GetProperty("kind").GetString());
         Assert.False(json.GetProperty("metadata").TryGetProperty("managedFields", out _));
@@ -81,58 +100,94 @@ public sealed class GetCommandTests : IDisposable
     [Fact]
     public async Task Get_prints_several_objects_as_a_list()
     {
-        Holds(KubernetesFake.Topic("orders.v1", Ready));
+        AddObjects(KubernetesFake.Topic("orders.v1", ReadyStatus));
 
-        Assert.StartsWith("apiVersion: v1\nkind: List\nitems:\n- metadata:\n", (await _world.RunAsync("get", "-o", "yaml")).Output, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "apiVersion: v1\nkind: List\nitems:\n- metadata:\n",
+            (await _harness.RunAsync("get", "-o", "yaml")).Output,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
-    public async Task Get_says_that_a_resource_is_not_there() =>
-        Assert.Equal(new CliResult(1, "", "error: there is no KafkaTopic orders.v1 in namespace streaming\n"), await _world.RunAsync("get", "kafkatopic", "orders.v1"));
-
-    [Fact]
-    public async Task Get_names_the_kinds_when_one_is_misspelt() =>
+    public async Task Get_reports_a_missing_resource() =>
         Assert.Equal(
-            "error: there is no kind topics; there are gitsources (gkg), kafkaclusters (gkc), kafkatopics (gkt), kafkausers (gku), schemaregistries (gksr), schemas (gks), kafkaconnects (gkco), kafkaconnectors (gkcr), restproxies (gkrp)\n",
-            (await _world.RunAsync("get", "topics")).Error);
+            new CliResult(1, "", "error: KafkaTopic orders.v1 not found in namespace streaming\n"),
+            await _harness.RunAsync("get", "kafkatopic", "orders.v1")
+        );
 
     [Fact]
-    public async Task Watch_prints_what_there_is_and_then_each_change()
+    public async Task Get_lists_the_kinds_when_the_kind_is_unknown() =>
+        Assert.Equal(
+            "error: unknown kind topics; valid kinds are gitsources (gkg), kafkaclusters (gkc), kafkatopics "
+                + "(gkt), kafkausers (gku), schemaregistries (gksr), schemas (gks), kafkaconnects (gkco), "
+                + "kafkaconnectors (gkcr), restproxies (gkrp)\n",
+            (await _harness.RunAsync("get", "topics")).Error
+        );
+
+    [Fact]
+    public async Task Watch_prints_the_current_state_and_then_each_change()
     {
-        Holds(KubernetesFake.Topic("orders.v1", Ready));
-        _world.Kubernetes.Change(WatchEventType.Modified, KubernetesFake.Topic("orders.v1", Stuck));
-        _world.Kubernetes.Change(WatchEventType.Deleted, KubernetesFake.Topic("orders.v1", Stuck));
-        _world.Kubernetes.EndWatches(new KubernetesApiException(HttpStatusCode.Unauthorized, "Unauthorized", "watch kafkatopics.gitopskafka.io: Unauthorized"));
+        AddObjects(KubernetesFake.Topic("orders.v1", ReadyStatus));
+        _harness.Kubernetes.SendWatchEvent(WatchEventType.Modified, KubernetesFake.Topic("orders.v1", StalledStatus));
+        _harness.Kubernetes.SendWatchEvent(WatchEventType.Deleted, KubernetesFake.Topic("orders.v1", StalledStatus));
+        _harness.Kubernetes.EndWatches(
+            new KubernetesApiException(
+                HttpStatusCode.Unauthorized,
+                "Unauthorized",
+                "watch kafkatopics.gitopskafka.io: Unauthorized"
+            )
+        );
 
-        var result = await _world.RunAsync("get", "gkt", "--watch");
+        var result = await _harness.RunAsync("get", "gkt", "--watch");
 
-        Assert.Equal(["STATE", "ready", "stuck", "deleted"], result.Output.TrimEnd().Split('\n').Select(line => line.Split("   ", StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)[^2]));
-        Assert.Equal((2, "error: Kubernetes: watch kafkatopics.gitopskafka.io: Unauthorized; ask for the right, or use another --context\n"), (result.Code, result.Error));
+        Assert.Equal(
+            ["STATE", "ready", "stalled", "deleted"],
+            result
+                .Output.TrimEnd()
+                .Split('\n')
+                .Select(line =>
+                    line.Split("   ", StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)[^2]
+                )
+        );
+        Assert.Equal(
+            (
+                2,
+                "error: Kubernetes: watch kafkatopics.gitopskafka.io: Unauthorized; "
+                    + "check your credentials and RBAC permissions, or use another --context\n"
+            ),
+            (result.Code, result.Error)
+        );
     }
 
     [Fact]
-    public void Rows_of_a_long_watch_tell_the_age_at_their_own_time()
+    public void Watch_computes_the_age_when_it_prints_each_row()
     {
-        var topic = KubernetesFake.Topic("orders.v1", Ready);
-        var table = new ResourceTable(ResourceKinds.Get(KafkaTopic.KindName), hasNamespace: false, isWide: false, _world.Time);
+        var topic = KubernetesFake.Topic("orders.v1", ReadyStatus);
+        var table = new ResourceTable(
+            ResourceKinds.Get(KafkaTopic.KindName),
+            hasNamespace: false,
+            isWide: false,
+            _harness.Time
+        );
         Assert.Contains(" 2d ", table.Lines([topic]).Last().ToString(), StringComparison.Ordinal);
 
-        _world.Time.Advance(TimeSpan.FromDays(3));
+        _harness.Time.Advance(TimeSpan.FromDays(3));
         Assert.Contains(" 5d ", table.Row(topic).ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Watch_that_is_stopped_exits_as_shells_report_it()
+    public async Task Interrupted_watch_exits_with_130()
     {
         using var stop = new CancellationTokenSource();
         await stop.CancelAsync();
 
-        Assert.Equal(130, (await _world.RunAsync(stop.Token, "get", "--watch")).Code);
+        Assert.Equal(130, (await _harness.RunAsync(stop.Token, "get", "--watch")).Code);
     }
 
-    private void Holds(params GitOpsKafka.Platform.Objects.KubeObject[] objects)
+    private void AddObjects(params GitOpsKafka.Platform.Objects.KubeObject[] objects)
     {
         foreach (var live in objects)
-            _world.Kubernetes.Holds(live);
+            _harness.Kubernetes.Add(live);
     }
 }

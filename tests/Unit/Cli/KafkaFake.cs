@@ -1,12 +1,16 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 
-/// <summary>Clusters that are asked for their topics, users, settings and replicas. One that is not known does not answer; users are none unless a test names some.</summary>
-internal sealed class KafkaFake : IKafkaAdmins
+/// <summary>
+/// Fake Kafka clusters that return their topics, users, configuration and replica placement. An unknown cluster does
+/// not respond. A cluster has no users unless a test adds some.
+/// </summary>
+internal sealed class KafkaFake : IKafkaAdminProvider
 {
     public Dictionary<ResourceKey, ImmutableSortedDictionary<string, TopicView>> Topics { get; } = [];
 
@@ -18,44 +22,60 @@ internal sealed class KafkaFake : IKafkaAdmins
 
     public Dictionary<ResourceKey, RegistryView> Registries { get; } = [];
 
-    /// <summary>Subjects that were asked for their own level of compatibility.</summary>
-    public List<string> AskedForLevel { get; } = [];
+    /// <summary>The subjects whose compatibility level was queried.</summary>
+    public List<string> CompatibilityQueries { get; } = [];
 
     public IKafkaAdmin For(ResourceKey cluster) => new Admin(this, cluster);
 
-    public ISchemaRegistry Registry(ResourceKey registry) => new Subjects(this, registry);
+    public ISchemaRegistry ForRegistry(ResourceKey registry) => new ReadOnlyRegistry(this, registry);
 
-    private static Task<T> TellAsync<T>(Dictionary<ResourceKey, T> known, ResourceKey cluster) =>
-        known.TryGetValue(cluster, out var told) ? Task.FromResult(told) : throw new KafkaAdminException(isRefusal: false, "no broker answered in 15 s");
+    private static Task<T> RespondAsync<T>(Dictionary<ResourceKey, T> responses, ResourceKey cluster) =>
+        responses.TryGetValue(cluster, out var response)
+            ? Task.FromResult(response)
+            : throw new KafkaAdminException(isRejection: false, "no broker answered in 15 s");
 
-    /// <summary>Tells what is known when it is asked, not when it was made.</summary>
-    private sealed class Admin(KafkaFake fake, ResourceKey cluster) : UnexpectingKafka
+    /// <summary>Returns the state at the time of each call, not at the time of its construction.</summary>
+    private sealed class Admin(KafkaFake fake, ResourceKey cluster) : KafkaAdminStub
     {
-        public override Task<KafkaPlacementView> DescribePlacementAsync(CancellationToken cancellationToken) => TellAsync(fake.Placements, cluster);
+        public override Task<KafkaPlacementView> DescribePlacementAsync(CancellationToken cancellationToken) =>
+            RespondAsync(fake.Placements, cluster);
 
-        public override Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(IReadOnlyCollection<string>? names, CancellationToken cancellationToken) =>
-            TellAsync(fake.Topics, cluster);
+        public override Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
+            IReadOnlyCollection<string>? names,
+            CancellationToken cancellationToken
+        ) => RespondAsync(fake.Topics, cluster);
 
-        public override Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(string? name, CancellationToken cancellationToken) =>
-            Task.FromResult(fake.Users.GetValueOrDefault(cluster, ImmutableSortedDictionary<string, UserView>.Empty));
+        public override Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
+            string? name,
+            CancellationToken cancellationToken
+        ) => Task.FromResult(fake.Users.GetValueOrDefault(cluster, ImmutableSortedDictionary<string, UserView>.Empty));
 
-        public override Task<ClusterSettingsView> DescribeSettingsAsync(CancellationToken cancellationToken) => TellAsync(fake.Settings, cluster);
+        public override Task<ClusterSettingsView> DescribeBrokerConfigsAsync(CancellationToken cancellationToken) =>
+            RespondAsync(fake.Settings, cluster);
     }
 
-    /// <summary>Nobody changes anything in it.</summary>
-    private sealed class Subjects(KafkaFake fake, ResourceKey registry) : ISchemaRegistry
+    /// <summary>A schema registry that can only be described. Any other call is unexpected.</summary>
+    private sealed class ReadOnlyRegistry(KafkaFake fake, ResourceKey registry) : ISchemaRegistry
     {
-        public Task<RegistryView> DescribeAsync(IReadOnlyCollection<string> levels, CancellationToken cancellationToken)
+        public Task<RegistryView> DescribeAsync(
+            IReadOnlyCollection<string> subjectsWithCompatibility,
+            CancellationToken cancellationToken
+        )
         {
-            fake.AskedForLevel.AddRange(levels);
-            return TellAsync(fake.Registries, registry);
+            fake.CompatibilityQueries.AddRange(subjectsWithCompatibility);
+            return RespondAsync(fake.Registries, registry);
         }
 
-        public Task<RegistryView> FindAsync(Schema schema, CancellationToken cancellationToken) => throw Unexpected.Call();
+        public Task<RegistryView> FindAsync(Schema schema, CancellationToken cancellationToken) =>
+            throw Unexpected.Call();
 
         public Task RegisterAsync(Schema schema, CancellationToken cancellationToken) => throw Unexpected.Call();
 
-        public Task SetCompatibilityAsync(string? subject, SchemaCompatibility? level, CancellationToken cancellationToken) => throw Unexpected.Call();
+        public Task SetCompatibilityAsync(
+            string? subject,
+            SchemaCompatibility? level,
+            CancellationToken cancellationToken
+        ) => throw Unexpected.Call();
 
         public Task<bool> DeleteAsync(string subject, CancellationToken cancellationToken) => throw Unexpected.Call();
     }

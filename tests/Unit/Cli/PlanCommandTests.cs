@@ -10,24 +10,24 @@ namespace GitOpsKafka.Tests.Unit.Cli;
 
 public sealed class PlanCommandTests : IDisposable
 {
-    private readonly CliWorld _world = new();
+    private readonly CliHarness _harness = new();
 
-    public void Dispose() => _world.Dispose();
+    public void Dispose() => _harness.Dispose();
 
     [Fact]
     public async Task Plan_without_changes_exits_with_zero()
     {
-        Wants(World.Cluster());
-        _world.Kubernetes.Holds(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()));
+        WriteManifests(World.Cluster());
+        _harness.Kubernetes.Add(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()));
 
-        Assert.Equal(new CliResult(0, "", "no change: the cluster is as desired\n"), await PlanAsync());
+        Assert.Equal(new CliResult(0, "", "no changes: the live state matches the desired state\n"), await PlanAsync());
     }
 
     [Fact]
-    public async Task Plan_names_fields_effects_pods_and_cause()
+    public async Task Plan_prints_fields_effects_restarted_pods_and_cause()
     {
-        Wants(World.Cluster(brokers: 4, config: """{"log.retention.hours":72}"""), World.Topic());
-        _world.Kubernetes.Holds(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()));
+        WriteManifests(World.Cluster(brokers: 4, config: """{"log.retention.hours":72}"""), World.Topic());
+        _harness.Kubernetes.Add(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()));
 
         var result = await PlanAsync();
 
@@ -41,11 +41,15 @@ public sealed class PlanCommandTests : IDisposable
                 1. update KafkaCluster/streaming/orders: spec.brokers.replicas, spec.config[log.retention.hours]
                 2. scale brokers 3 → 4
             """,
-            string.Join('\n', result.Output.Split('\n').Take(6)));
+            string.Join('\n', result.Output.Split('\n').Take(6))
+        );
         Assert.Contains(
-            "restart orders-controllers-0, orders-controllers-1, orders-controllers-2, orders-brokers-0, orders-brokers-1, orders-brokers-2 because of spec.config\n  risk: nodes restart\n  from platform/KafkaCluster-orders.yaml:1\n\n",
+            "restart orders-controllers-0, orders-controllers-1, orders-controllers-2, orders-brokers-0, "
+                + "orders-brokers-1, orders-brokers-2 because of spec.config\n  risk: nodes restart\n"
+                + "  from platform/KafkaCluster-orders.yaml:1\n\n",
             result.Output,
-            StringComparison.Ordinal);
+            StringComparison.Ordinal
+        );
         Assert.EndsWith(
             """
             + create KafkaTopic/streaming/orders.v1
@@ -55,15 +59,18 @@ public sealed class PlanCommandTests : IDisposable
 
             """,
             result.Output,
-            StringComparison.Ordinal);
+            StringComparison.Ordinal
+        );
         Assert.Equal("1 to create, 1 to update; 6 nodes to restart\n", result.Error);
     }
 
     [Fact]
-    public async Task Plan_says_why_something_is_blocked()
+    public async Task Plan_explains_a_blocked_change()
     {
-        Wants(World.Cluster());
-        _world.Kubernetes.Holds(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()).Has(World.Topic(isProtected: true)));
+        WriteManifests(World.Cluster());
+        _harness.Kubernetes.Add(
+            new World().Has(World.Cluster()).HasNodesOf(World.Cluster()).Has(World.Topic(isProtected: true))
+        );
 
         var result = await PlanAsync();
 
@@ -73,101 +80,147 @@ public sealed class PlanCommandTests : IDisposable
               effects if it were allowed
                 1. delete topic orders.v1 and its records
                 2. delete KafkaTopic/streaming/orders.v1
-              risk: data goes away
-              blocked: spec.deletionProtection is true; set it to false in a commit of its own, then delete [DeletionProtected]
+              risk: data loss
+              blocked: spec.deletionProtection is true; set it to false in a separate commit, then delete the resource [DeletionProtected]
 
             """,
-            result.Output);
+            result.Output
+        );
         Assert.Equal("1 blocked\n", result.Error);
     }
 
     [Fact]
     public async Task Plan_prunes_only_what_its_own_source_applied()
     {
-        Wants(World.Cluster());
-        _world.Kubernetes.Holds(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()).Has(World.Topic()));
+        WriteManifests(World.Cluster());
+        _harness.Kubernetes.Add(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()).Has(World.Topic()));
 
-        Assert.Contains("- delete KafkaTopic/streaming/orders.v1\n", (await PlanAsync()).Output, StringComparison.Ordinal);
-        Assert.DoesNotContain("delete", (await _world.RunAsync("plan", "platform", "--source", "payments")).Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "- delete KafkaTopic/streaming/orders.v1\n",
+            (await PlanAsync()).Output,
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain(
+            "delete",
+            (await _harness.RunAsync("plan", "platform", "--source", "payments")).Output,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain("delete", (await PlanAsync("--no-prune")).Output, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Plan_asks_Kafka_only_when_told_to()
+    public async Task Plan_queries_Kafka_only_on_request()
     {
-        Wants(World.Cluster(), World.Topic(partitions: 12));
-        var stored = new World().Has(World.Cluster()).HasNodesOf(World.Cluster()).Has(World.Topic(partitions: 12)).HasTopic("orders.v1", 6);
-        _world.Kubernetes.Holds(stored);
-        _world.Kafka.Topics[World.OrdersCluster] = stored.Observed.Topics[World.OrdersCluster];
+        WriteManifests(World.Cluster(), World.Topic(partitions: 12));
+        var live = new World()
+            .Has(World.Cluster())
+            .HasNodesOf(World.Cluster())
+            .Has(World.Topic(partitions: 12))
+            .HasTopic("orders.v1", 6);
+        _harness.Kubernetes.Add(live);
+        _harness.Kafka.Topics[World.OrdersCluster] = live.Observed.Topics[World.OrdersCluster];
 
         Assert.Equal(0, (await PlanAsync()).Code);
-        Assert.Contains("add partitions to topic orders.v1: 6 → 12", (await PlanAsync("--with-kafka")).Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "add partitions to topic orders.v1: 6 → 12",
+            (await PlanAsync("--with-kafka")).Output,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
-    public async Task Plan_lists_a_change_that_failed_as_outstanding()
+    public async Task Plan_lists_a_failed_change_as_outstanding()
     {
         const string Status = """
             {"observedGeneration": 1, "conditions": [
               {"type": "Ready", "status": "False", "reason": "KafkaUnreachable", "message": "connection refused"},
               {"type": "Reconciling", "status": "True", "reason": "KafkaUnreachable", "message": "connection refused"}]}
             """;
-        Wants(World.Cluster(), World.Topic());
-        var stored = new World().Has(World.Cluster()).HasNodesOf(World.Cluster()).HasNoTopics()
+        WriteManifests(World.Cluster(), World.Topic());
+        var live = new World()
+            .Has(World.Cluster())
+            .HasNodesOf(World.Cluster())
+            .HasNoTopics()
             .Has(World.Topic(), json => json["status"] = JsonNode.Parse(Status));
-        _world.Kubernetes.Holds(stored);
-        _world.Kafka.Topics[World.OrdersCluster] = stored.Observed.Topics[World.OrdersCluster];
+        _harness.Kubernetes.Add(live);
+        _harness.Kafka.Topics[World.OrdersCluster] = live.Observed.Topics[World.OrdersCluster];
 
         var withoutKafka = await PlanAsync();
         var withKafka = await PlanAsync("--with-kafka", "-o", "json");
 
-        const string Lines =
+        const string ExpectedOutput =
             "* outstanding KafkaTopic/streaming/orders.v1\n  retrying: connection refused [KafkaUnreachable]\n";
-        Assert.Equal(new CliResult(1, Lines, "1 outstanding\n"), withoutKafka);
+        Assert.Equal(new CliResult(1, ExpectedOutput, "1 outstanding\n"), withoutKafka);
         var plan = JsonElement.Parse(withKafka.Output);
-        var work = Assert.Single(plan.GetProperty("outstanding").EnumerateArray());
+        var outstanding = Assert.Single(plan.GetProperty("outstanding").EnumerateArray());
         Assert.Equal((1, 0), (withKafka.Code, plan.GetProperty("changes").GetArrayLength()));
-        Assert.Equal("retrying", work.GetProperty("state").GetString());
-        Assert.Equal("createTopic", work.GetProperty("effects")[0].GetProperty("kind").GetString());
+        Assert.Equal("retrying", outstanding.GetProperty("state").GetString());
+        Assert.Equal("createTopic", outstanding.GetProperty("effects")[0].GetProperty("kind").GetString());
     }
 
     [Fact]
-    public async Task Plan_lists_every_move_for_programs()
+    public async Task Plan_as_json_lists_every_move()
     {
-        Wants(World.Cluster(), World.Topic(partitions: 1, replicas: 2));
-        var stored = new World().Has(World.Cluster()).HasNodesOf(World.Cluster()).Has(World.Topic(partitions: 1)).HasTopic("orders.v1", 1).HasPlacement(3, [0, 1, 2]);
-        _world.Kubernetes.Holds(stored);
-        _world.Kafka.Topics[World.OrdersCluster] = stored.Observed.Topics[World.OrdersCluster];
-        _world.Kafka.Placements[World.OrdersCluster] = stored.Observed.Placements[World.OrdersCluster];
+        WriteManifests(World.Cluster(), World.Topic(partitions: 1, replicas: 2));
+        var live = new World()
+            .Has(World.Cluster())
+            .HasNodesOf(World.Cluster())
+            .Has(World.Topic(partitions: 1))
+            .HasTopic("orders.v1", 1)
+            .HasPlacement(3, [0, 1, 2]);
+        _harness.Kubernetes.Add(live);
+        _harness.Kafka.Topics[World.OrdersCluster] = live.Observed.Topics[World.OrdersCluster];
+        _harness.Kafka.Placements[World.OrdersCluster] = live.Observed.Placements[World.OrdersCluster];
 
-        var effects = JsonElement.Parse((await PlanAsync("--with-kafka", "-o", "json")).Output).GetProperty("changes")[0].GetProperty("effects");
+        var effects = JsonElement
+            .Parse((await PlanAsync("--with-kafka", "-o", "json")).Output)
+            .GetProperty("changes")[0]
+            .GetProperty("effects");
 
         Assert.False(effects[0].TryGetProperty("moves", out _));
         Assert.Equal("changeReplication", effects[1].GetProperty("kind").GetString());
-        Assert.Equal([0, 1], Assert.Single(effects[1].GetProperty("moves").EnumerateArray()).GetProperty("to").EnumerateArray().Select(broker => broker.GetInt32()));
+        Assert.Equal(
+            [0, 1],
+            Assert
+                .Single(effects[1].GetProperty("moves").EnumerateArray())
+                .GetProperty("to")
+                .EnumerateArray()
+                .Select(broker => broker.GetInt32())
+        );
     }
 
     [Fact]
-    public async Task Plan_leaves_the_topics_of_a_silent_cluster_unknown()
+    public async Task Plan_treats_the_topics_of_an_unreachable_cluster_as_unknown()
     {
-        Wants(World.Cluster(), World.Topic());
-        _world.Kubernetes.Holds(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()).Has(World.Topic()));
+        WriteManifests(World.Cluster(), World.Topic());
+        _harness.Kubernetes.Add(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()).Has(World.Topic()));
 
         var result = await PlanAsync("--with-kafka");
 
         Assert.Equal(0, result.Code);
-        Assert.Contains("warning: KafkaCluster/streaming/orders did not answer, what it has is unknown: no broker answered in 15 s\n", result.Error, StringComparison.Ordinal);
+        Assert.Contains(
+            "warning: the live state of KafkaCluster/streaming/orders is unknown because the query failed: "
+                + "no broker answered in 15 s\n",
+            result.Error,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
-    public async Task Plan_tells_what_the_webhook_will_refuse()
+    public async Task Plan_warns_about_a_change_that_the_webhook_will_deny()
     {
-        Wants(World.Cluster(), World.Topic(partitions: 3));
-        _world.Kubernetes.Holds(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()).Has(World.Topic(partitions: 6)));
+        WriteManifests(World.Cluster(), World.Topic(partitions: 3));
+        _harness.Kubernetes.Add(
+            new World().Has(World.Cluster()).HasNodesOf(World.Cluster()).Has(World.Topic(partitions: 6))
+        );
 
         var result = await PlanAsync();
 
-        Assert.Contains("warning: the webhook will refuse KafkaTopic/streaming/orders.v1: spec.partitions:", result.Error, StringComparison.Ordinal);
+        Assert.Contains(
+            "warning: the webhook will deny KafkaTopic/streaming/orders.v1: spec.partitions:",
+            result.Error,
+            StringComparison.Ordinal
+        );
         Assert.Contains("[KT-08]", result.Error, StringComparison.Ordinal);
     }
 
@@ -175,12 +228,12 @@ public sealed class PlanCommandTests : IDisposable
     public async Task Plan_allows_a_violation_that_the_live_resource_already_has()
     {
         var topic = World.Topic(config: """{"retention.m":1}""");
-        Wants(World.Cluster(), topic);
+        WriteManifests(World.Cluster(), topic);
         var live = new World().Has(World.Cluster()).HasNodesOf(World.Cluster());
-        _world.Kubernetes.Holds(live);
+        _harness.Kubernetes.Add(live);
         Assert.Equal(2, (await PlanAsync()).Code);
 
-        _world.Kubernetes.Holds(live.Has(topic));
+        _harness.Kubernetes.Add(live.Has(topic));
         var result = await PlanAsync();
 
         Assert.Equal(0, result.Code);
@@ -190,7 +243,7 @@ public sealed class PlanCommandTests : IDisposable
     [Fact]
     public async Task Plan_never_plans_manifests_with_errors()
     {
-        _world.Write("platform/orders.yaml", "kind: KafkaTopic\n");
+        _harness.Write("platform/orders.yaml", "kind: KafkaTopic\n");
 
         var result = await PlanAsync();
 
@@ -200,21 +253,37 @@ public sealed class PlanCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Plan_fails_when_the_cluster_cannot_be_asked()
+    public async Task Plan_fails_when_the_api_server_is_unreachable()
     {
-        Wants(World.Topic());
-        _world.Kubernetes.Failure = new KubernetesApiException(default, "Unreachable", "list kafkatopics.gitopskafka.io: no answer: Connection refused");
+        WriteManifests(World.Topic());
+        _harness.Kubernetes.ListFailure = new KubernetesApiException(
+            default,
+            "Unreachable",
+            "list kafkatopics.gitopskafka.io: no answer: Connection refused"
+        );
 
         var result = await PlanAsync();
 
-        Assert.Equal(new CliResult(2, "", "error: Kubernetes: list kafkatopics.gitopskafka.io: no answer: Connection refused; check --kubeconfig and --context\n"), result);
+        Assert.Equal(
+            new CliResult(
+                2,
+                "",
+                "error: Kubernetes: list kafkatopics.gitopskafka.io: no answer: Connection refused; "
+                    + "check --kubeconfig and --context\n"
+            ),
+            result
+        );
     }
 
     [Fact]
-    public async Task Plan_fails_with_a_remedy_when_the_kinds_are_not_installed()
+    public async Task Plan_fails_with_a_remedy_when_the_crds_are_not_installed()
     {
-        Wants(World.Topic());
-        _world.Kubernetes.Failure = new KubernetesApiException(HttpStatusCode.NotFound, "NotFound", "list kafkatopics.gitopskafka.io: not found");
+        WriteManifests(World.Topic());
+        _harness.Kubernetes.ListFailure = new KubernetesApiException(
+            HttpStatusCode.NotFound,
+            "NotFound",
+            "list kafkatopics.gitopskafka.io: not found"
+        );
 
         Assert.Contains("are the CRDs installed?", (await PlanAsync()).Error, StringComparison.Ordinal);
     }
@@ -222,10 +291,10 @@ public sealed class PlanCommandTests : IDisposable
     [Theory]
     [InlineData("json")]
     [InlineData("yaml")]
-    public async Task Plan_is_there_for_programs(string format)
+    public async Task Plan_supports_json_and_yaml_output(string format)
     {
-        Wants(World.Cluster(brokers: 4));
-        _world.Kubernetes.Holds(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()));
+        WriteManifests(World.Cluster(brokers: 4));
+        _harness.Kubernetes.Add(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()));
 
         var result = await PlanAsync("-o", format);
 
@@ -236,35 +305,42 @@ public sealed class PlanCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Plan_takes_the_source_from_the_remote_without_its_credentials()
+    public async Task Plan_derives_the_source_from_the_remote_without_its_credentials()
     {
-        Wants(World.Cluster(brokers: 4));
-        _world.Kubernetes.Holds(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()));
-        _world.Commit("Four brokers");
-        Wants(World.Cluster());
+        WriteManifests(World.Cluster(brokers: 4));
+        _harness.Kubernetes.Add(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()));
+        _harness.Commit("Four brokers");
+        WriteManifests(World.Cluster());
 
-        var disk = await _world.RunAsync("plan", "platform");
-        var commit = await _world.RunAsync("plan", "platform", "--revision", "HEAD", "-o", "yaml");
+        var fromDisk = await _harness.RunAsync("plan", "platform");
+        var fromCommit = await _harness.RunAsync("plan", "platform", "--revision", "HEAD", "-o", "yaml");
 
-        Assert.Equal(0, disk.Code);
-        Assert.Equal(1, commit.Code);
-        Assert.Contains("source: GitSource/gitopskafka/platform\n", commit.Output, StringComparison.Ordinal);
-        Assert.DoesNotContain("hunter2", commit.Output, StringComparison.Ordinal);
+        Assert.Equal(0, fromDisk.Code);
+        Assert.Equal(1, fromCommit.Code);
+        Assert.Contains("source: GitSource/gitopskafka/platform\n", fromCommit.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", fromCommit.Output, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_wrong_bootstrap_is_a_usage_error()
+    public async Task Malformed_bootstrap_option_is_a_usage_error()
     {
-        Wants(World.Topic());
+        WriteManifests(World.Topic());
 
-        Assert.Equal(new CliResult(2, "", "error: --kafka-bootstrap orders: expected NAMESPACE/NAME=HOST:PORT\n"), await PlanAsync("--kafka-bootstrap", "orders"));
+        Assert.Equal(
+            new CliResult(2, "", "error: --kafka-bootstrap orders: expected NAMESPACE/NAME=HOST:PORT\n"),
+            await PlanAsync("--kafka-bootstrap", "orders")
+        );
     }
 
-    private Task<CliResult> PlanAsync(params string[] more) => _world.RunAsync(["plan", "platform", "--source", "platform", .. more]);
+    private Task<CliResult> PlanAsync(params string[] options) =>
+        _harness.RunAsync(["plan", "platform", "--source", "platform", .. options]);
 
-    private void Wants(params DesiredResource[] desired)
+    private void WriteManifests(params DesiredResource[] desired)
     {
         foreach (var resource in desired)
-            _world.Write($"platform/{resource.Key.Kind}-{resource.Key.Name}.yaml", YamlText.Write(resource.Manifest.Json));
+            _harness.Write(
+                $"platform/{resource.Key.Kind}-{resource.Key.Name}.yaml",
+                YamlText.Write(resource.Manifest.Json)
+            );
     }
 }

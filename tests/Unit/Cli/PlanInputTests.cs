@@ -4,25 +4,28 @@ using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 
-/// <summary>The source has a live cluster and a live topic. The input changes the topic and omits the cluster.</summary>
+/// <summary>
+/// The source has a live cluster and a live topic. The input changes the topic and omits the cluster.
+/// </summary>
 public sealed class PlanInputTests : IDisposable
 {
     private const string Update = "~ update KafkaTopic/streaming/orders.v1\n";
     private const string Delete = "delete KafkaCluster/streaming/orders";
 
-    private readonly CliWorld _world = new();
+    private readonly CliHarness _harness = new();
 
     public PlanInputTests()
     {
         var live = new World().Has(World.Cluster()).HasNodesOf(World.Cluster()).Has(World.Topic(partitions: 6));
-        _world.Kubernetes.Holds(live);
-        _world.Input = YamlText.Write(World.Topic(partitions: 12).Manifest.Json);
-        _world.Write("topics/orders.yaml", _world.Input)
+        _harness.Kubernetes.Add(live);
+        _harness.Input = YamlText.Write(World.Topic(partitions: 12).Manifest.Json);
+        _harness
+            .Write("topics/orders.yaml", _harness.Input)
             .Write("apps/namespace.yaml", "apiVersion: v1\nkind: Namespace\nmetadata: {name: streaming}\n")
             .Commit("Add partitions");
     }
 
-    public void Dispose() => _world.Dispose();
+    public void Dispose() => _harness.Dispose();
 
     [Theory]
     [InlineData("topics/orders.yaml")]
@@ -30,14 +33,14 @@ public sealed class PlanInputTests : IDisposable
     [InlineData("topics", "apps")]
     public async Task Partial_input_plans_deletions_only_with_prune(params string[] paths)
     {
-        var partial = await _world.RunAsync(["plan", .. paths]);
-        var whole = await _world.RunAsync(["plan", .. paths, "--prune"]);
+        var partial = await _harness.RunAsync(["plan", .. paths]);
+        var pruned = await _harness.RunAsync(["plan", .. paths, "--prune"]);
 
         Assert.Equal(1, partial.Code);
         Assert.StartsWith(Update, partial.Output, StringComparison.Ordinal);
         Assert.DoesNotContain(Delete, partial.Output, StringComparison.Ordinal);
         Assert.Contains("add --prune", partial.Error, StringComparison.Ordinal);
-        Assert.Contains(Delete, whole.Output, StringComparison.Ordinal);
+        Assert.Contains(Delete, pruned.Output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -45,7 +48,7 @@ public sealed class PlanInputTests : IDisposable
     {
         foreach (var path in new[] { "-", "topics/orders.yaml" })
         {
-            var plan = JsonElement.Parse((await _world.RunAsync("plan", path, "-o", "json")).Output);
+            var plan = JsonElement.Parse((await _harness.RunAsync("plan", path, "-o", "json")).Output);
 
             Assert.Equal("GitSource/gitopskafka/platform", plan.GetProperty("source").GetString());
         }
@@ -56,11 +59,12 @@ public sealed class PlanInputTests : IDisposable
     [InlineData(".", "--revision", "HEAD")]
     public async Task Deletion_of_a_resource_that_sourceignore_hides_is_blocked(params string[] arguments)
     {
-        _world.Write("cluster.yaml", YamlText.Write(World.Cluster().Manifest.Json))
+        _harness
+            .Write("cluster.yaml", YamlText.Write(World.Cluster().Manifest.Json))
             .Write(".sourceignore", "topics/")
             .Commit("Hide the topics from Flux");
 
-        var result = await _world.RunAsync(["plan", .. arguments]);
+        var result = await _harness.RunAsync(["plan", .. arguments]);
 
         Assert.Equal(1, result.Code);
         Assert.Contains("delete KafkaTopic/streaming/orders.v1", result.Output, StringComparison.Ordinal);
@@ -70,23 +74,24 @@ public sealed class PlanInputTests : IDisposable
     [Fact]
     public async Task Empty_standard_input_is_never_planned()
     {
-        _world.Input = "";
+        _harness.Input = "";
 
-        var result = await _world.RunAsync("plan", "-", "--prune");
+        var result = await _harness.RunAsync("plan", "-", "--prune");
 
         Assert.Equal((2, ""), (result.Code, result.Output));
     }
 
     [Fact]
-    public async Task Prune_and_no_prune_exclude_each_other() =>
+    public async Task Prune_and_no_prune_are_mutually_exclusive() =>
         Assert.Equal(
             new CliResult(2, "", "error: --prune and --no-prune cannot be used together\n"),
-            await _world.RunAsync("plan", "--prune", "--no-prune"));
+            await _harness.RunAsync("plan", "--prune", "--no-prune")
+        );
 
     [Fact]
     public async Task Plan_counts_skipped_documents_and_lists_them_when_verbose()
     {
-        var result = await _world.RunAsync("plan", ".", "-o", "json", "--verbose");
+        var result = await _harness.RunAsync("plan", ".", "-o", "json", "--verbose");
 
         Assert.Equal(1, JsonElement.Parse(result.Output).GetProperty("skipped").GetInt32());
         Assert.Contains("apps/namespace.yaml:1: skipped: v1 Namespace", result.Error, StringComparison.Ordinal);

@@ -8,118 +8,167 @@ namespace GitOpsKafka.Tests.Unit.Cli;
 
 public sealed class RebalanceApplyCommandTests : IDisposable
 {
-    private readonly CliWorld _world = new();
-    private readonly List<string> _asked = [];
+    private readonly CliHarness _harness = new();
+    private readonly List<string> _requests = [];
 
     public RebalanceApplyCommandTests()
     {
-        _world.Kubernetes.Holds(Cluster(null));
-        _world.Kubernetes.Applies = (desired, manager) =>
+        _harness.Kubernetes.Add(Cluster(null));
+        _harness.Kubernetes.OnApply = (desired, manager) =>
         {
-            _asked.Add($"{manager}: {desired.Annotation(Marks.Rebalance)}");
-            return Cluster(desired.Annotation(Marks.Rebalance));
+            _requests.Add($"{manager}: {desired.Annotation(MetadataKeys.Rebalance)}");
+            return Cluster(desired.Annotation(MetadataKeys.Rebalance));
         };
     }
 
-    public void Dispose() => _world.Dispose();
+    public void Dispose() => _harness.Dispose();
 
     [Theory]
     [InlineData("", "--yes")]
     [InlineData("y\n")]
-    public async Task A_worker_is_asked_and_followed_until_it_is_done(string input, params string[] options)
+    public async Task Apply_requests_a_rebalance_and_reports_progress_until_it_is_done(
+        string input,
+        params string[] options
+    )
     {
-        _world.Input = input;
-        _world.Kubernetes.Change(WatchEventType.Modified, Cluster("drain=0", "move partitions off broker 0: 1 of 3 partitions moved"));
-        _world.Kubernetes.Change(WatchEventType.Modified, Cluster(""));
+        _harness.Input = input;
+        _harness.Kubernetes.SendWatchEvent(
+            WatchEventType.Modified,
+            Cluster("drain=0", "move partitions off broker 0: 1 of 3 partitions moved")
+        );
+        _harness.Kubernetes.SendWatchEvent(WatchEventType.Modified, Cluster(""));
 
         var result = await ApplyAsync(["--drain", "0", .. options]);
 
-        Assert.Equal(["gitopskafka-cli: drain=0"], _asked);
+        Assert.Equal(["gitopskafka-cli: drain=0"], _requests);
         Assert.Equal(0, result.Code);
-        Assert.EndsWith("move partitions off broker 0: 1 of 3 partitions moved\ndone\n", result.Error, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "move partitions off broker 0: 1 of 3 partitions moved\nrebalance complete\n",
+            result.Error,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
-    public async Task Nothing_is_asked_for_without_a_yes()
+    public async Task Apply_requests_nothing_without_confirmation()
     {
         Assert.Equal(1, (await ApplyAsync("--drain", "0")).Code);
-        Assert.Empty(_asked);
+        Assert.Empty(_requests);
     }
 
     [Fact]
-    public async Task What_is_asked_for_already_is_followed_and_nothing_else_is_begun()
+    public async Task Apply_resumes_watching_the_same_request_and_rejects_a_different_one()
     {
-        _world.Kubernetes.Holds(Cluster("drain=0"));
-        _world.Kubernetes.Change(WatchEventType.Modified, Cluster(""));
+        _harness.Kubernetes.Add(Cluster("drain=0"));
+        _harness.Kubernetes.SendWatchEvent(WatchEventType.Modified, Cluster(""));
 
-        Assert.StartsWith("error: drain=0 is asked for already", (await ApplyAsync("--fill", "2", "--yes")).Error, StringComparison.Ordinal);
-        Assert.Equal(new CliResult(0, "", "done\n"), await ApplyAsync("--drain", "0"));
-        Assert.Empty(_asked);
+        Assert.StartsWith(
+            "error: another rebalance (drain=0) is already requested",
+            (await ApplyAsync("--fill", "2", "--yes")).Error,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(new CliResult(0, "", "rebalance complete\n"), await ApplyAsync("--drain", "0"));
+        Assert.Empty(_requests);
     }
 
     [Fact]
-    public async Task What_cannot_be_done_is_not_waited_for()
+    public async Task Apply_stops_waiting_when_the_rebalance_is_stalled()
     {
-        _world.Kubernetes.Change(WatchEventType.Modified, Cluster("drain=0", "broker 0 cannot go", "BrokersCannotBeDrained"));
+        _harness.Kubernetes.SendWatchEvent(
+            WatchEventType.Modified,
+            Cluster("drain=0", "broker 0 cannot go", "BrokersCannotBeDrained")
+        );
 
         var result = await ApplyAsync("--drain", "0", "--yes");
 
         Assert.Equal(2, result.Code);
-        Assert.StartsWith("error: broker 0 cannot go; it stays asked for", result.Error, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "error: broker 0 cannot go; the request stays pending",
+            result.Error,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
-    public async Task What_somebody_takes_back_is_not_called_done()
+    public async Task Withdrawn_request_is_not_reported_as_done()
     {
-        _world.Kubernetes.Change(WatchEventType.Modified, Cluster(null));
+        _harness.Kubernetes.SendWatchEvent(WatchEventType.Modified, Cluster(null));
 
-        Assert.Equal(new CliResult(2, "", "error: it is asked for no more: somebody took it back, or it was done unseen\n"), await ApplyAsync("--drain", "0", "--yes"));
+        Assert.Equal(
+            new CliResult(
+                2,
+                "",
+                "error: the rebalance annotation was removed: the rebalance was canceled, or it completed "
+                    + "while the watch was disconnected\n"
+            ),
+            await ApplyAsync("--drain", "0", "--yes")
+        );
     }
 
     [Fact]
-    public async Task Who_stops_looking_is_told_that_the_worker_goes_on()
+    public async Task Interrupted_apply_reports_that_the_worker_continues()
     {
         using var stop = new CancellationTokenSource();
         await stop.CancelAsync();
 
-        var result = await _world.RunAsync(stop.Token, "rebalance", "apply", "orders", "-n", "streaming", "--yes");
+        var result = await _harness.RunAsync(stop.Token, "rebalance", "apply", "orders", "-n", "streaming", "--yes");
 
         Assert.Equal(130, result.Code);
-        Assert.StartsWith("stopped looking: a worker goes on", result.Error, StringComparison.Ordinal);
-        Assert.Equal(["gitopskafka-cli: all"], _asked);
+        Assert.StartsWith("stopped watching, but the rebalance continues", result.Error, StringComparison.Ordinal);
+        Assert.Equal(["gitopskafka-cli: all"], _requests);
     }
 
     [Fact]
-    public async Task Brokers_that_are_not_there_are_refused() =>
-        Assert.Equal(new CliResult(2, "", "error: there is no live broker 7; there are 0, 1, 2\n"), await ApplyAsync("--drain", "7", "--yes"));
+    public async Task Unknown_brokers_are_rejected() =>
+        Assert.Equal(
+            new CliResult(2, "", "error: broker 7 not found; the live brokers are 0, 1, 2\n"),
+            await ApplyAsync("--drain", "7", "--yes")
+        );
 
     [Fact]
-    public async Task Status_tells_what_that_of_the_cluster_tells()
+    public async Task Status_prints_the_progress_from_the_cluster_status()
     {
-        Assert.Equal(new CliResult(0, "", "nothing is to be moved\n"), await StatusAsync());
+        Assert.Equal(new CliResult(0, "", "no rebalance is in progress\n"), await StatusAsync());
 
-        _world.Kubernetes.Holds(Cluster("all", "12 of 40 partitions moved"));
+        _harness.Kubernetes.Add(Cluster("all", "12 of 40 partitions moved"));
 
-        Assert.Equal(new CliResult(1, "all: working, 12 of 40 partitions moved\n", ""), await StatusAsync());
+        Assert.Equal(new CliResult(1, "all: reconciling, 12 of 40 partitions moved\n", ""), await StatusAsync());
     }
 
-    /// <param name="message">Of a worker that is at it; null while none is.</param>
-    /// <param name="failure">Why it gave up.</param>
-    private static KubeObject Cluster(string? asked, string? message = null, string? failure = null) => new World().Has(World.Cluster(), json =>
-    {
-        if (asked is not null)
-            json["metadata"]!["annotations"]![Marks.Rebalance] = asked;
-        json["status"]!["conditions"] = message is null
-            ? new JsonArray(Condition("Ready", "True", "AllNodesReady", "6 nodes are ready"))
-            : new JsonArray(
-                Condition("Ready", failure is null ? "Unknown" : "False", failure ?? "Progressing", message),
-                Condition(failure is null ? "Reconciling" : "Stalled", "True", failure ?? "Progressing", message));
-    }).Stored(World.OrdersCluster);
+    /// <summary>Returns a live cluster with the given rebalance request.</summary>
+    /// <param name="message">The worker's progress message, or null if no worker is processing the request.</param>
+    /// <param name="failure">The reason why the worker gave up.</param>
+    private static KubeObject Cluster(string? request, string? message = null, string? failure = null) =>
+        new World()
+            .Has(World.Cluster(), json =>
+            {
+                if (request is not null)
+                    json["metadata"]!["annotations"]![MetadataKeys.Rebalance] = request;
+                json["status"]!["conditions"] = message is null
+                    ? new JsonArray(Condition("Ready", "True", "AllNodesReady", "6 nodes are ready"))
+                    : new JsonArray(
+                        Condition("Ready", failure is null ? "Unknown" : "False", failure ?? "Progressing", message),
+                        Condition(
+                            failure is null ? "Reconciling" : "Stalled",
+                            "True",
+                            failure ?? "Progressing",
+                            message
+                        )
+                    );
+            })
+            .GetLive(World.OrdersCluster);
 
     private static JsonObject Condition(string type, string status, string reason, string message) =>
-        new() { ["type"] = type, ["status"] = status, ["reason"] = reason, ["message"] = message };
+        new()
+        {
+            ["type"] = type,
+            ["status"] = status,
+            ["reason"] = reason,
+            ["message"] = message,
+        };
 
-    private Task<CliResult> ApplyAsync(params string[] options) => _world.RunAsync(["rebalance", "apply", "orders", "-n", "streaming", .. options]);
+    private Task<CliResult> ApplyAsync(params string[] options) =>
+        _harness.RunAsync(["rebalance", "apply", "orders", "-n", "streaming", .. options]);
 
-    private Task<CliResult> StatusAsync() => _world.RunAsync("rebalance", "status", "orders", "-n", "streaming");
+    private Task<CliResult> StatusAsync() => _harness.RunAsync("rebalance", "status", "orders", "-n", "streaming");
 }

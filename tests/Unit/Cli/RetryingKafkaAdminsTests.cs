@@ -1,6 +1,6 @@
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Cluster.Kafka;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Time.Testing;
@@ -28,14 +28,17 @@ public sealed class RetryingKafkaAdminsTests
         Assert.Equal(isRetried ? 2 : 1, kafka.Calls);
     }
 
-    private sealed class FailingKafka(ErrorCode error) : RelayedKafkaAdmin, IKafkaAdmins
+    private sealed class FailingKafka(ErrorCode error) : DelegatingKafkaAdmin, IKafkaAdminProvider
     {
         public int Calls { get; private set; }
 
         public IKafkaAdmin For(ResourceKey cluster) => this;
 
         protected override Task<T> CallAsync<T>(
-            KafkaCall call, Func<IKafkaAdmin, Task<T>> ask, CancellationToken cancellationToken)
+            KafkaCall call,
+            Func<IKafkaAdmin, Task<T>> invoke,
+            CancellationToken cancellationToken
+        )
         {
             Calls++;
             throw KafkaErrors.ToException("describe cluster", new Error(error));

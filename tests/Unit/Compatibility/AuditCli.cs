@@ -13,7 +13,7 @@ internal static class AuditCli
         await using var error = new StringWriter { NewLine = "\n" };
         var services = LiveServices.Create() with { Console = new CliConsole(output, error) };
 
-        var code = await CommandRun.InvokeAsync(["audit", .. arguments], services, CancellationToken.None);
+        var code = await CommandRunner.InvokeAsync(["audit", .. arguments], services, CancellationToken.None);
 
         Assert.True(code == 0, $"exit code {code}: {output}{error}");
         return output.ToString();

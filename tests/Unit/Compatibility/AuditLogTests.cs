@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Cli.Trail;
+using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.Events;
 
 namespace GitOpsKafka.Tests.Unit.Compatibility;
@@ -14,7 +14,15 @@ public sealed class AuditLogTests
     {
         var release = new Release(name);
 
-        var report = await AuditCli.RunAsync("verify", "--file", release.Export, "--heads", release.Heads, "-o", "json");
+        var report = await AuditCli.RunAsync(
+            "verify",
+            "--file",
+            release.Export,
+            "--heads",
+            release.Heads,
+            "-o",
+            "json"
+        );
 
         var current = JsonElement.Parse(report);
         foreach (var field in JsonElement.Parse(await File.ReadAllTextAsync(release.Heads)).EnumerateObject())
@@ -25,7 +33,7 @@ public sealed class AuditLogTests
     [MemberData(nameof(Release.Names), MemberType = typeof(Release))]
     public async Task Every_exported_event_is_decoded(string name)
     {
-        var records = await new TrailFile(new Release(name).Export).ReadAsync(null, default).ToListAsync();
+        var records = await new FileAuditLogSource(new Release(name).Export).ReadAsync(null, default).ToListAsync();
 
         Assert.NotEmpty(records);
         Assert.All(records, record => Assert.IsType<DecodedEvent.Known>(EventCodec.Decode(record.Bytes)));
@@ -37,7 +45,7 @@ public sealed class AuditLogTests
     {
         var release = new Release(name);
         await using var platform = new ReleasePlatform(age: TimeSpan.FromMinutes(10));
-        var bus = platform.Bus.Options(ReleasePlatform.Topic, platform.Spool).BootstrapServers;
+        var bus = platform.Bus.CreateOptions(ReleasePlatform.Topic, platform.Spool).BootstrapServers;
         await RestoreTopicAsync(release, bus);
         Directory.CreateDirectory(platform.Spool);
         foreach (var file in Directory.GetFiles(release.Spool))
@@ -47,7 +55,9 @@ public sealed class AuditLogTests
         await platform.Publisher.FlushAsync(platform.Deadline);
         await platform.StopAsync();
 
-        var report = JsonElement.Parse(await AuditCli.RunAsync("verify", "--bootstrap", bus, "--heads", release.Heads, "-o", "json"));
+        var report = JsonElement.Parse(
+            await AuditCli.RunAsync("verify", "--bootstrap", bus, "--heads", release.Heads, "-o", "json")
+        );
         Assert.Equal(1, report.GetProperty("chains").GetArrayLength());
         Assert.Contains("refunds.v1", await AuditCli.RunAsync("list", "--bootstrap", bus), StringComparison.Ordinal);
     }
@@ -56,7 +66,7 @@ public sealed class AuditLogTests
     {
         var config = new ProducerConfig { BootstrapServers = bootstrapServers, LingerMs = 0 };
         using var producer = new ProducerBuilder<string, byte[]>(config).Build();
-        await foreach (var record in new TrailFile(release.Export).ReadAsync(null, default))
+        await foreach (var record in new FileAuditLogSource(release.Export).ReadAsync(null, default))
         {
             var message = new Message<string, byte[]> { Key = record.Key, Value = record.Bytes.ToArray() };
             await producer.ProduceAsync(new TopicPartition(ReleasePlatform.Topic, record.Partition), message);

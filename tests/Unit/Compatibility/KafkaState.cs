@@ -12,7 +12,8 @@ internal sealed record KafkaState(
     Dictionary<string, ImmutableSortedDictionary<string, TopicView>> Topics,
     Dictionary<string, ImmutableSortedDictionary<string, UserView>> Users,
     Dictionary<string, RegistryView> Registries,
-    Dictionary<string, ImmutableSortedDictionary<string, ConnectorView>> Connectors)
+    Dictionary<string, ImmutableSortedDictionary<string, ConnectorView>> Connectors
+)
 {
     private static readonly JsonSerializerOptions Json = new(JsonSerializerOptions.Web)
     {
@@ -27,13 +28,14 @@ internal sealed record KafkaState(
 
     public static KafkaState Read(string file) => JsonSerializer.Deserialize<KafkaState>(File.ReadAllText(file), Json)!;
 
-    public ObservedState AddTo(ObservedState observed) => observed with
-    {
-        Topics = ByKey(Topics),
-        Users = ByKey(Users),
-        Registries = ByKey(Registries),
-        Connectors = ByKey(Connectors),
-    };
+    public ObservedState AddTo(ObservedState observed) =>
+        observed with
+        {
+            Topics = ByKey(Topics),
+            Users = ByKey(Users),
+            Registries = ByKey(Registries),
+            Connectors = ByKey(Connectors),
+        };
 
     public string ToJson() => JsonSerializer.Serialize(this, Json) + "\n";
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Cluster.Hosting;
-using GitOpsKafka.Cluster.Kubernetes;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Loop;
@@ -27,17 +27,36 @@ namespace GitOpsKafka.Tests.Unit.Compatibility;
 internal static class ProcessInterface
 {
     private static readonly string[] Sections =
-        ["Bus", "Certificates", "Git", "HealthChecks", "Hooks", "Kafka", "Kubernetes", "Pump", "Reconciler", "Webhook", "Worker"];
+    [
+        "Bus",
+        "Certificates",
+        "Git",
+        "HealthChecks",
+        "Hooks",
+        "Kafka",
+        "Kubernetes",
+        "Pump",
+        "Reconciler",
+        "Webhook",
+        "Worker",
+    ];
 
     public static async Task<List<string>> ListAsync()
     {
         var metrics = new ConcurrentBag<string>();
-        using var listener = new MeterListener { InstrumentPublished = (instrument, _) => AddMetric(metrics, instrument) };
+        using var listener = new MeterListener
+        {
+            InstrumentPublished = (instrument, _) => AddMetric(metrics, instrument),
+        };
         listener.Start();
         using var requests = new ApiMeter();
         return
         [
-            .. await ListAsync(ReconcilerSwitches.Table, ReconcilerServices.AddReconcilerProcess, ReconcilerServices.MapReconciler),
+            .. await ListAsync(
+                ReconcilerSwitches.Table,
+                ReconcilerServices.AddReconcilerProcess,
+                ReconcilerServices.MapReconciler
+            ),
             .. await ListAsync(WorkerSwitches.Table, WorkerServices.AddWorkerProcess, Operations.MapOperations),
             .. await ListAsync(WebhookSwitches.Table, WebhookServices.AddWebhook, WebhookServices.MapWebhook),
             .. metrics,
@@ -48,11 +67,16 @@ internal static class ProcessInterface
     {
         // The unit and the type are part of the name that Prometheus sees.
         if (instrument.Meter.Name.StartsWith("GitOpsKafka", StringComparison.Ordinal))
-            metrics.Add($"metric {instrument.Name} {instrument.GetType().Name.Split('`')[0]} {instrument.Unit}".TrimEnd());
+            metrics.Add(
+                $"metric {instrument.Name} {instrument.GetType().Name.Split('`')[0]} {instrument.Unit}".TrimEnd()
+            );
     }
 
     private static async Task<List<string>> ListAsync(
-        SwitchTable switches, Action<WebApplicationBuilder> addServices, Action<WebApplication> mapRoutes)
+        SwitchTable switches,
+        Action<WebApplicationBuilder> addServices,
+        Action<WebApplication> mapRoutes
+    )
     {
         using var folder = new TemporaryFolder();
         var keys = new KeyRecorder();
@@ -71,9 +95,9 @@ internal static class ProcessInterface
             .. switches.All.Select(flag => $"flag {program} {flag.Name} {flag.Setting}"),
             .. keys.Read.Select(key => $"key {program} {key}"),
             .. from source in ((IEndpointRouteBuilder)application).DataSources
-               from endpoint in source.Endpoints.OfType<RouteEndpoint>()
-               from method in endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods ?? ["GET"]
-               select $"route {program} {method} {endpoint.RoutePattern.RawText}",
+            from endpoint in source.Endpoints.OfType<RouteEndpoint>()
+            from method in endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods ?? ["GET"]
+            select $"route {program} {method} {endpoint.RoutePattern.RawText}",
         ];
     }
 
@@ -81,32 +105,38 @@ internal static class ProcessInterface
     private static void CreateServices(IServiceCollection registered, IServiceProvider services)
     {
         Assert.NotEmpty(services.GetServices<IHostedService>());
-        var ours = registered.Where(service => service.Lifetime == ServiceLifetime.Singleton
+        var productServices = registered.Where(service =>
+            service.Lifetime == ServiceLifetime.Singleton
             && service.ServiceType is { ContainsGenericParameters: false, Namespace: { } name }
-            && name.StartsWith("GitOpsKafka", StringComparison.Ordinal));
-        Assert.All(ours, service => Assert.NotEmpty(services.GetServices(service.ServiceType)));
+            && name.StartsWith("GitOpsKafka", StringComparison.Ordinal)
+        );
+        Assert.All(productServices, service => Assert.NotEmpty(services.GetServices(service.ServiceType)));
         services.GetService<IStartupValidator>()?.Validate();
 
-        // The reconciler creates these only when it starts.
-        if (services.GetService<FollowedSources>() is { } sources)
-            SourceMetrics.Measure(sources, services.GetRequiredService<IMeterFactory>());
+        // The reconciler creates these metrics only when it starts.
+        if (services.GetService<TrackedSources>() is { } sources)
+            SourceMetrics.Register(sources, services.GetRequiredService<IMeterFactory>());
     }
 
     /// <summary>Nothing connects to these addresses, because no process is started.</summary>
-    private static Dictionary<string, string?> RequiredSettings(TemporaryFolder folder) => new()
-    {
-        ["Git:Url"] = folder.Folder("repository"),
-        ["Git:CacheDirectory"] = folder.Folder("cache"),
-        ["Hooks:SecretFile"] = folder.File("hook", "a-secret-of-sufficient-length-0123"),
-        ["Bus:BootstrapServers"] = "kafka.invalid:9092",
-        ["Bus:SpoolDirectory"] = folder.Folder("spool"),
-        ["Kubernetes:Kubeconfig"] = folder.File("kubeconfig", """
-            {"apiVersion": "v1", "kind": "Config", "current-context": "test",
-             "clusters": [{"name": "test", "cluster": {"server": "https://kubernetes.invalid"}}],
-             "users": [{"name": "test", "user": {"token": "test"}}],
-             "contexts": [{"name": "test", "context": {"cluster": "test", "user": "test"}}]}
-            """),
-    };
+    private static Dictionary<string, string?> RequiredSettings(TemporaryFolder folder) =>
+        new()
+        {
+            ["Git:Url"] = folder.Folder("repository"),
+            ["Git:CacheDirectory"] = folder.Folder("cache"),
+            ["Hooks:SecretFile"] = folder.File("hook", "a-secret-of-sufficient-length-0123"),
+            ["Bus:BootstrapServers"] = "kafka.invalid:9092",
+            ["Bus:SpoolDirectory"] = folder.Folder("spool"),
+            ["Kubernetes:Kubeconfig"] = folder.File(
+                "kubeconfig",
+                """
+                {"apiVersion": "v1", "kind": "Config", "current-context": "test",
+                 "clusters": [{"name": "test", "cluster": {"server": "https://kubernetes.invalid"}}],
+                 "users": [{"name": "test", "user": {"token": "test"}}],
+                 "contexts": [{"name": "test", "context": {"cluster": "test", "user": "test"}}]}
+                """
+            ),
+        };
 
     /// <summary>Records which keys the options binder requests. It provides no values.</summary>
     private sealed class KeyRecorder : ConfigurationProvider, IConfigurationSource

@@ -20,27 +20,33 @@ internal static class PublicInterface
         names.UnionWith(
             from type in EventTypes.ByName
             from property in type.Value.GetConstructors()[0].GetParameters()
-            select $"event {type.Key} {JsonNamingPolicy.CamelCase.ConvertName(property.Name!)}");
+            select $"event {type.Key} {JsonNamingPolicy.CamelCase.ConvertName(property.Name!)}"
+        );
         return names;
     }
 
     private static IEnumerable<string> Commands(Command command, string path) =>
-    [
-        $"command {path}",
-        .. from option in command.Options
-           from name in option.Aliases.Prepend(option.Name)
-           select $"flag {path} {name}",
-        .. from child in command.Subcommands
-           from name in child.Aliases.Prepend(child.Name)
-           from line in Commands(child, $"{path} {name}")
-           select line,
-    ];
+        [
+            $"command {path}",
+            .. from option in command.Options
+            from name in option.Aliases.Prepend(option.Name)
+            select $"flag {path} {name}",
+            .. from child in command.Subcommands
+            from name in child.Aliases.Prepend(child.Name)
+            from line in Commands(child, $"{path} {name}")
+            select line,
+        ];
 
-    private static IEnumerable<string> Fields(SchemaNode node, string path) => node switch
-    {
-        SchemaNode.Object fields => fields.Properties.SelectMany(field => Fields(field.Node, $"{path}.{field.Name}")),
-        SchemaNode.List list => Fields(list.Items, $"{path}[]"),
-        SchemaNode.Text { Allowed.IsDefaultOrEmpty: false } text => text.Allowed.Select(value => $"field {path}={value}"),
-        _ => [$"field {path}"],
-    };
+    private static IEnumerable<string> Fields(SchemaNode node, string path) =>
+        node switch
+        {
+            SchemaNode.Object fields => fields.Properties.SelectMany(field =>
+                Fields(field.Node, $"{path}.{field.Name}")
+            ),
+            SchemaNode.List list => Fields(list.Items, $"{path}[]"),
+            SchemaNode.Text { Allowed.IsDefaultOrEmpty: false } text => text.Allowed.Select(value =>
+                $"field {path}={value}"
+            ),
+            _ => [$"field {path}"],
+        };
 }

@@ -11,7 +11,15 @@ public sealed class RecordingTests
         if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1" && !File.Exists(release.Objects))
             await ReleaseRecorder.RecordAsync(release);
 
-        string[] files = [release.Objects, release.KafkaState, release.Export, release.Heads, release.Spool, release.Interface];
+        string[] files =
+        [
+            release.Objects,
+            release.KafkaState,
+            release.Export,
+            release.Heads,
+            release.Spool,
+            release.Interface,
+        ];
 
         Assert.All(files, file => Assert.True(Path.Exists(file), $"{file} is missing; record it with UPDATE_GOLDEN=1"));
     }

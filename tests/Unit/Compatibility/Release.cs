@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 
@@ -20,7 +20,8 @@ internal sealed record Release(string Name)
     /// <summary>The types of the objects that are recorded.</summary>
     public static ImmutableArray<ResourceType> Types { get; } =
     [
-        .. ResourceKinds.All.Select(kind => kind.Type)
+        .. ResourceKinds
+            .All.Select(kind => kind.Type)
             .Concat(ClusterRenderer.ObservedTypes)
             .Concat([ResourceType.Secrets, ResourceType.Nodes])
             .Distinct(),
@@ -48,8 +49,9 @@ internal sealed record Release(string Name)
     public string Interface => PathOf("interface.txt");
 
     public ImmutableDictionary<string, string?> ReadManifests() =>
-        Directory.GetFiles(Repository).ToImmutableDictionary(
-            file => Path.GetFileName(file), string? (file) => File.ReadAllText(file));
+        Directory
+            .GetFiles(Repository)
+            .ToImmutableDictionary(file => Path.GetFileName(file), string? (file) => File.ReadAllText(file));
 
     public ImmutableArray<KubeObject> ReadObjects() => [.. File.ReadLines(Objects).Select(ReadObject)];
 

@@ -1,10 +1,14 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Cli.Demo;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Run;
-using GitOpsKafka.Cluster.Bus;
-using GitOpsKafka.Cluster.Kubernetes;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -44,6 +48,7 @@ internal sealed class ReleasePlatform : IAsyncDisposable
     private MockBus? _bus = MockBus.Start();
     private IHost? _host;
 
+    /// <summary>Creates the platform without starting it.</summary>
     /// <param name="age">How long after the start of the recording this platform starts.</param>
     public ReleasePlatform(TimeSpan age)
     {
@@ -51,8 +56,8 @@ internal sealed class ReleasePlatform : IAsyncDisposable
         Kubernetes = new SimulatedKubernetes(_time, new Random(age.Minutes));
         _kafka = new SimulatedKafka(Kubernetes, _time, Step, partitionBytes: 1 << 20);
         _connects = new SimulatedConnects(Kubernetes);
-        var reviewer = new AdmissionReviewer(static () => NoNeighbours.Instance, UpdatePreview.None, _time);
-        Kubernetes.UseAdmission(review => reviewer.Answer(new(review)).Body.ToArray());
+        var reviewer = new AdmissionReviewer(static () => NoRelatedResources.Instance, UpdatePreview.None, _time);
+        Kubernetes.UseAdmission(review => reviewer.Review(new(review)).Body.ToArray());
         Git = new DemoRepository(Path.Combine(_folder.Path, "platform"), _time);
     }
 
@@ -76,67 +81,92 @@ internal sealed class ReleasePlatform : IAsyncDisposable
     {
         foreach (var live in objects)
         {
-            var managers = live.ToNode()["metadata"]!["managedFields"]!.AsArray()
-                .Select(entry => ManagedEntry.Read(entry!.AsObject()));
-            Assert.True(Kubernetes.Store.TryCommit(live.Key, null, new Draft(Draft.Copy(live), [.. managers]), out _));
+            var managers = live.ToNode()["metadata"]!["managedFields"]!
+                .AsArray()
+                .Select(entry => ManagedFieldsEntry.Read(entry!.AsObject()));
+            Assert.True(
+                Kubernetes.Store.TryCommit(
+                    live.Key,
+                    null,
+                    new ObjectDraft(ObjectDraft.Copy(live), [.. managers]),
+                    out _
+                )
+            );
         }
     }
 
     public Task StartAsync()
     {
-        _nodes = new SimulatedNodes(Kubernetes, _time, new Random(2), new NodeTiming(Step, Step, Step))
-            .RunAsync(_stopNodes.Token);
+        _nodes = new SimulatedNodes(Kubernetes, _time, new Random(2), new NodeTiming(Step, Step, Step)).RunAsync(
+            _stopNodes.Token
+        );
         var builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Configuration
-            .AddInMemoryCollection(AllInOne.SettingsOf(Bus.Options(Topic, Spool)))
-            .AddInMemoryCollection(new Dictionary<string, string?>
-            {
-                ["Git:Url"] = Git.Folder,
-                ["Git:PollInterval"] = "00:00:01",
-                ["Git:CacheDirectory"] = Path.Combine(_folder.Path, "cache"),
-                ["Reconciler:Tick"] = "00:00:01",
-                ["Worker:Name"] = "worker-0",
-                ["Pump:RevokeGrace"] = "00:00:01",
-            });
-        builder.Services
-            .AddSingleton(_time)
+        builder
+            .Configuration.AddInMemoryCollection(AllInOne.ConfigurationOf(Bus.CreateOptions(Topic, Spool)))
+            .AddInMemoryCollection(
+                new Dictionary<string, string?>
+                {
+                    ["Git:Url"] = Git.Folder,
+                    ["Git:PollInterval"] = "00:00:01",
+                    ["Git:CacheDirectory"] = Path.Combine(_folder.Path, "cache"),
+                    ["Reconciler:Tick"] = "00:00:01",
+                    ["Worker:Name"] = "worker-0",
+                    ["Pump:RevokeGrace"] = "00:00:01",
+                }
+            );
+        builder
+            .Services.AddSingleton(_time)
             .AddSingleton<IKubernetesApi>(Kubernetes)
-            .AddSingleton<IKafkaAdmins>(_kafka)
-            .AddSingleton<IConnectApis>(_connects)
-            .AddSingleton<ITlsProbe, UnansweredProbe>()
-            .AddSingleton(provider =>
-                new WatchCaches(Kubernetes, null, _time, new Random(3), provider.GetRequiredService<ILoggerFactory>()))
+            .AddSingleton<IKafkaAdminProvider>(_kafka)
+            .AddSingleton<IConnectApiProvider>(_connects)
+            .AddSingleton<ITlsProbe, NoTlsProbe>()
+            .AddSingleton(provider => new WatchCaches(
+                Kubernetes,
+                null,
+                _time,
+                new Random(3),
+                provider.GetRequiredService<ILoggerFactory>()
+            ))
             .AddAllInOne(builder.Configuration);
         _host = builder.Build();
         return _host.StartAsync(Deadline);
     }
 
     /// <summary>Waits until the resources are Ready, and Kafka, the registry and Connect have their contents.</summary>
-    public Task WaitUntilReadyAsync() => WaitAsync(async () =>
-    {
-        var observed = await ObserveAsync();
-        var resources = Objects.Where(live => live.Key.Type.Group == ResourceKinds.Group).ToList();
-        var missing = ResourceKinds.All.Select(kind => kind.Type).Except(resources.Select(live => live.Key.Type))
-            .Select(type => $"no {type}")
-            .Concat(resources.Where(live => !IsSettled(live) || !ExistsInKafka(live, observed))
-                .Select(live => $"{live.Key} {live.At("status")}"));
-        return string.Join('\n', missing);
-    });
+    public Task WaitUntilReadyAsync() =>
+        WaitAsync(async () =>
+        {
+            var observed = await ObserveAsync();
+            var resources = Objects.Where(live => live.Key.Type.Group == ResourceKinds.Group).ToList();
+            var missing = ResourceKinds
+                .All.Select(kind => kind.Type)
+                .Except(resources.Select(live => live.Key.Type))
+                .Select(type => $"no {type}")
+                .Concat(
+                    resources
+                        .Where(live => !IsSettled(live) || !ExistsInKafka(live, observed))
+                        .Select(live => $"{live.Key} {live.At("status")}")
+                );
+            return string.Join('\n', missing);
+        });
 
-    /// <param name="whatIsMissing">Returns an empty string when the wait is over.</param>
-    public async Task WaitAsync(Func<Task<string>> whatIsMissing)
+    /// <summary>Polls until nothing is missing, and fails the test at the deadline.</summary>
+    /// <param name="describeMissing">Returns an empty string when the wait is over.</param>
+    public async Task WaitAsync(Func<Task<string>> describeMissing)
     {
-        while (await whatIsMissing() is { Length: > 0 } missing)
+        while (await describeMissing() is { Length: > 0 } missing)
         {
             Assert.False(Deadline.IsCancellationRequested, missing);
             await Task.Delay(Step, _time, CancellationToken.None);
         }
     }
 
-    /// <summary>Returns what <c>plan --with-kafka</c> would observe. A server that does not respond is left out.</summary>
+    /// <summary>
+    /// Returns what <c>plan --with-kafka</c> would observe. A server that does not respond is left out.
+    /// </summary>
     public async Task<ObservedState> ObserveAsync()
     {
-        var observed = await Observer.ObserveAsync(Kubernetes, CancellationToken.None);
+        var observed = await LiveStateReader.ObserveAsync(Kubernetes, CancellationToken.None);
         observed = await observed.WithKafkaAsync(_kafka, static (_, _) => { }, CancellationToken.None);
         observed = await observed.WithRegistriesAsync(_kafka, static (_, _) => { }, CancellationToken.None);
         return await observed.WithConnectorsAsync(_connects, static (_, _) => { }, CancellationToken.None);
@@ -175,15 +205,18 @@ internal sealed class ReleasePlatform : IAsyncDisposable
             ? live.At("status", "conditions") is { ValueKind: JsonValueKind.Array }
             : live.IsConditionTrue("Ready");
 
-    private static bool ExistsInKafka(KubeObject live, ObservedState observed) => live.Key.Type.Kind switch
-    {
-        KafkaTopic.KindName => observed.Topics.Values.Any(topics => topics.ContainsKey(live.Key.Name)),
-        Schema.KindName => observed.Registries.Values.Any(registry => registry.Subjects.ContainsKey(live.Key.Name)),
-        KafkaConnector.KindName => observed.Connectors.Values.Any(connectors => connectors.ContainsKey(live.Key.Name)),
-        KafkaUser.KindName when live.At("spec", "authentication", "type")?.GetString() == "scram-sha-512" =>
-            observed.Users.Values.Any(users => users.GetValueOrDefault(live.Key.Name)?.Iterations is not null),
-        _ => true,
-    };
+    private static bool ExistsInKafka(KubeObject live, ObservedState observed) =>
+        live.Key.Type.Kind switch
+        {
+            KafkaTopic.KindName => observed.Topics.Values.Any(topics => topics.ContainsKey(live.Key.Name)),
+            Schema.KindName => observed.Registries.Values.Any(registry => registry.Subjects.ContainsKey(live.Key.Name)),
+            KafkaConnector.KindName => observed.Connectors.Values.Any(connectors =>
+                connectors.ContainsKey(live.Key.Name)
+            ),
+            KafkaUser.KindName when live.At("spec", "authentication", "type")?.GetString() == "scram-sha-512" =>
+                observed.Users.Values.Any(users => users.GetValueOrDefault(live.Key.Name)?.Iterations is not null),
+            _ => true,
+        };
 
     private sealed class ShiftedTime(DateTimeOffset start) : TimeProvider
     {
@@ -193,7 +226,7 @@ internal sealed class ReleasePlatform : IAsyncDisposable
     }
 
     /// <summary>Simulated pods do not serve TLS.</summary>
-    private sealed class UnansweredProbe : ITlsProbe
+    private sealed class NoTlsProbe : ITlsProbe
     {
         public Task<string?> ThumbprintAsync(string host, int port, CancellationToken cancellationToken) =>
             Task.FromResult<string?>(null);

@@ -7,7 +7,9 @@ using GitOpsKafka.Simulation.Kubernetes;
 
 namespace GitOpsKafka.Tests.Unit.Compatibility;
 
-/// <summary>Applies the manifests of a release with the current code, and saves everything that the code wrote.</summary>
+/// <summary>
+/// Applies the manifests of a release with the current code, and saves everything that the code wrote.
+/// </summary>
 internal static class ReleaseRecorder
 {
     /// <summary>A cluster that is not managed by Git, with a customized pod template.</summary>
@@ -53,7 +55,10 @@ internal static class ReleaseRecorder
         await platform.Publisher.FlushAsync(platform.Deadline);
         var export = await AuditCli.RunAsync("export", "--bootstrap", platform.Bus.BootstrapServers);
         await File.WriteAllTextAsync(release.Export, export);
-        await File.WriteAllTextAsync(release.Heads, await AuditCli.RunAsync("verify", "--file", release.Export, "-o", "json"));
+        await File.WriteAllTextAsync(
+            release.Heads,
+            await AuditCli.RunAsync("verify", "--file", release.Export, "-o", "json")
+        );
     }
 
     private static async Task RecordSpoolAsync(Release release, ReleasePlatform platform)
@@ -66,10 +71,16 @@ internal static class ReleaseRecorder
         File.Copy(Path.Combine(platform.Spool, "events.journal"), Path.Combine(release.Spool, "events.journal"));
     }
 
-    private static KubeObject Node(int number) => KubeObject.Of(ResourceType.Nodes, JsonNode.Parse($$$"""
-        {"apiVersion": "v1", "kind": "Node",
-         "metadata": {"name": "node-{{{number}}}", "uid": "node-{{{number}}}", "managedFields": [],
-                      "labels": {"topology.kubernetes.io/zone": "zone-{{{number}}}"}},
-         "status": {"addresses": [{"type": "InternalIP", "address": "192.0.2.{{{number}}}"}]}}
-        """)!);
+    private static KubeObject Node(int number) =>
+        KubeObject.Of(
+            ResourceType.Nodes,
+            JsonNode.Parse(
+                $$$"""
+                {"apiVersion": "v1", "kind": "Node",
+                 "metadata": {"name": "node-{{{number}}}", "uid": "node-{{{number}}}", "managedFields": [],
+                              "labels": {"topology.kubernetes.io/zone": "zone-{{{number}}}"}},
+                 "status": {"addresses": [{"type": "InternalIP", "address": "192.0.2.{{{number}}}"}]}}
+                """
+            )!
+        );
 }

@@ -14,16 +14,22 @@ public sealed class UpgradeTests
 {
     [Theory]
     [MemberData(nameof(Release.Names), MemberType = typeof(Release))]
-    public void Live_resources_open_without_losing_a_field(string name)
+    public void Live_resources_are_read_without_losing_a_field(string name)
     {
-        var resources = new Release(name).ReadObjects().Where(live => live.Key.Type.Group == ResourceKinds.Group).ToList();
+        var resources = new Release(name)
+            .ReadObjects()
+            .Where(live => live.Key.Type.Group == ResourceKinds.Group)
+            .ToList();
 
         Assert.NotEmpty(resources);
         Assert.All(resources, live =>
         {
             var kind = ResourceKinds.Get(live.Key.Type.Kind);
             var written = JsonSerializer.SerializeToElement(
-                ResourceJson.Read(kind, live.Json), kind.ClrType, ResourceJson.Options);
+                ResourceJson.Read(kind, live.Json),
+                kind.ClrType,
+                ResourceJson.Options
+            );
             foreach (var part in (string[])["spec", "status"])
                 Assert.Empty(Paths(live.Json.GetProperty(part), part).Except(Paths(written.GetProperty(part), part)));
         });
@@ -35,19 +41,32 @@ public sealed class UpgradeTests
     {
         var release = new Release(name);
         var objects = release.ReadObjects().ToLookup(live => live.Key.Type);
-        var observed = KafkaState.Read(release.KafkaState).AddTo(ObservedState.Unknown with
-        {
-            Objects = Release.Types.ToImmutableDictionary(
-                type => type, type => objects[type].ToImmutableDictionary(live => live.Key)),
-        });
-        var files = release.ReadManifests().Select(file =>
-            ManifestParser.Parse(file.Key, Encoding.UTF8.GetBytes(file.Value!), ManifestLimits.Default));
+        var observed = KafkaState
+            .Read(release.KafkaState)
+            .AddTo(
+                ObservedState.Unknown with
+                {
+                    Objects = Release.Types.ToImmutableDictionary(
+                        type => type,
+                        type => objects[type].ToImmutableDictionary(live => live.Key)
+                    ),
+                }
+            );
+        var files = release
+            .ReadManifests()
+            .Select(file =>
+                ManifestParser.Parse(file.Key, Encoding.UTF8.GetBytes(file.Value!), ManifestLimits.Default)
+            );
 
         var revision = RevisionReader.Read(World.Commit, files, LiveRatchet.For(World.Commit, observed));
 
         Assert.Empty(revision.Errors);
-        var changes = Planner.Plan(revision, observed, PlanPolicy.Default, withUnderWay: true).Changes;
-        Assert.Empty(changes.Select(change => $"{change.Key}: {string.Join("; ", change.Effects.Select(effect => effect.Describe()))}"));
+        var changes = Planner.Plan(revision, observed, PlanPolicy.Default, includeInProgress: true).Changes;
+        Assert.Empty(
+            changes.Select(change =>
+                $"{change.Key}: {string.Join("; ", change.Effects.Select(effect => effect.Describe()))}"
+            )
+        );
     }
 
     /// <summary>
@@ -72,17 +91,23 @@ public sealed class UpgradeTests
 
     /// <summary>The identity and contents of each object, without its status and metadata.</summary>
     private static string[] Contents(IEnumerable<KubeObject> objects) =>
-    [
-        .. objects.OrderBy(live => live.Key).Select(live =>
-            $"{live.Key} {live.Uid} {live.IsTerminating} {Hash(live, "spec")} {Hash(live, "data")}"),
-    ];
+        [
+            .. objects
+                .OrderBy(live => live.Key)
+                .Select(live =>
+                    $"{live.Key} {live.Uid} {live.IsTerminating} {Hash(live, "spec")} {Hash(live, "data")}"
+                ),
+        ];
 
-    private static string Hash(KubeObject live, string field) => live.At(field) is { } json ? CanonicalJson.Hash(json) : "";
+    private static string Hash(KubeObject live, string field) =>
+        live.At(field) is { } json ? CanonicalJson.Hash(json) : "";
 
-    private static IEnumerable<string> Paths(JsonElement json, string path) => json.ValueKind switch
-    {
-        JsonValueKind.Object => json.EnumerateObject().SelectMany(field => Paths(field.Value, $"{path}.{field.Name}")),
-        JsonValueKind.Array => json.EnumerateArray().SelectMany((item, index) => Paths(item, $"{path}[{index}]")),
-        _ => [path],
-    };
+    private static IEnumerable<string> Paths(JsonElement json, string path) =>
+        json.ValueKind switch
+        {
+            JsonValueKind.Object => json.EnumerateObject()
+                .SelectMany(field => Paths(field.Value, $"{path}.{field.Name}")),
+            JsonValueKind.Array => json.EnumerateArray().SelectMany((item, index) => Paths(item, $"{path}[{index}]")),
+            _ => [path],
+        };
 }

@@ -5,19 +5,27 @@ namespace GitOpsKafka.Tests.Unit.Docs;
 
 public sealed partial class ReadmeTests
 {
-    public static TheoryData<string> Files => [.. Directory.GetFiles(Checkout.Root, "*.md").Concat(Directory.GetFiles(Path.Combine(Checkout.Root, "docs"), "*.md", SearchOption.AllDirectories)).Select(file => Path.GetRelativePath(Checkout.Root, file))];
+    public static TheoryData<string> Files =>
+        [
+            .. Directory
+                .GetFiles(Checkout.Root, "*.md")
+                .Concat(Directory.GetFiles(Path.Combine(Checkout.Root, "docs"), "*.md", SearchOption.AllDirectories))
+                .Select(file => Path.GetRelativePath(Checkout.Root, file)),
+        ];
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void Every_file_that_a_page_names_exists(string page)
+    public void Every_file_that_a_page_references_exists(string page)
     {
         var text = File.ReadAllText(Path.Combine(Checkout.Root, page));
         var folder = Path.GetDirectoryName(Path.Combine(Checkout.Root, page))!;
 
-        var named = Paths().Matches(text).Select(match => Path.Combine(Checkout.Root, match.Groups["path"].Value))
+        var referenced = Paths()
+            .Matches(text)
+            .Select(match => Path.Combine(Checkout.Root, match.Groups["path"].Value))
             .Concat(Links().Matches(text).Select(match => Path.Combine(folder, match.Groups["path"].Value)));
 
-        Assert.All(named, path => Assert.True(Path.Exists(path), path));
+        Assert.All(referenced, path => Assert.True(Path.Exists(path), path));
     }
 
     [Fact]
@@ -34,7 +42,7 @@ public sealed partial class ReadmeTests
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void Every_link_to_a_section_finds_its_heading(string page)
+    public void Every_section_link_matches_a_heading(string page)
     {
         var file = Path.Combine(Checkout.Root, page);
 
@@ -48,14 +56,19 @@ public sealed partial class ReadmeTests
     }
 
     /// <summary>Returns the anchor that GitHub generates for a heading.</summary>
-    private static string AnchorOf(string heading) => string.Concat(
-        heading.TrimStart('#', ' ').ToLowerInvariant().Replace(' ', '-')
-            .Where(character => char.IsLetterOrDigit(character) || character is '-' or '_'));
+    private static string AnchorOf(string heading) =>
+        string.Concat(
+            heading
+                .TrimStart('#', ' ')
+                .ToLowerInvariant()
+                .Replace(' ', '-')
+                .Where(character => char.IsLetterOrDigit(character) || character is '-' or '_')
+        );
 
     [GeneratedRegex(@"\]\((?<path>[A-Za-z0-9/._-]*)#(?<anchor>[^)]+)\)", RegexOptions.ExplicitCapture)]
     private static partial Regex SectionLinks();
 
-    /// <summary>Source files in backticks, from the root of the checkout.</summary>
+    /// <summary>Matches source file paths in backticks, relative to the root of the checkout.</summary>
     [GeneratedRegex("`(?<path>[a-zA-Z]+/[A-Za-z/]+\\.cs)`", RegexOptions.ExplicitCapture)]
     private static partial Regex Paths();
 

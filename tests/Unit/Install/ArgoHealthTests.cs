@@ -9,53 +9,77 @@ using Lua.Standard;
 
 namespace GitOpsKafka.Tests.Unit.Install;
 
-/// <summary>The health check that Argo CD runs is ours, so it must judge as kstatus does.</summary>
+/// <summary>
+/// GitOpsKafka supplies the health check that Argo CD runs, so these tests verify that it agrees with kstatus.
+/// </summary>
 public sealed class ArgoHealthTests
 {
-    private static readonly IDictionary<string, string> Checks = KubernetesYaml.Deserialize<V1ConfigMap>(File.ReadAllText(Path.Combine(InstallManifestTests.Folder, "..", "argocd", "health.yaml"))).Data;
+    private static readonly IDictionary<string, string> Checks = KubernetesYaml
+        .Deserialize<V1ConfigMap>(
+            File.ReadAllText(Path.Combine(InstallManifestTests.Folder, "..", "argocd", "health.yaml"))
+        )
+        .Data;
 
     [Fact]
     public void Every_kind_has_a_check() =>
-        Assert.Equal(ResourceKinds.All.Select(kind => $"resource.customizations.health.{kind.Type.Group}_{kind.Type.Kind}").Order(), Checks.Keys.Order());
+        Assert.Equal(
+            ResourceKinds
+                .All.Select(kind => $"resource.customizations.health.{kind.Type.Group}_{kind.Type.Kind}")
+                .Order(),
+            Checks.Keys.Order()
+        );
 
     [Fact]
-    public async Task Health_is_what_kstatus_says()
+    public async Task Health_matches_kstatus()
     {
         foreach (var check in Checks.Values.Distinct())
         {
             foreach (var live in Resources())
-                Assert.Equal((live.ToJsonString(), Wanted(live)), (live.ToJsonString(), (await JudgeAsync(check, live)).Status));
+                Assert.Equal(
+                    (live.ToJsonString(), ExpectedHealth(live)),
+                    (live.ToJsonString(), (await EvaluateAsync(check, live)).Status)
+                );
         }
     }
 
-    /// <summary>kstatus takes what has no conditions for current, because many kinds never have any.</summary>
+    /// <summary>
+    /// This differs from kstatus, which treats a resource without conditions as current because many kinds never have
+    /// any.
+    /// </summary>
     [Theory]
     [InlineData("{}")]
     [InlineData("""{"status": {"conditions": [{"type": "Blocked", "status": "True", "message": "undo it"}]}}""")]
-    public async Task Resource_that_nobody_has_reported_on_is_waited_for(string json)
+    public async Task Resource_without_an_observed_generation_is_progressing(string json)
     {
         var live = JsonNode.Parse(json)!.AsObject();
         live["metadata"] = new JsonObject { ["generation"] = 1 };
 
-        Assert.Equal(("Progressing", "waiting for a worker to report on the newest spec"), await JudgeAsync(Checks.Values.First(), live));
+        Assert.Equal(
+            ("Progressing", "waiting for a worker to report on the newest spec"),
+            await EvaluateAsync(Checks.Values.First(), live)
+        );
     }
 
     [Fact]
-    public async Task Blocked_change_is_told_and_does_no_harm()
+    public async Task Blocked_change_is_reported_but_the_resource_stays_healthy()
     {
         var live = Resource("True", null, null, observedGeneration: 2, isTerminating: false);
         live["status"]!["conditions"]!.AsArray().Add(Condition("Blocked", "True"));
 
-        Assert.Equal(("Healthy", "a change is blocked: Blocked is True"), await JudgeAsync(Checks.Values.First(), live));
+        Assert.Equal(
+            ("Healthy", "a change is blocked: Blocked is True"),
+            await EvaluateAsync(Checks.Values.First(), live)
+        );
     }
 
-    private static string Wanted(JsonObject live) => Kstatus.Of(JsonSerializer.SerializeToElement(live)) switch
-    {
-        "Current" => "Healthy",
-        "Failed" => "Degraded",
-        "InProgress" or "Terminating" => "Progressing",
-        var other => throw new InvalidOperationException(other),
-    };
+    private static string ExpectedHealth(JsonObject live) =>
+        Kstatus.Of(JsonSerializer.SerializeToElement(live)) switch
+        {
+            "Current" => "Healthy",
+            "Failed" => "Degraded",
+            "InProgress" or "Terminating" => "Progressing",
+            var other => throw new InvalidOperationException(other),
+        };
 
     private static IEnumerable<JsonObject> Resources() =>
         from ready in new[] { "True", "False", "Unknown" }
@@ -65,12 +89,22 @@ public sealed class ArgoHealthTests
         from isTerminating in new[] { true, false }
         select Resource(ready, reconciling, stalled, observedGeneration, isTerminating);
 
-    private static JsonObject Resource(string ready, string? reconciling, string? stalled, int observedGeneration, bool isTerminating)
+    private static JsonObject Resource(
+        string ready,
+        string? reconciling,
+        string? stalled,
+        int observedGeneration,
+        bool isTerminating
+    )
     {
         var live = new JsonObject
         {
             ["metadata"] = new JsonObject { ["generation"] = 2 },
-            ["status"] = new JsonObject { ["observedGeneration"] = observedGeneration, ["conditions"] = new JsonArray(Condition("Ready", ready)) },
+            ["status"] = new JsonObject
+            {
+                ["observedGeneration"] = observedGeneration,
+                ["conditions"] = new JsonArray(Condition("Ready", ready)),
+            },
         };
         foreach (var (type, status) in new[] { ("Reconciling", reconciling), ("Stalled", stalled) })
         {
@@ -83,9 +117,15 @@ public sealed class ArgoHealthTests
         return live;
     }
 
-    private static JsonObject Condition(string type, string status) => new JsonObject { ["type"] = type, ["status"] = status, ["message"] = $"{type} is {status}" };
+    private static JsonObject Condition(string type, string status) =>
+        new JsonObject
+        {
+            ["type"] = type,
+            ["status"] = status,
+            ["message"] = $"{type} is {status}",
+        };
 
-    private static async Task<(string Status, string Message)> JudgeAsync(string check, JsonObject live)
+    private static async Task<(string Status, string Message)> EvaluateAsync(string check, JsonObject live)
     {
         using var lua = LuaState.Create();
         lua.OpenStandardLibraries();

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Cluster.Bus;
+using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Hooks;
@@ -24,68 +24,114 @@ public sealed partial class InstallManifestTests
 
     public static TheoryData<string> Workloads => [.. Templates().Select(template => template.Name)];
 
-    /// <summary>The namespace enforces it from Kubernetes 1.25 on. Source: https://kubernetes.io/docs/concepts/security/pod-security-standards/#restricted.</summary>
+    /// <summary>
+    /// The namespace enforces this standard on Kubernetes 1.25 and later. Source:
+    /// https://kubernetes.io/docs/concepts/security/pod-security-standards/#restricted.
+    /// </summary>
     [Theory]
     [MemberData(nameof(Workloads))]
-    public void Pods_keep_to_the_restricted_standard(string name)
+    public void Pods_meet_the_restricted_Pod_Security_Standard(string name)
     {
         var pod = Templates().Single(template => template.Name == name).Pod;
         var container = Assert.Single(pod.Containers);
 
-        Assert.True(pod.SecurityContext is { RunAsNonRoot: true, RunAsUser: > 0, SeccompProfile.Type: "RuntimeDefault" });
-        Assert.True(container.SecurityContext is { AllowPrivilegeEscalation: false, ReadOnlyRootFilesystem: true, Capabilities.Drop: ["ALL"], Capabilities.Add: null });
-        Assert.All(pod.Volumes, volume => Assert.True(volume.EmptyDir is not null || volume.Secret is not null, volume.Name));
+        Assert.True(
+            pod.SecurityContext is { RunAsNonRoot: true, RunAsUser: > 0, SeccompProfile.Type: "RuntimeDefault" }
+        );
+        Assert.True(
+            container.SecurityContext
+                is {
+                    AllowPrivilegeEscalation: false,
+                    ReadOnlyRootFilesystem: true,
+                    Capabilities.Drop: ["ALL"],
+                    Capabilities.Add: null
+                }
+        );
+        Assert.All(pod.Volumes, volume =>
+            Assert.True(volume.EmptyDir is not null || volume.Secret is not null, volume.Name)
+        );
         Assert.True(container is { LivenessProbe: not null, ReadinessProbe: not null, StartupProbe: not null });
-        Assert.True(container.Resources.Limits.ContainsKey("memory") && container.Resources.Requests.ContainsKey("cpu"));
+        Assert.True(
+            container.Resources.Limits.ContainsKey("memory") && container.Resources.Requests.ContainsKey("cpu")
+        );
     }
 
-    /// <summary>On a Kubernetes cluster with IPv6 alone nobody comes by an address of IPv4.</summary>
+    /// <summary>In an IPv6-only Kubernetes cluster, no client can reach an IPv4 address.</summary>
     [Theory]
     [MemberData(nameof(Workloads))]
-    public void No_process_listens_on_IPv4_alone(string name) =>
-        Assert.DoesNotContain(Assert.Single(Templates().Single(template => template.Name == name).Pod.Containers).Args, argument => argument.Contains("0.0.0.0", StringComparison.Ordinal));
+    public void No_process_listens_only_on_IPv4(string name) =>
+        Assert.DoesNotContain(
+            Assert.Single(Templates().Single(template => template.Name == name).Pod.Containers).Args,
+            argument => argument.Contains("0.0.0.0", StringComparison.Ordinal)
+        );
 
-    /// <summary>Without it NetworkPolicies keep the worker away from all brokers.</summary>
+    /// <summary>Without this label, NetworkPolicies block the worker from all brokers.</summary>
     [Fact]
-    public void Namespace_is_marked_as_that_of_the_worker()
+    public void Namespace_has_the_operator_label()
     {
-        var made = Assert.IsType<V1Namespace>(Assert.Single(KubernetesYaml.LoadAllFromString(File.ReadAllText(Path.Combine(Folder, "namespace.yaml")))));
+        var manifest = Assert.IsType<V1Namespace>(
+            Assert.Single(KubernetesYaml.LoadAllFromString(File.ReadAllText(Path.Combine(Folder, "namespace.yaml"))))
+        );
 
-        Assert.Equal("true", made.Metadata.Labels[Marks.Operator]);
+        Assert.Equal("true", manifest.Metadata.Labels[MetadataKeys.Operator]);
     }
 
     [Fact]
-    public void Webhook_is_asked_about_every_kind_and_every_scale()
+    public void Webhook_configuration_covers_every_kind_and_scale_subresource()
     {
-        var registration = Assert.IsType<V1ValidatingWebhookConfiguration>(Assert.Single(KubernetesYaml.LoadAllFromString(File.ReadAllText(Path.Combine(Folder, "webhook", "validatingwebhookconfiguration.yaml")))));
-        var scales = ResourceKinds.All.Where(kind => kind.Scale is not null).Select(kind => $"{kind.Type.Plural}/scale");
+        var configuration = Assert.IsType<V1ValidatingWebhookConfiguration>(
+            Assert.Single(
+                KubernetesYaml.LoadAllFromString(
+                    File.ReadAllText(Path.Combine(Folder, "webhook", "validatingwebhookconfiguration.yaml"))
+                )
+            )
+        );
+        var scales = ResourceKinds
+            .All.Where(kind => kind.Scale is not null)
+            .Select(kind => $"{kind.Type.Plural}/scale");
 
-        Assert.Equal(ResourceKinds.All.Select(kind => kind.Type.Plural).Concat(scales).Order(), Assert.Single(registration.Webhooks).Rules.SelectMany(rule => rule.Resources).Order());
+        Assert.Equal(
+            ResourceKinds.All.Select(kind => kind.Type.Plural).Concat(scales).Order(),
+            Assert.Single(configuration.Webhooks).Rules.SelectMany(rule => rule.Resources).Order()
+        );
     }
 
     [Fact]
-    public void Who_may_view_a_namespace_may_view_every_kind()
+    public void View_role_aggregates_every_kind()
     {
-        var role = Assert.IsType<V1ClusterRole>(Assert.Single(KubernetesYaml.LoadAllFromString(File.ReadAllText(Path.Combine(Folder, "readers.yaml")))));
+        var role = Assert.IsType<V1ClusterRole>(
+            Assert.Single(KubernetesYaml.LoadAllFromString(File.ReadAllText(Path.Combine(Folder, "readers.yaml"))))
+        );
 
         Assert.Equal("true", role.Metadata.Labels["rbac.authorization.k8s.io/aggregate-to-view"]);
-        Assert.Equal(ResourceKinds.All.Select(kind => kind.Type.Plural).Order(), Assert.Single(role.Rules).Resources.Order());
+        Assert.Equal(
+            ResourceKinds.All.Select(kind => kind.Type.Plural).Order(),
+            Assert.Single(role.Rules).Resources.Order()
+        );
     }
 
     [Fact]
-    public void Settings_that_are_named_are_options()
+    public void Every_configuration_key_in_the_manifests_is_an_option()
     {
-        var named = Directory.GetFiles(Folder, "*", SearchOption.AllDirectories).SelectMany(file => Settings().Matches(File.ReadAllText(file)).Select(match => (Section: match.Groups["section"].Value, Name: match.Groups["name"].Value))).Distinct().ToList();
+        var keys = Directory
+            .GetFiles(Folder, "*", SearchOption.AllDirectories)
+            .SelectMany(file =>
+                ConfigurationKeys()
+                    .Matches(File.ReadAllText(file))
+                    .Select(match => (Section: match.Groups["section"].Value, Name: match.Groups["name"].Value))
+            )
+            .Distinct()
+            .ToList();
 
-        Assert.InRange(named.Count, 10, 100);
-        Assert.All(named, setting => Assert.NotNull(Sections[setting.Section].GetProperty(setting.Name)));
+        Assert.InRange(keys.Count, 10, 100);
+        Assert.All(keys, setting => Assert.NotNull(Sections[setting.Section].GetProperty(setting.Name)));
     }
 
     private static IEnumerable<(string Name, V1PodSpec Pod)> Templates() =>
         from file in Directory.GetFiles(Folder, "*.yaml", SearchOption.AllDirectories)
         where Path.GetFileName(file) != "kustomization.yaml"
-        from found in KubernetesYaml.LoadAllFromString(File.ReadAllText(file))
-        let template = found switch
+        from workload in KubernetesYaml.LoadAllFromString(File.ReadAllText(file))
+        let template = workload switch
         {
             V1StatefulSet set => (set.Metadata.Name, set.Spec.Template.Spec),
             V1Deployment deployment => (deployment.Metadata.Name, deployment.Spec.Template.Spec),
@@ -95,5 +141,5 @@ public sealed partial class InstallManifestTests
         select template;
 
     [GeneratedRegex(@"\b(?<section>[A-Z][a-z]+)__(?<name>[A-Z][A-Za-z]+)", RegexOptions.ExplicitCapture)]
-    private static partial Regex Settings();
+    private static partial Regex ConfigurationKeys();
 }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -5,26 +6,36 @@ using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Unit.Install;
 
-/// <summary><c>manifests/samples</c> is what people begin with, for whatever purpose.</summary>
+/// <summary>
+/// Checks <c>manifests/samples</c>, which users take as the starting point for any environment, including production.
+/// </summary>
 public sealed class SampleTests
 {
     private static readonly string Folder = Path.Combine(Checkout.Root, "manifests", "samples");
 
-    public static TheoryData<string> Names => [.. Directory.GetFiles(Folder, "*.yaml").Select(file => Path.GetFileName(file))];
+    public static TheoryData<string> Names =>
+        [.. Directory.GetFiles(Folder, "*.yaml").Select(file => Path.GetFileName(file))];
 
     [Theory]
     [MemberData(nameof(Names))]
     public void Sample_is_accepted_in_production_without_a_warning(string name)
     {
         var file = ManifestParser.Parse(name, File.ReadAllBytes(Path.Combine(Folder, name)), ManifestLimits.Default);
-        Resource[] resources = [.. file.Resources.Select(resource => InProduction(resource.Value))];
-        var neighbours = new KnownNeighbours(resources, isComplete: true);
+        Resource[] resources = [.. file.Resources.Select(resource => WithProductionProfile(resource.Value))];
+        var related = new RelatedResourceSet(resources, isComplete: true);
 
         Assert.Empty(file.Errors);
         Assert.NotEmpty(resources);
-        Assert.Empty(resources.SelectMany(resource => RuleSet.Judge(new RuleInput(null, resource, neighbours)).Violations));
+        Assert.Empty(
+            resources.SelectMany(resource => RuleSet.Validate(new RuleInput(null, resource, related)).Violations)
+        );
     }
 
-    private static Resource InProduction(Resource resource) =>
-        resource is KafkaCluster cluster ? cluster with { Spec = cluster.Spec with { Profile = ClusterProfile.Production } } : resource;
+    private static Resource WithProductionProfile(Resource resource) =>
+        resource is KafkaCluster cluster
+            ? cluster with
+            {
+                Spec = cluster.Spec with { Profile = ClusterProfile.Production },
+            }
+            : resource;
 }

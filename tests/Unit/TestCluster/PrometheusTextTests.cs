@@ -2,7 +2,10 @@ using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Unit.TestCluster;
 
-/// <summary>The reader of metrics itself, with the example of the format's page and with texts that are none.</summary>
+/// <summary>
+/// Tests the metrics parser that other tests rely on, with the example from the Prometheus documentation and with
+/// malformed input.
+/// </summary>
 public sealed class PrometheusTextTests
 {
     /// <summary>Source: https://prometheus.io/docs/instrumenting/exposition_formats/#text-format-example.</summary>
@@ -44,14 +47,36 @@ public sealed class PrometheusTextTests
         """;
 
     [Fact]
-    public void Example_of_the_format_is_read()
+    public void Example_from_the_Prometheus_documentation_is_parsed()
     {
         var text = PrometheusText.Parse(Example);
 
-        Assert.Equal(["http_request_duration_seconds", "http_requests_total", "metric_without_timestamp_and_labels", "msdos_file_access_time_seconds", "rpc_duration_seconds", "something_weird"], text.Families.Keys.Order(StringComparer.Ordinal));
-        Assert.Equal(["counter", "histogram", "summary", "untyped"], new[] { "http_requests_total", "http_request_duration_seconds", "rpc_duration_seconds", "something_weird" }.Select(name => text.Families[name].Type));
+        Assert.Equal(
+            [
+                "http_request_duration_seconds",
+                "http_requests_total",
+                "metric_without_timestamp_and_labels",
+                "msdos_file_access_time_seconds",
+                "rpc_duration_seconds",
+                "something_weird",
+            ],
+            text.Families.Keys.Order(StringComparer.Ordinal)
+        );
+        Assert.Equal(
+            ["counter", "histogram", "summary", "untyped"],
+            new[]
+            {
+                "http_requests_total",
+                "http_request_duration_seconds",
+                "rpc_duration_seconds",
+                "something_weird",
+            }.Select(name => text.Families[name].Type)
+        );
         Assert.Equal("The total number of HTTP requests.", text.Families["http_requests_total"].Help);
-        Assert.Equal("Cannot find file:\n\"FILE.TXT\"", text.Families["msdos_file_access_time_seconds"].Samples[0].Labels["error"]);
+        Assert.Equal(
+            "Cannot find file:\n\"FILE.TXT\"",
+            text.Families["msdos_file_access_time_seconds"].Samples[0].Labels["error"]
+        );
         Assert.Equal(@"C:\DIR\FILE.TXT", text.Families["msdos_file_access_time_seconds"].Samples[0].Labels["path"]);
         Assert.Equal(double.PositiveInfinity, text.Families["something_weird"].Samples[0].Value);
         Assert.Equal(1458255915, text.Families["msdos_file_access_time_seconds"].Samples[0].Value);
@@ -66,7 +91,8 @@ public sealed class PrometheusTextTests
     [InlineData("up{job=\"a{}=,\"} NaN\n")]
     [InlineData("\n  \n# nothing\n#TYPE is no keyword without a blank\nup -1.5e-3\n")]
     [InlineData("")]
-    public void Liberties_of_the_format_are_allowed(string text) => Assert.All(PrometheusText.Parse(text).Samples, sample => Assert.Equal("up", sample.Name));
+    public void Optional_syntax_is_accepted(string text) =>
+        Assert.All(PrometheusText.Parse(text).Samples, sample => Assert.Equal("up", sample.Name));
 
     [Theory]
     [InlineData("up 1", "the last line does not end")]
@@ -103,9 +129,24 @@ public sealed class PrometheusTextTests
     [InlineData("# TYPE h histogram\nh_bucket{le=\"+Inf\"} 1\nh_sum 1\n", "has no sum or count")]
     [InlineData("# TYPE h histogram\nh_bucket{le=\"1\"} 1\nh_sum 1\nh_count 1\n", "is not +Inf")]
     [InlineData("# TYPE h histogram\nh_sum 1\nh_count 1\n", "is not +Inf")]
-    [InlineData("# TYPE h histogram\nh_bucket{le=\"1\"} 2\nh_bucket{le=\"+Inf\"} 1\nh_sum 1\nh_count 1\n", "are not cumulative")]
-    [InlineData("# TYPE h histogram\nh_bucket{le=\"2\"} 1\nh_bucket{le=\"1\"} 1\nh_bucket{le=\"+Inf\"} 1\nh_sum 1\nh_count 1\n", "are not cumulative")]
+    [InlineData(
+        "# TYPE h histogram\nh_bucket{le=\"1\"} 2\nh_bucket{le=\"+Inf\"} 1\nh_sum 1\nh_count 1\n",
+        "are not cumulative"
+    )]
+    [InlineData(
+        "# TYPE h histogram\nh_bucket{le=\"2\"} 1\nh_bucket{le=\"1\"} 1\nh_bucket{le=\"+Inf\"} 1\nh_sum 1\nh_count 1\n",
+        "are not cumulative"
+    )]
     [InlineData("# TYPE h histogram\nh_bucket{le=\"+Inf\"} 1\nh_sum 1\nh_count 2\n", "counts 2, its last bucket 1")]
-    [InlineData("# TYPE h histogram\nh_bucket{a=\"1\",le=\"+Inf\"} 1\nh_sum{a=\"1\"} 1\nh_count{a=\"1\"} 1\nh_bucket{a=\"2\",le=\"+Inf\"} 1\nh_sum{a=\"2\"} 1\n", "h{a=2} has no sum or count")]
-    public void Everything_else_is_refused(string text, string problem) => Assert.Contains(problem, Assert.Throws<FormatException>(() => PrometheusText.Parse(text)).Message, StringComparison.Ordinal);
+    [InlineData(
+        "# TYPE h histogram\nh_bucket{a=\"1\",le=\"+Inf\"} 1\nh_sum{a=\"1\"} 1\nh_count{a=\"1\"} 1\n"
+            + "h_bucket{a=\"2\",le=\"+Inf\"} 1\nh_sum{a=\"2\"} 1\n",
+        "h{a=2} has no sum or count"
+    )]
+    public void Malformed_input_is_rejected(string text, string expectedError) =>
+        Assert.Contains(
+            expectedError,
+            Assert.Throws<FormatException>(() => PrometheusText.Parse(text)).Message,
+            StringComparison.Ordinal
+        );
 }

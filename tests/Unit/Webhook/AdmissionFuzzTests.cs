@@ -9,66 +9,83 @@ namespace GitOpsKafka.Tests.Unit.Webhook;
 
 public sealed class AdmissionFuzzTests
 {
-    private static readonly int Rounds = Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 100_000 : 2_000;
+    private static readonly int Rounds =
+        Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 100_000 : 2_000;
 
-    private static readonly KnownNeighbours Neighbours = new([Samples.Prod, Samples.Orders], isComplete: true);
+    private static readonly RelatedResourceSet Related = new([Samples.Prod, Samples.Orders], isComplete: true);
 
-    private readonly AdmissionReviewer _reviewer = new(() => Neighbours, UpdatePreview.None, new FakeTimeProvider());
+    private readonly AdmissionReviewer _reviewer = new(() => Related, UpdatePreview.None, new FakeTimeProvider());
 
     [Fact]
-    public void Whatever_comes_is_answered_with_its_uid_or_told_in_a_line()
+    public void Any_input_gets_a_response_with_its_uid_or_a_single_line_error()
     {
         var mutator = new ReviewMutator(
-            [Reviews.Applied, Reviews.Update(Reviews.Orders, Reviews.Orders), Reviews.Create(Reviews.Prod, "KafkaCluster"), Reviews.Create(Reviews.Orders), Reviews.Scale(2), Reviews.Delete(Reviews.Orders)], seed: 20);
-        var verdicts = 0;
+            [
+                Reviews.KubectlApply,
+                Reviews.Update(Reviews.Orders, Reviews.Orders),
+                Reviews.Create(Reviews.Prod, "KafkaCluster"),
+                Reviews.Create(Reviews.Orders),
+                Reviews.Scale(2),
+                Reviews.Delete(Reviews.Orders),
+            ],
+            seed: 20
+        );
+        var validatedCount = 0;
 
         for (var round = 0; round < Rounds; round++)
         {
             var review = mutator.Next();
-            verdicts += Check(review, _reviewer.Answer, round);
-            Check(review, AdmissionReviewer.AnswerWithDefaults, round);
+            validatedCount += Check(review, _reviewer.Review, round);
+            Check(review, AdmissionReviewer.ReviewForDefaults, round);
         }
 
-        // Else the mutants are too broken to reach the rules.
-        Assert.InRange(verdicts, Rounds / 10, Rounds);
+        // A lower count would mean that the mutated reviews are too malformed to reach the rules.
+        Assert.InRange(validatedCount, Rounds / 10, Rounds);
     }
 
-    /// <returns>1 for an AdmissionReview, 0 for a line.</returns>
-    private static int Check(byte[] review, Func<ReadOnlySequence<byte>, AdmissionAnswer> reading, int round)
+    /// <summary>Handles a review and checks that the response is well-formed.</summary>
+    /// <returns>1 if the response is an AdmissionReview, or 0 if it is a plain-text error.</returns>
+    private static int Check(byte[] review, Func<ReadOnlySequence<byte>, ReviewResponse> handler, int round)
     {
         try
         {
-            var answer = reading(new ReadOnlySequence<byte>(review));
-            if (answer.StatusCode == 200)
-                AssertReview(review, answer);
+            var response = handler(new ReadOnlySequence<byte>(review));
+            if (response.StatusCode == 200)
+                AssertReviewResponse(review, response);
             else
-                AssertLine(answer);
-            return answer.StatusCode == 200 ? 1 : 0;
+                AssertErrorLine(response);
+            return response.StatusCode == 200 ? 1 : 0;
         }
         catch (Exception failure)
         {
-            throw new InvalidOperationException($"round {round}, review in base64: {Convert.ToBase64String(review)}", failure);
+            throw new InvalidOperationException(
+                $"round {round}, review in base64: {Convert.ToBase64String(review)}",
+                failure
+            );
         }
     }
 
-    private static void AssertReview(byte[] review, AdmissionAnswer answer)
+    private static void AssertReviewResponse(byte[] review, ReviewResponse response)
     {
-        using var asked = JsonDocument.Parse(review);
-        var response = answer.Response();
+        using var request = JsonDocument.Parse(review);
+        var responseJson = response.ResponseJson();
 
-        Assert.Equal(asked.RootElement.GetProperty("request").GetProperty("uid").GetString(), response.GetProperty("uid").GetString());
-        Assert.InRange(answer.Warnings().Sum(warning => warning.Length), 0, 4096);
-        if (!answer.IsAllowed())
+        Assert.Equal(
+            request.RootElement.GetProperty("request").GetProperty("uid").GetString(),
+            responseJson.GetProperty("uid").GetString()
+        );
+        Assert.InRange(response.Warnings().Sum(warning => warning.Length), 0, 4096);
+        if (!response.IsAllowed())
         {
-            Assert.Equal(422, response.GetProperty("status").GetProperty("code").GetInt32());
-            Assert.NotEqual("", answer.Message());
+            Assert.Equal(422, responseJson.GetProperty("status").GetProperty("code").GetInt32());
+            Assert.NotEqual("", response.Message());
         }
     }
 
-    private static void AssertLine(AdmissionAnswer answer)
+    private static void AssertErrorLine(ReviewResponse response)
     {
-        Assert.Equal(400, answer.StatusCode);
-        Assert.NotEqual("", answer.Text());
-        Assert.DoesNotContain(answer.Text(), char.IsControl);
+        Assert.Equal(400, response.StatusCode);
+        Assert.NotEqual("", response.Text());
+        Assert.DoesNotContain(response.Text(), char.IsControl);
     }
 }

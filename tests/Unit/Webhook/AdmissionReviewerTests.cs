@@ -1,5 +1,4 @@
 using System.Text;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Tests.Unit.Platform.Rules;
 using GitOpsKafka.Webhook.Admission;
@@ -8,271 +7,438 @@ namespace GitOpsKafka.Tests.Unit.Webhook;
 
 public sealed class AdmissionReviewerTests
 {
-    private static readonly KnownNeighbours WithProd = new([Samples.Prod, Samples.Orders], isComplete: true);
+    private static readonly RelatedResourceSet WithProd = new([Samples.Prod, Samples.Orders], isComplete: true);
 
     [Fact]
-    public void Sound_topic_and_cluster_are_allowed()
+    public void Valid_topic_and_cluster_are_allowed()
     {
-        var topic = Reviews.Answer(Reviews.Create(Reviews.Orders));
+        var topic = Reviews.Submit(Reviews.Create(Reviews.Orders));
 
         Assert.Equal(
             $$$$"""{"kind":"AdmissionReview","apiVersion":"admission.k8s.io/v1","response":{"uid":"{{{{Reviews.Uid}}}}","allowed":true,"auditAnnotations":{"ruleset-version":"0.1.0"}}}""",
-            topic.Text());
-        Assert.True(Reviews.Answer(Reviews.Create(Reviews.Prod, "KafkaCluster")).IsAllowed());
-        Assert.True(Reviews.Answer(Reviews.Applied).IsAllowed());
+            topic.Text()
+        );
+        Assert.True(Reviews.Submit(Reviews.Create(Reviews.Prod, "KafkaCluster")).IsAllowed());
+        Assert.True(Reviews.Submit(Reviews.KubectlApply).IsAllowed());
     }
 
     [Fact]
-    public void Refusal_reads_as_the_api_servers_own()
+    public void Denial_has_the_format_of_an_API_server_validation_error()
     {
-        var answer = Reviews.Answer(Reviews.Create(Reviews.Orders.Replace("\"partitions\":12", "\"partitions\":0")));
+        var response = Reviews.Submit(Reviews.Create(Reviews.Orders.Replace("\"partitions\":12", "\"partitions\":0")));
 
-        Assert.Equal(200, answer.StatusCode);
+        Assert.Equal(200, response.StatusCode);
         Assert.Equal(
             $$$$"""
             {"kind":"AdmissionReview","apiVersion":"admission.k8s.io/v1","response":{"uid":"{{{{Reviews.Uid}}}}","allowed":false,"status":{"status":"Failure","message":"KafkaTopic.gitopskafka.io \"orders\" is invalid: spec.partitions: Invalid value: 0: must be at least 1 [KT-07]","reason":"Invalid","details":{"name":"orders","group":"gitopskafka.io","kind":"KafkaTopic","causes":[{"reason":"FieldValueInvalid","message":"Invalid value: 0: must be at least 1 [KT-07]","field":"spec.partitions"}]},"code":422},"auditAnnotations":{"rules-failed":"KT-07","ruleset-version":"0.1.0"}}}
-            """, answer.Text());
+            """,
+            response.Text()
+        );
     }
 
     [Fact]
-    public void All_refusals_come_at_once()
+    public void All_violations_are_reported_together()
     {
-        var answer = Reviews.Answer(Reviews.Create(Reviews.Orders.Replace("\"partitions\":12", "\"partitions\":0").Replace("\"604800000\"", "\"7d\"")));
+        var response = Reviews.Submit(
+            Reviews.Create(
+                Reviews.Orders.Replace("\"partitions\":12", "\"partitions\":0").Replace("\"604800000\"", "\"7d\"")
+            )
+        );
 
         Assert.Equal(
-            "KafkaTopic.gitopskafka.io \"orders\" is invalid: [spec.config[retention.ms]: Invalid value: \"7d\": must be a number of milliseconds [KT-17], " +
-            "spec.partitions: Invalid value: 0: must be at least 1 [KT-07]]", answer.Message());
+            "KafkaTopic.gitopskafka.io \"orders\" is invalid: [spec.config[retention.ms]: Invalid value: "
+                + "\"7d\": must be a number of milliseconds [KT-17], "
+                + "spec.partitions: Invalid value: 0: must be at least 1 [KT-07]]",
+            response.Message()
+        );
     }
 
     [Fact]
-    public void Warning_of_a_rule_does_not_hide_what_the_schema_refuses()
+    public void Rule_warning_does_not_hide_a_schema_violation()
     {
-        var answer = Reviews.Answer(Reviews.Create(Reviews.Orders.Replace(":12", ":20000")));
+        var response = Reviews.Submit(Reviews.Create(Reviews.Orders.Replace(":12", ":20000")));
 
-        Assert.Equal("KafkaTopic.gitopskafka.io \"orders\" is invalid: spec.partitions: Invalid value: 20000: must be at most 10000 [SCHEMA-05]", answer.Message());
+        Assert.Equal(
+            "KafkaTopic.gitopskafka.io \"orders\" is invalid: spec.partitions: Invalid value: 20000: "
+                + "must be at most 10000 [SCHEMA-05]",
+            response.Message()
+        );
     }
 
     [Fact]
-    public void Twenty_refusals_stay_small_and_a_thousand_are_counted()
+    public void Response_stays_small_and_counts_the_violations_beyond_fifty()
     {
-        Assert.InRange(Reviews.Answer(Reviews.Create(WithUnknown(20))).Body.Length, 1000, 8192);
+        Assert.InRange(Reviews.Submit(Reviews.Create(WithUnknownSettings(20))).Body.Length, 1000, 8192);
 
-        var answer = Reviews.Answer(Reviews.Create(WithUnknown(1000)));
+        var response = Reviews.Submit(Reviews.Create(WithUnknownSettings(1000)));
 
-        Assert.EndsWith(", and 950 more]", answer.Message());
-        Assert.Equal(50, answer.Response().GetProperty("status").GetProperty("details").GetProperty("causes").GetArrayLength());
+        Assert.EndsWith(", and 950 more]", response.Message());
+        Assert.Equal(
+            50,
+            response.ResponseJson().GetProperty("status").GetProperty("details").GetProperty("causes").GetArrayLength()
+        );
     }
 
     [Fact]
-    public void Warnings_stay_within_what_a_header_carries()
+    public void Warnings_stay_within_the_header_size_limits()
     {
         var settings = string.Join(',', Enumerable.Range(0, 200).Select(number => $"\"plugin.{number}\":1"));
-        var answer = Reviews.Answer(Reviews.Create(Reviews.Prod.Replace("\"min.insync.replicas\":2", $"\"min.insync.replicas\":2,{settings}"), "KafkaCluster"));
+        var response = Reviews.Submit(
+            Reviews.Create(
+                Reviews.Prod.Replace("\"min.insync.replicas\":2", $"\"min.insync.replicas\":2,{settings}"),
+                "KafkaCluster"
+            )
+        );
 
-        Assert.True(answer.IsAllowed());
-        Assert.InRange(answer.Warnings().Sum(warning => warning.Length), 3000, 4096);
-        Assert.All(answer.Warnings(), warning => Assert.InRange(warning.Length, 1, 256));
-        Assert.Matches(@"^\+\d+ more; run gitopskafka validate to see all$", answer.Warnings()[^1]);
+        Assert.True(response.IsAllowed());
+        Assert.InRange(response.Warnings().Sum(warning => warning.Length), 3000, 4096);
+        Assert.All(response.Warnings(), warning => Assert.InRange(warning.Length, 1, 256));
+        Assert.Matches(@"^\+\d+ more; run gitopskafka validate to see all$", response.Warnings()[^1]);
     }
 
     [Fact]
-    public void Update_looks_at_old_and_new()
+    public void Update_is_validated_against_the_old_object()
     {
-        Assert.True(Reviews.Answer(Reviews.Update(Reviews.Orders, Reviews.Orders.Replace(":12", ":24"))).IsAllowed());
+        Assert.True(Reviews.Submit(Reviews.Update(Reviews.Orders, Reviews.Orders.Replace(":12", ":24"))).IsAllowed());
         Assert.Equal(
-            "KafkaTopic.gitopskafka.io \"orders\" is invalid: spec.partitions: Invalid value: 6: cannot decrease from 12 [KT-08]",
-            Reviews.Answer(Reviews.Update(Reviews.Orders, Reviews.Orders.Replace(":12", ":6"))).Message());
+            "KafkaTopic.gitopskafka.io \"orders\" is invalid: spec.partitions: Invalid value: 6: "
+                + "cannot decrease from 12 [KT-08]",
+            Reviews.Submit(Reviews.Update(Reviews.Orders, Reviews.Orders.Replace(":12", ":6"))).Message()
+        );
     }
 
-    /// <summary>A hand let a volume of Git's grow, and no worker has carried that out.</summary>
+    /// <summary>
+    /// A user increased the size of a Git-managed volume with kubectl, and no worker has applied that change.
+    /// </summary>
     [Theory]
     [InlineData("gitopskafka", "as-before", true)]
     [InlineData("gitopskafka", "another-commit", false)]
     [InlineData("kubectl-edit", "as-before", false)]
-    public void Worker_may_always_take_back_what_a_hand_changed(string manager, string hash, bool isAllowed) =>
-        Assert.Equal(isAllowed, Write(manager, Applied("as-before").Replace("100Gi", "200Gi"), Applied(hash)).IsAllowed());
-
-    /// <summary>GEN-101: anybody can write in a worker's name.</summary>
-    [Fact]
-    public void Name_of_a_worker_opens_no_way_to_the_node()
-    {
-        var stored = Applied("as-before");
-        var reaching = stored.Replace("\"brokers\":{", "\"brokers\":{\"template\":{\"extraVolumes\":[{\"name\":\"host\",\"hostPath\":{\"path\":\"/\"}}]},");
-
-        Assert.Contains("[GEN-101]", Write("gitopskafka", stored, reaching).Message(), StringComparison.Ordinal);
-        // What was there before the rule stays, and a worker can still take back what a hand changed beside it.
-        Assert.True(Write("gitopskafka", reaching.Replace("100Gi", "200Gi"), reaching).IsAllowed());
-    }
-
-    [Fact]
-    public void Delete_looks_at_the_object_that_goes()
-    {
-        Assert.True(Reviews.Answer(Reviews.Delete(Reviews.Orders)).IsAllowed());
+    public void Worker_can_always_revert_a_manual_change(string manager, string hash, bool isAllowed) =>
         Assert.Equal(
-            "KafkaTopic.gitopskafka.io \"orders\" is invalid: spec.deletionProtection: Forbidden: topic \"orders\" is protected; set deletionProtection: false first [KT-24]",
-            Reviews.Answer(Reviews.Delete(Reviews.Orders.Replace("false", "true"))).Message());
-    }
+            isAllowed,
+            SubmitUpdate(manager, WithDesiredHash("as-before").Replace("100Gi", "200Gi"), WithDesiredHash(hash))
+                .IsAllowed()
+        );
 
-    /// <summary>Kubernetes from 1.30 on lets it pass as well: its labels and finalizers must still change.</summary>
+    /// <summary>GEN-101 also applies to the worker's field manager, because any client can use that name.</summary>
     [Fact]
-    public void Object_that_fitted_an_older_schema_may_be_written_while_it_gets_no_worse()
+    public void Field_manager_of_the_worker_does_not_bypass_the_hostPath_rule()
     {
-        var stored = Reviews.Orders.Replace("{\"retention.ms\":\"604800000\"}", "[]");
+        var live = WithDesiredHash("as-before");
+        var withHostPath = live.Replace(
+            "\"brokers\":{",
+            "\"brokers\":{\"template\":{\"extraVolumes\":[{\"name\":\"host\",\"hostPath\":{\"path\":\"/\"}}]},"
+        );
 
-        Assert.True(Reviews.Answer(Reviews.Update(stored, stored.Replace("\"name\":\"orders\"", "\"name\":\"orders\",\"labels\":{\"team\":\"payments\"}"))).IsAllowed());
-        Assert.False(Reviews.Answer(Reviews.Update(stored, stored.Replace(":12", ":\"many\""))).IsAllowed());
-        Assert.False(Reviews.Answer(Reviews.Create(stored)).IsAllowed());
+        Assert.Contains(
+            "[GEN-101]",
+            SubmitUpdate("gitopskafka", live, withHostPath).Message(),
+            StringComparison.Ordinal
+        );
+        // A volume that predates the rule is allowed to stay, and the worker can still revert manual changes to other
+        // fields.
+        Assert.True(SubmitUpdate("gitopskafka", withHostPath.Replace("100Gi", "200Gi"), withHostPath).IsAllowed());
     }
 
-    /// <summary>As when a namespace is deleted: the request names no object.</summary>
     [Fact]
-    public void Delete_of_a_collection_is_told_by_the_name_of_each_object()
+    public void Delete_is_validated_against_the_deleted_object()
     {
-        var answer = Reviews.Answer(Reviews.Delete(Reviews.Orders.Replace("false", "true")).Replace("\"name\":\"orders\",\"namespace\":\"streaming\",\"operation\"", "\"namespace\":\"streaming\",\"operation\""));
-
-        Assert.StartsWith("KafkaTopic.gitopskafka.io \"orders\" is invalid: ", answer.Message());
-        Assert.Equal("KafkaTopic/streaming/orders", answer.Facts!.Event?.Resource.ToString());
+        Assert.True(Reviews.Submit(Reviews.Delete(Reviews.Orders)).IsAllowed());
+        Assert.Equal(
+            "KafkaTopic.gitopskafka.io \"orders\" is invalid: spec.deletionProtection: Forbidden: "
+                + "topic \"orders\" is protected; set deletionProtection: false first [KT-24]",
+            Reviews.Submit(Reviews.Delete(Reviews.Orders.Replace("false", "true"))).Message()
+        );
     }
 
-    /// <summary>Nobody reads what the controllers of Kubernetes are told, and a namespace would never go.</summary>
+    /// <summary>
+    /// Kubernetes 1.30 and later also allow this (validation ratcheting), because the object's labels and finalizers
+    /// must remain editable.
+    /// </summary>
+    [Fact]
+    public void Object_from_an_older_schema_can_be_updated_unless_it_adds_a_violation()
+    {
+        var live = Reviews.Orders.Replace("{\"retention.ms\":\"604800000\"}", "[]");
+
+        Assert.True(
+            Reviews
+                .Submit(
+                    Reviews.Update(
+                        live,
+                        live.Replace("\"name\":\"orders\"", "\"name\":\"orders\",\"labels\":{\"team\":\"payments\"}")
+                    )
+                )
+                .IsAllowed()
+        );
+        Assert.False(Reviews.Submit(Reviews.Update(live, live.Replace(":12", ":\"many\""))).IsAllowed());
+        Assert.False(Reviews.Submit(Reviews.Create(live)).IsAllowed());
+    }
+
+    /// <summary>The request has no object name, as happens when a namespace is deleted.</summary>
+    [Fact]
+    public void Collection_delete_is_reported_with_the_name_of_each_object()
+    {
+        var response = Reviews.Submit(
+            Reviews
+                .Delete(Reviews.Orders.Replace("false", "true"))
+                .Replace(
+                    "\"name\":\"orders\",\"namespace\":\"streaming\",\"operation\"",
+                    "\"namespace\":\"streaming\",\"operation\""
+                )
+        );
+
+        Assert.StartsWith("KafkaTopic.gitopskafka.io \"orders\" is invalid: ", response.Message());
+        Assert.Equal("KafkaTopic/streaming/orders", response.Summary!.Event?.Resource.ToString());
+    }
+
+    /// <summary>
+    /// Users do not see the denials that Kubernetes controllers receive, and a denial would leave the namespace
+    /// terminating forever.
+    /// </summary>
     [Theory]
     [InlineData("ada", false, false)]
     [InlineData("system:serviceaccount:kube-system:generic-garbage-collector", true, false)]
     [InlineData("system:serviceaccount:kube-system:namespace-controller", true, true)]
     [InlineData("system:kube-controller-manager", true, true)]
-    public void Delete_by_Kubernetes_itself_is_not_held_up_by_what_refers_to_the_object(string user, bool takesReferenced, bool takesProtected)
+    public void Delete_by_a_Kubernetes_controller_is_not_blocked_by_references_to_the_object(
+        string user,
+        bool deletesReferenced,
+        bool deletesProtected
+    )
     {
         var review = Reviews.Delete(Reviews.Prod, "KafkaCluster").Replace("\"ada\"", $"\"{user}\"");
 
-        Assert.True(Reviews.Answer(review, new KnownNeighbours([Samples.Prod], isComplete: true)).IsAllowed());
-        Assert.Equal(takesReferenced, Reviews.Answer(review, WithProd).IsAllowed());
-        Assert.Equal(takesProtected, Reviews.Answer(review.Replace("\"version\":\"4.2.1\"", "\"version\":\"4.2.1\",\"deletionProtection\":true"), WithProd).IsAllowed());
+        Assert.True(Reviews.Submit(review, new RelatedResourceSet([Samples.Prod], isComplete: true)).IsAllowed());
+        Assert.Equal(deletesReferenced, Reviews.Submit(review, WithProd).IsAllowed());
+        Assert.Equal(
+            deletesProtected,
+            Reviews
+                .Submit(
+                    review.Replace("\"version\":\"4.2.1\"", "\"version\":\"4.2.1\",\"deletionProtection\":true"),
+                    WithProd
+                )
+                .IsAllowed()
+        );
     }
 
     [Theory]
     [InlineData("Foreground", true)]
     [InlineData("Background", false)]
-    public void Delete_of_a_cluster_in_the_foreground_is_warned_of(string policy, bool isWarned)
+    public void Foreground_deletion_of_a_cluster_returns_a_warning(string policy, bool expectsWarning)
     {
-        var review = Reviews.Delete(Reviews.Prod, "KafkaCluster").Replace("\"dryRun\":false", $"\"dryRun\":false,\"options\":{{\"kind\":\"DeleteOptions\",\"propagationPolicy\":\"{policy}\"}}");
+        var review = Reviews
+            .Delete(Reviews.Prod, "KafkaCluster")
+            .Replace(
+                "\"dryRun\":false",
+                $"\"dryRun\":false,\"options\":{{\"kind\":\"DeleteOptions\",\"propagationPolicy\":\"{policy}\"}}"
+            );
 
-        Assert.True(Reviews.Answer(review).IsAllowed());
-        Assert.Equal(isWarned, Reviews.Answer(review).Warnings().Any(warning => warning.EndsWith("PrunePropagationPolicy=background)", StringComparison.Ordinal)));
+        Assert.True(Reviews.Submit(review).IsAllowed());
+        Assert.Equal(
+            expectsWarning,
+            Reviews
+                .Submit(review)
+                .Warnings()
+                .Any(warning => warning.EndsWith("PrunePropagationPolicy=background)", StringComparison.Ordinal))
+        );
     }
 
     [Fact]
-    public void Object_on_its_way_out_may_always_be_written()
+    public void Terminating_object_can_always_be_updated()
     {
-        var leaving = Reviews.Orders.Replace("\"name\":\"orders\"", "\"name\":\"orders\",\"deletionTimestamp\":\"2026-01-01T00:00:00Z\"");
+        var terminating = Reviews.Orders.Replace(
+            "\"name\":\"orders\"",
+            "\"name\":\"orders\",\"deletionTimestamp\":\"2026-01-01T00:00:00Z\""
+        );
 
-        Assert.True(Reviews.Answer(Reviews.Update(leaving, Reviews.Orders.Replace(":12", ":0"))).IsAllowed());
-        Assert.True(Reviews.Answer(Reviews.Update(leaving.Replace("{\"retention.ms\":\"604800000\"}", "[]"), Reviews.Orders)).IsAllowed());
-        Assert.False(Reviews.Answer(Reviews.Update(Reviews.Orders, leaving.Replace(":12", ":0"))).IsAllowed());
+        Assert.True(Reviews.Submit(Reviews.Update(terminating, Reviews.Orders.Replace(":12", ":0"))).IsAllowed());
+        Assert.True(
+            Reviews
+                .Submit(Reviews.Update(terminating.Replace("{\"retention.ms\":\"604800000\"}", "[]"), Reviews.Orders))
+                .IsAllowed()
+        );
+        Assert.False(Reviews.Submit(Reviews.Update(Reviews.Orders, terminating.Replace(":12", ":0"))).IsAllowed());
     }
 
     [Fact]
-    public void Scale_obeys_the_rules_of_the_field_it_sets()
+    public void Scale_is_validated_with_the_rules_of_the_replicas_field()
     {
-        var answer = Reviews.Answer(Reviews.Scale(2), WithProd);
+        var response = Reviews.Submit(Reviews.Scale(2), WithProd);
 
         Assert.Equal(
-            "Scale.autoscaling \"prod\" is invalid: [spec.config[default.replication.factor]: Invalid value: 3: must be at most 2, the number of brokers [GEN-12/KC-011], " +
-            "spec.replicas: Invalid value: 2: KafkaTopic \"orders\" has replicationFactor 3 [GEN-12/KC-010]]", answer.Message());
-        Assert.True(Reviews.Answer(Reviews.Scale(5), WithProd).IsAllowed());
+            "Scale.autoscaling \"prod\" is invalid: [spec.config[default.replication.factor]: Invalid value: "
+                + "3: must be at most 2, the number of brokers [GEN-12/KC-011], "
+                + "spec.replicas: Invalid value: 2: KafkaTopic \"orders\" has replicationFactor 3 [GEN-12/KC-010]]",
+            response.Message()
+        );
+        Assert.True(Reviews.Submit(Reviews.Scale(5), WithProd).IsAllowed());
     }
 
     [Fact]
-    public void Scale_of_pods_obeys_rules_like_that_of_brokers()
+    public void Scale_of_a_RestProxy_is_validated_like_that_of_a_cluster()
     {
         var review = Reviews.Scale(2).Replace("kafkaclusters", "restproxies").Replace("\"prod\"", "\"partners\"");
 
-        var answer = Reviews.Answer(review, new KnownNeighbours([Registries.Partners], isComplete: false));
+        var response = Reviews.Submit(review, new RelatedResourceSet([RegistrySamples.Partners], isComplete: false));
 
-        Assert.Equal(["2 replicas without session affinity: consumer instances live on one replica [GEN-12/RP-06]"], answer.Warnings());
-        Assert.Equal("RestProxy/streaming/partners", answer.Facts!.Event!.Resource.ToString());
+        Assert.Equal(
+            [
+                "consumer requests can reach the wrong one of 2 replicas; "
+                    + "set spec.sessionAffinity to true [GEN-12/RP-06]",
+            ],
+            response.Warnings()
+        );
+        Assert.Equal("RestProxy/streaming/partners", response.Summary!.Event!.Resource.ToString());
     }
 
     [Fact]
     public void Scale_of_an_unknown_cluster_is_allowed_with_a_warning()
     {
-        var answer = Reviews.Answer(Reviews.Scale(2));
+        var response = Reviews.Submit(Reviews.Scale(2));
 
-        Assert.True(answer.IsAllowed());
-        Assert.Equal(["KafkaCluster streaming/prod is not known here yet: replicas were not checked [GEN-12]"], answer.Warnings());
+        Assert.True(response.IsAllowed());
+        Assert.Equal(
+            [
+                "KafkaCluster streaming/prod is not in the webhook's cache yet, so the replica count was not "
+                    + "validated [GEN-12]",
+            ],
+            response.Warnings()
+        );
     }
 
     [Fact]
-    public void Event_of_a_scale_is_about_the_cluster_and_dry_runs_and_stories_have_none()
+    public void Scale_event_refers_to_the_cluster_and_is_omitted_for_dry_runs_and_oversized_user_names()
     {
-        Assert.Equal("KafkaCluster/streaming/prod", Reviews.Answer(Reviews.Scale(5), WithProd).Facts!.Event!.Resource.ToString());
-        Assert.Null(Reviews.Answer(Reviews.Scale(5).Replace("\"dryRun\":false", "\"dryRun\":true"), WithProd).Facts!.Event);
-        Assert.Null(Reviews.Answer(Reviews.Create(Reviews.Orders).Replace("\"ada\"", $"\"{new string('a', 2000)}\"")).Facts!.Event);
+        Assert.Equal(
+            "KafkaCluster/streaming/prod",
+            Reviews.Submit(Reviews.Scale(5), WithProd).Summary!.Event!.Resource.ToString()
+        );
+        Assert.Null(
+            Reviews.Submit(Reviews.Scale(5).Replace("\"dryRun\":false", "\"dryRun\":true"), WithProd).Summary!.Event
+        );
+        Assert.Null(
+            Reviews
+                .Submit(Reviews.Create(Reviews.Orders).Replace("\"ada\"", $"\"{new string('a', 2000)}\""))
+                .Summary!.Event
+        );
     }
 
     [Fact]
-    public void Connect_status_and_foreign_kinds_are_allowed()
+    public void Connect_operations_status_updates_and_unknown_kinds_are_allowed()
     {
-        Assert.True(Reviews.Answer(Reviews.Review("CONNECT", "KafkaTopic", "null", "null")).IsAllowed());
-        Assert.True(Reviews.Answer(Reviews.Create(Reviews.Orders.Replace(":12", ":0")).Replace("\"name\":\"orders\",\"namespace\":\"streaming\",\"operation\"", "\"subResource\":\"status\",\"operation\"")).IsAllowed());
-        Assert.Contains("has no rules here", Reviews.Answer(Reviews.Create("{}", "Gadget")).Warnings().Single());
+        Assert.True(Reviews.Submit(Reviews.Review("CONNECT", "KafkaTopic", "null", "null")).IsAllowed());
+        Assert.True(
+            Reviews
+                .Submit(
+                    Reviews
+                        .Create(Reviews.Orders.Replace(":12", ":0"))
+                        .Replace(
+                            "\"name\":\"orders\",\"namespace\":\"streaming\",\"operation\"",
+                            "\"subResource\":\"status\",\"operation\""
+                        )
+                )
+                .IsAllowed()
+        );
+        Assert.Contains("has no rules for Gadget", Reviews.Submit(Reviews.Create("{}", "Gadget")).Warnings().Single());
     }
 
     [Theory]
-    [InlineData("\"config\":{\"retention.ms\":[1]}", "spec.config[retention.ms]: Invalid value: \"array\": must be a string, number or boolean; write a list as one comma-separated string, such as \"compact,delete\" [KT-27]")]
-    [InlineData("\"config\":{\"retention.ms\":{}}", "spec.config[retention.ms]: Invalid value: \"object\": must be a string, number or boolean [KT-27]")]
-    [InlineData("\"config\":null", "spec.config: Invalid value: null: must be an object; give a value or remove the field [SCHEMA-02]")]
+    [InlineData(
+        "\"config\":{\"retention.ms\":[1]}",
+        "spec.config[retention.ms]: Invalid value: \"array\": must be a string, number or boolean; "
+            + "write a list as one comma-separated string, such as \"compact,delete\" [KT-27]"
+    )]
+    [InlineData(
+        "\"config\":{\"retention.ms\":{}}",
+        "spec.config[retention.ms]: Invalid value: \"object\": must be a string, number or boolean [KT-27]"
+    )]
+    [InlineData(
+        "\"config\":null",
+        "spec.config: Invalid value: null: must be an object; set a value or remove the field [SCHEMA-02]"
+    )]
     [InlineData("\"config\":\"none\"", "spec.config: Invalid value: \"none\": must be an object [SCHEMA-02]")]
-    public void Structure_that_no_resource_has_is_refused(string config, string refusal)
+    public void Value_of_the_wrong_type_is_rejected(string config, string expectedMessage)
     {
-        var answer = Reviews.Answer(Reviews.Create(Reviews.Orders.Replace("\"config\":{\"retention.ms\":\"604800000\"}", config)));
+        var response = Reviews.Submit(
+            Reviews.Create(Reviews.Orders.Replace("\"config\":{\"retention.ms\":\"604800000\"}", config))
+        );
 
-        Assert.Equal($"KafkaTopic.gitopskafka.io \"orders\" is invalid: {refusal}", answer.Message());
+        Assert.Equal($"KafkaTopic.gitopskafka.io \"orders\" is invalid: {expectedMessage}", response.Message());
     }
 
     [Theory]
-    [InlineData("{\"kind\":\"AdmissionReview\",\"apiVersion\":\"admission.k8s.io/v1beta1\",\"request\":{}}", "unsupported \"admission.k8s.io/v1beta1\" \"AdmissionReview\": supported is \"admission.k8s.io/v1\" \"AdmissionReview\"")]
-    [InlineData("{}", "unsupported nothing nothing: supported is \"admission.k8s.io/v1\" \"AdmissionReview\"")]
-    [InlineData("[]", "malformed AdmissionReview: it is no object")]
-    [InlineData("", "malformed AdmissionReview: no JSON at line 1, byte 1")]
-    [InlineData("{\"kind\":\"AdmissionReview\",\"apiVersion\":\"admission.k8s.io/v1\"}", "malformed AdmissionReview: request is missing")]
-    [InlineData("{\"kind\":\"AdmissionReview\",\"apiVersion\":\"admission.k8s.io/v1\",\"request\":{\"uid\":\"\"}}", "malformed AdmissionReview: request.uid is missing or too long")]
-    public void Unreadable_review_is_answered_with_one_line(string review, string line)
+    [InlineData(
+        "{\"kind\":\"AdmissionReview\",\"apiVersion\":\"admission.k8s.io/v1beta1\",\"request\":{}}",
+        "unsupported apiVersion \"admission.k8s.io/v1beta1\" and kind \"AdmissionReview\": "
+            + "expected \"admission.k8s.io/v1\" and \"AdmissionReview\""
+    )]
+    [InlineData(
+        "{}",
+        "unsupported apiVersion (missing) and kind (missing): expected \"admission.k8s.io/v1\" and \"AdmissionReview\""
+    )]
+    [InlineData("[]", "malformed AdmissionReview: expected a JSON object")]
+    [InlineData("", "malformed AdmissionReview: invalid JSON at line 1, byte 1")]
+    [InlineData(
+        "{\"kind\":\"AdmissionReview\",\"apiVersion\":\"admission.k8s.io/v1\"}",
+        "malformed AdmissionReview: request is missing"
+    )]
+    [InlineData(
+        "{\"kind\":\"AdmissionReview\",\"apiVersion\":\"admission.k8s.io/v1\",\"request\":{\"uid\":\"\"}}",
+        "malformed AdmissionReview: request.uid is missing or too long"
+    )]
+    public void Malformed_review_returns_a_single_line_error(string review, string expectedError)
     {
-        var answer = Reviews.Answer(review);
+        var response = Reviews.Submit(review);
 
-        Assert.Equal(400, answer.StatusCode);
-        Assert.Equal(line, answer.Text());
+        Assert.Equal(400, response.StatusCode);
+        Assert.Equal(expectedError, response.Text());
     }
 
     [Fact]
-    public void Truncated_review_is_answered_with_400_wherever_it_ends()
+    public void Review_truncated_at_any_position_returns_400()
     {
         var review = Encoding.UTF8.GetBytes(Reviews.Update(Reviews.Orders, Reviews.Orders).TrimEnd());
 
         for (var length = 0; length < review.Length; length++)
-            Assert.Equal(400, Reviews.Answer(review[..length]).StatusCode);
+            Assert.Equal(400, Reviews.Submit(review[..length]).StatusCode);
     }
 
     [Fact]
-    public void Oversized_review_is_refused_with_its_uid()
+    public void Oversized_review_is_denied_with_its_uid()
     {
         var review = Reviews.Create(Reviews.Orders.Replace("604800000", new string('7', 7 << 20)));
 
-        var answer = Reviews.Answer(review);
+        var response = Reviews.Submit(review);
 
-        Assert.Equal(200, answer.StatusCode);
-        Assert.False(answer.IsAllowed());
-        Assert.Equal(Reviews.Uid, answer.Response().GetProperty("uid").GetString());
-        Assert.Equal(413, answer.Response().GetProperty("status").GetProperty("code").GetInt32());
-        Assert.Equal(413, Reviews.Answer(new byte[(7 << 20) + 1]).StatusCode);
+        Assert.Equal(200, response.StatusCode);
+        Assert.False(response.IsAllowed());
+        Assert.Equal(Reviews.Uid, response.ResponseJson().GetProperty("uid").GetString());
+        Assert.Equal(413, response.ResponseJson().GetProperty("status").GetProperty("code").GetInt32());
+        Assert.Equal(413, Reviews.Submit(new byte[(7 << 20) + 1]).StatusCode);
     }
 
-    private static string WithUnknown(int count) =>
-        Reviews.Orders.Replace("\"604800000\"", "\"604800000\"," + string.Join(',', Enumerable.Range(0, count).Select(number => $"\"unknown.{number:d4}\":1")));
+    private static string WithUnknownSettings(int count) =>
+        Reviews.Orders.Replace(
+            "\"604800000\"",
+            "\"604800000\","
+                + string.Join(',', Enumerable.Range(0, count).Select(number => $"\"unknown.{number:d4}\":1"))
+        );
 
-    /// <summary>Prod as a worker marks what it applied.</summary>
-    private static string Applied(string hash) => Reviews.Prod.Replace("\"name\":\"prod\"", $"\"name\":\"prod\",\"annotations\":{{\"gitopskafka.io/desired-hash\":\"{hash}\"}}");
+    /// <summary>
+    /// Returns the <c>prod</c> cluster with the desired-hash annotation that the worker sets when it applies a
+    /// resource.
+    /// </summary>
+    private static string WithDesiredHash(string hash) =>
+        Reviews.Prod.Replace(
+            "\"name\":\"prod\"",
+            $"\"name\":\"prod\",\"annotations\":{{\"gitopskafka.io/desired-hash\":\"{hash}\"}}"
+        );
 
-    private static AdmissionAnswer Write(string manager, string old, string cluster) =>
-        Reviews.Answer(Reviews.Update(old, cluster, "KafkaCluster").Replace("\"dryRun\":false", $"\"dryRun\":false,\"options\":{{\"fieldManager\":\"{manager}\"}}"));
+    private static ReviewResponse SubmitUpdate(string manager, string old, string cluster) =>
+        Reviews.Submit(
+            Reviews
+                .Update(old, cluster, "KafkaCluster")
+                .Replace("\"dryRun\":false", $"\"dryRun\":false,\"options\":{{\"fieldManager\":\"{manager}\"}}")
+        );
 }

@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace GitOpsKafka.Tests.Unit.Webhook;
 
-/// <summary>A self-signed certificate and its key as PEM files, for one test.</summary>
+/// <summary>Writes a self-signed certificate and its key to temporary PEM files for one test.</summary>
 internal sealed class PemFiles : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("gitopskafka-webhook-");
@@ -15,10 +15,10 @@ internal sealed class PemFiles : IDisposable
 
     public string Key => Path.Combine(_folder.FullName, "tls.key");
 
-    /// <summary>Of the pair that was written last.</summary>
+    /// <summary>The thumbprint of the most recently written certificate.</summary>
     public string Thumbprint { get; private set; } = "";
 
-    /// <summary>Writes another pair.</summary>
+    /// <summary>Replaces the files with a new certificate and key.</summary>
     public void Renew(DateTimeOffset notBefore, DateTimeOffset notAfter)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);

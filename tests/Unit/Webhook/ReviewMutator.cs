@@ -2,16 +2,38 @@ using System.Text;
 
 namespace GitOpsKafka.Tests.Unit.Webhook;
 
-/// <summary>Makes of sound reviews what nobody would think of. The same seed gives the same ones.</summary>
-internal sealed class ReviewMutator(IReadOnlyList<string> sound, int seed)
+/// <summary>Mutates valid reviews at random for fuzz tests. The same seed produces the same sequence.</summary>
+internal sealed class ReviewMutator(IReadOnlyList<string> validReviews, int seed)
 {
     private static readonly byte[][] Values =
-        [.. new[] { "null", "[]", "{}", "\"\"", "-1", "0", "1e999", "9223372036854775808", "true", "\"\\ud800\"", "\"\\u0000\\n\"", "\u00ff", "\"x\":1,", ",", "]", "[[[" }.Select(text => Encoding.UTF8.GetBytes(text))];
+    [
+        .. new[]
+        {
+            "null",
+            "[]",
+            "{}",
+            "\"\"",
+            "-1",
+            "0",
+            "1e999",
+            "9223372036854775808",
+            "true",
+            "\"\\ud800\"",
+            "\"\\u0000\\n\"",
+            "\u00ff",
+            "\"x\":1,",
+            ",",
+            "]",
+            "[[[",
+        }.Select(text => Encoding.UTF8.GetBytes(text)),
+    ];
 
-    private readonly byte[][] _sound = [.. sound.Select(text => Encoding.UTF8.GetBytes(text))];
+    private readonly byte[][] _validReviews = [.. validReviews.Select(text => Encoding.UTF8.GetBytes(text))];
     private readonly Random _random = new(seed);
 
-    /// <summary>One in ten is no review at all, but bytes.</summary>
+    /// <summary>
+    /// Returns the next input. One input in ten consists of random bytes instead of a mutated review.
+    /// </summary>
     public byte[] Next()
     {
         if (_random.Next(10) == 0)
@@ -21,52 +43,55 @@ internal sealed class ReviewMutator(IReadOnlyList<string> sound, int seed)
             return noise;
         }
 
-        var bytes = Any(_sound).ToList();
+        var bytes = PickRandom(_validReviews).ToList();
         for (var edits = _random.Next(1, 4); edits > 0 && bytes.Count > 0; edits--)
             Edit(bytes, _random.Next(bytes.Count));
         return [.. bytes];
     }
 
-    private void Edit(List<byte> bytes, int at)
+    private void Edit(List<byte> bytes, int position)
     {
         switch (_random.Next(8))
         {
             case 0:
-                bytes[at] = (byte)_random.Next(256);
+                bytes[position] = (byte)_random.Next(256);
                 break;
             case 1:
-                bytes.RemoveRange(at, Math.Min(_random.Next(1, 30), bytes.Count - at));
+                bytes.RemoveRange(position, Math.Min(_random.Next(1, 30), bytes.Count - position));
                 break;
             case 2:
-                bytes.InsertRange(at, Any(Values));
+                bytes.InsertRange(position, PickRandom(Values));
                 break;
             case 3:
-                bytes.RemoveRange(at, bytes.Count - at);
+                bytes.RemoveRange(position, bytes.Count - position);
                 break;
             default:
-                // Most of them: what is still JSON gets further.
-                ReplaceValue(bytes, at);
+                // This is the most frequent edit, because input that is still valid JSON reaches more of the code.
+                ReplaceValue(bytes, position);
                 break;
         }
     }
 
-    /// <summary>Puts another value after the next colon, at times one from another review.</summary>
-    private void ReplaceValue(List<byte> bytes, int at)
+    /// <summary>Replaces the value after the next colon, sometimes with a value from another review.</summary>
+    private void ReplaceValue(List<byte> bytes, int position)
     {
-        if (ValueAfter(bytes, at) is not { } place)
+        if (FindValueAfter(bytes, position) is not { } target)
             return;
-        var other = Any(_sound).ToList();
-        var value = _random.Next(4) == 0 && ValueAfter(other, _random.Next(other.Count)) is { } found ? other.GetRange(found.Start, found.Length) : [.. Any(Values)];
-        bytes.RemoveRange(place.Start, place.Length);
-        bytes.InsertRange(place.Start, value);
+        var other = PickRandom(_validReviews).ToList();
+        var value =
+            _random.Next(4) == 0 && FindValueAfter(other, _random.Next(other.Count)) is { } borrowed
+                ? other.GetRange(borrowed.Start, borrowed.Length)
+                : [.. PickRandom(Values)];
+        bytes.RemoveRange(target.Start, target.Length);
+        bytes.InsertRange(target.Start, value);
     }
 
-    private static (int Start, int Length)? ValueAfter(List<byte> bytes, int at)
+    private static (int Start, int Length)? FindValueAfter(List<byte> bytes, int position)
     {
-        var colon = bytes.IndexOf((byte)':', at);
+        var colon = bytes.IndexOf((byte)':', position);
         var end = colon < 0 ? -1 : bytes.FindIndex(colon, b => b is (byte)',' or (byte)'}');
         return end < 0 ? null : (colon + 1, end - colon - 1);
     }
 
-    private byte[] Any(byte[][] of) => of[_random.Next(of.Length)];
+    private byte[] PickRandom(byte[][] candidates) => candidates[_random.Next(candidates.Length)];
 }

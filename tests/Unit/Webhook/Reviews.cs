@@ -9,7 +9,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Webhook;
 
-/// <summary>AdmissionReviews as the API server sends them.</summary>
+/// <summary>Builds AdmissionReviews as the API server sends them, and submits them to the reviewer.</summary>
 internal static class Reviews
 {
     public const string Uid = "705ab4f5-6393-11e8-b7cc-42010a800002";
@@ -26,8 +26,10 @@ internal static class Reviews
                  "config":{"default.replication.factor":3,"min.insync.replicas":2}}}
         """;
 
-    /// <summary>With all that an API server of Kubernetes 1.36 sends when <c>kubectl apply</c> adds a broker.</summary>
-    public const string Applied = """
+    /// <summary>
+    /// The complete review that a Kubernetes 1.36 API server sends when <c>kubectl apply</c> adds a broker.
+    /// </summary>
+    public const string KubectlApply = """
         {"kind":"AdmissionReview","apiVersion":"admission.k8s.io/v1","request":{"uid":"705ab4f5-6393-11e8-b7cc-42010a800002",
          "kind":{"group":"gitopskafka.io","version":"v1alpha1","kind":"KafkaCluster"},"resource":{"group":"gitopskafka.io","version":"v1alpha1","resource":"kafkaclusters"},
          "requestKind":{"group":"gitopskafka.io","version":"v1alpha1","kind":"KafkaCluster"},"requestResource":{"group":"gitopskafka.io","version":"v1alpha1","resource":"kafkaclusters"},
@@ -47,46 +49,64 @@ internal static class Reviews
          "dryRun":false,"options":{"kind":"PatchOptions","apiVersion":"meta.k8s.io/v1","fieldManager":"kubectl-client-side-apply","fieldValidation":"Strict"}}}
         """;
 
-    public static string Create(string resource, string kind = "KafkaTopic") => Review("CREATE", kind, resource, "null");
+    public static string Create(string resource, string kind = "KafkaTopic") =>
+        Review("CREATE", kind, resource, "null");
 
-    public static string Update(string old, string resource, string kind = "KafkaTopic") => Review("UPDATE", kind, resource, old);
+    public static string Update(string old, string resource, string kind = "KafkaTopic") =>
+        Review("UPDATE", kind, resource, old);
 
     public static string Delete(string old, string kind = "KafkaTopic") => Review("DELETE", kind, "null", old);
 
-    public static string Scale(int replicas) => $$$$"""
-        {"kind":"AdmissionReview","apiVersion":"admission.k8s.io/v1","request":{"uid":"{{{{Uid}}}}","kind":{"group":"autoscaling","version":"v1","kind":"Scale"},
-         "resource":{"group":"gitopskafka.io","version":"v1alpha1","resource":"kafkaclusters"},"subResource":"scale","name":"prod","namespace":"streaming","operation":"UPDATE",
-         "object":{"kind":"Scale","apiVersion":"autoscaling/v1","metadata":{"name":"prod","namespace":"streaming"},"spec":{"replicas":{{{{replicas}}}}}},"oldObject":null,"dryRun":false}}
-        """;
+    public static string Scale(int replicas) =>
+        $$$$"""
+            {"kind":"AdmissionReview","apiVersion":"admission.k8s.io/v1","request":{"uid":"{{{{Uid}}}}","kind":{"group":"autoscaling","version":"v1","kind":"Scale"},
+             "resource":{"group":"gitopskafka.io","version":"v1alpha1","resource":"kafkaclusters"},"subResource":"scale","name":"prod","namespace":"streaming","operation":"UPDATE",
+             "object":{"kind":"Scale","apiVersion":"autoscaling/v1","metadata":{"name":"prod","namespace":"streaming"},"spec":{"replicas":{{{{replicas}}}}}},"oldObject":null,"dryRun":false}}
+            """;
 
-    public static string Review(string operation, string kind, string resource, string old) => $$$$"""
-        {"kind":"AdmissionReview","apiVersion":"admission.k8s.io/v1","request":{"uid":"{{{{Uid}}}}","kind":{"group":"gitopskafka.io","version":"v1alpha1","kind":"{{{{kind}}}}"},
-         "resource":{"group":"gitopskafka.io","version":"v1alpha1","resource":"{{{{kind.ToLowerInvariant()}}}}s"},"name":"orders","namespace":"streaming","operation":"{{{{operation}}}}",
-         "userInfo":{"username":"ada","groups":["system:authenticated"]},"object":{{{{resource}}}},"oldObject":{{{{old}}}},"dryRun":false}}
-        """;
+    public static string Review(string operation, string kind, string resource, string old) =>
+        $$$$"""
+            {"kind":"AdmissionReview","apiVersion":"admission.k8s.io/v1","request":{"uid":"{{{{Uid}}}}","kind":{"group":"gitopskafka.io","version":"v1alpha1","kind":"{{{{kind}}}}"},
+             "resource":{"group":"gitopskafka.io","version":"v1alpha1","resource":"{{{{kind.ToLowerInvariant()}}}}s"},"name":"orders","namespace":"streaming","operation":"{{{{operation}}}}",
+             "userInfo":{"username":"ada","groups":["system:authenticated"]},"object":{{{{resource}}}},"oldObject":{{{{old}}}},"dryRun":false}}
+            """;
 
-    public static AdmissionAnswer Answer(string review, INeighbours? neighbours = null) => Answer(Encoding.UTF8.GetBytes(review), neighbours);
+    public static ReviewResponse Submit(string review, IRelatedResources? related = null) =>
+        Submit(Encoding.UTF8.GetBytes(review), related);
 
-    public static AdmissionAnswer Answer(byte[] review, INeighbours? neighbours = null) => Answer(neighbours ?? NoNeighbours.Instance, UpdatePreview.None, review);
+    public static ReviewResponse Submit(byte[] review, IRelatedResources? related = null) =>
+        Submit(related ?? NoRelatedResources.Instance, UpdatePreview.None, review);
 
-    /// <summary>With all that is observed known.</summary>
-    public static AdmissionAnswer Answer(string review, ObservedState observed) => Answer(Encoding.UTF8.GetBytes(review), observed);
+    /// <summary>Submits a review, using the observed state for related resources and for the restart preview.</summary>
+    public static ReviewResponse Submit(string review, ObservedState observed) =>
+        Submit(Encoding.UTF8.GetBytes(review), observed);
 
-    /// <inheritdoc cref="Answer(string, ObservedState)"/>
-    public static AdmissionAnswer Answer(byte[] review, ObservedState observed) =>
-        Answer(new StoredNeighbours(observed), new UpdatePreview(() => observed, NullLogger<UpdatePreview>.Instance), review);
+    /// <inheritdoc cref="Submit(string, ObservedState)"/>
+    public static ReviewResponse Submit(byte[] review, ObservedState observed) =>
+        Submit(
+            new LiveRelatedResources(observed),
+            new UpdatePreview(() => observed, NullLogger<UpdatePreview>.Instance),
+            review
+        );
 
-    private static AdmissionAnswer Answer(INeighbours neighbours, UpdatePreview preview, byte[] review) =>
-        new AdmissionReviewer(() => neighbours, preview, new FakeTimeProvider()).Answer(new ReadOnlySequence<byte>(review));
+    private static ReviewResponse Submit(IRelatedResources related, UpdatePreview preview, byte[] review) =>
+        new AdmissionReviewer(() => related, preview, new FakeTimeProvider()).Review(
+            new ReadOnlySequence<byte>(review)
+        );
 
-    public static string Text(this AdmissionAnswer answer) => Encoding.UTF8.GetString(answer.Body.Span);
+    public static string Text(this ReviewResponse response) => Encoding.UTF8.GetString(response.Body.Span);
 
-    public static JsonElement Response(this AdmissionAnswer answer) => JsonDocument.Parse(answer.Body).RootElement.GetProperty("response");
+    public static JsonElement ResponseJson(this ReviewResponse response) =>
+        JsonDocument.Parse(response.Body).RootElement.GetProperty("response");
 
-    public static bool IsAllowed(this AdmissionAnswer answer) => answer.Response().GetProperty("allowed").GetBoolean();
+    public static bool IsAllowed(this ReviewResponse response) =>
+        response.ResponseJson().GetProperty("allowed").GetBoolean();
 
-    public static string Message(this AdmissionAnswer answer) => answer.Response().GetProperty("status").GetProperty("message").GetString()!;
+    public static string Message(this ReviewResponse response) =>
+        response.ResponseJson().GetProperty("status").GetProperty("message").GetString()!;
 
-    public static string[] Warnings(this AdmissionAnswer answer) =>
-        answer.Response().TryGetProperty("warnings", out var warnings) ? [.. warnings.EnumerateArray().Select(warning => warning.GetString()!)] : [];
+    public static string[] Warnings(this ReviewResponse response) =>
+        response.ResponseJson().TryGetProperty("warnings", out var warnings)
+            ? [.. warnings.EnumerateArray().Select(warning => warning.GetString()!)]
+            : [];
 }

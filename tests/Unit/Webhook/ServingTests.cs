@@ -15,7 +15,7 @@ namespace GitOpsKafka.Tests.Unit.Webhook;
 public sealed class ServingTests
 {
     [Fact]
-    public async Task Reviews_are_answered_over_tls_only()
+    public async Task Reviews_are_served_only_over_tls()
     {
         await using var server = await WebhookServer.StartAsync();
         using var client = server.Client();
@@ -30,18 +30,18 @@ public sealed class ServingTests
         Assert.Equal(HttpStatusCode.NotFound, plain.StatusCode);
     }
 
-    /// <summary>Probes of a Kubernetes cluster with IPv6 alone reach nothing else.</summary>
+    /// <summary>In an IPv6-only Kubernetes cluster, probes cannot reach an IPv4 listener.</summary>
     [Fact]
-    public async Task Every_address_is_listened_on_by_default_also_those_of_IPv6()
+    public async Task Server_listens_on_all_addresses_including_IPv6_by_default()
     {
         await using var server = await WebhookServer.StartAsync("--listen", "0.0.0.0:0");
 
-        var every = Socket.OSSupportsIPv6 ? "[::]" : "0.0.0.0";
-        Assert.Equal((every, every), (server.Https.Host, server.Http.Host));
+        var anyAddress = Socket.OSSupportsIPv6 ? "[::]" : "0.0.0.0";
+        Assert.Equal((anyAddress, anyAddress), (server.Https.Host, server.Http.Host));
     }
 
     [Fact]
-    public async Task Reviews_are_counted_for_Prometheus()
+    public async Task Reviews_are_counted_in_the_Prometheus_metrics()
     {
         await using var server = await WebhookServer.StartAsync();
         using var client = server.Client();
@@ -50,13 +50,16 @@ public sealed class ServingTests
         var metrics = PrometheusText.Parse(await client.GetStringAsync(new Uri(server.Http, "/metrics")));
 
         var requests = Assert.Single(metrics.Families["gitopskafka_webhook_requests_total"].Samples);
-        Assert.Equal((1, "KafkaTopic", "CREATE"), (requests.Value, requests.Labels["kind"], requests.Labels["operation"]));
+        Assert.Equal(
+            (1, "KafkaTopic", "CREATE"),
+            (requests.Value, requests.Labels["kind"], requests.Labels["operation"])
+        );
         var duration = metrics.Families["gitopskafka_webhook_duration_seconds"];
         Assert.Equal(("histogram", "0.005"), (duration.Type, duration.Samples[0].Labels["le"]));
     }
 
     [Fact]
-    public async Task Expiry_of_the_certificate_is_told_before_the_first_review()
+    public async Task Certificate_expiry_metric_is_exported_before_the_first_review()
     {
         await using var server = await WebhookServer.StartAsync();
         using var client = server.Client();
@@ -67,54 +70,60 @@ public sealed class ServingTests
     }
 
     [Fact]
-    public async Task Other_content_types_and_malformed_bodies_are_refused_in_one_line()
+    public async Task Unsupported_content_type_and_malformed_body_are_rejected()
     {
         await using var server = await WebhookServer.StartAsync();
         using var client = server.Client();
 
         Assert.Equal(HttpStatusCode.UnsupportedMediaType, (await server.PostAsync(client, "{}", "text/plain")).Status);
-        Assert.Equal((HttpStatusCode.BadRequest, "malformed AdmissionReview: no JSON at line 1, byte 2", false), await server.PostAsync(client, "{"));
+        Assert.Equal(
+            (HttpStatusCode.BadRequest, "malformed AdmissionReview: invalid JSON at line 1, byte 2", false),
+            await server.PostAsync(client, "{")
+        );
     }
 
     [Fact]
-    public async Task Bodies_of_six_mebibytes_are_judged_and_larger_ones_refused_with_their_uid()
+    public async Task Large_review_is_validated_and_oversized_review_is_denied_with_its_uid()
     {
         await using var server = await WebhookServer.StartAsync();
         using var client = server.Client();
         var large = Reviews.Orders.Replace("604800000", new string('7', 3 << 20));
 
         Assert.Contains("[KT-17]", (await server.PostAsync(client, Reviews.Update(Reviews.Orders, large))).Text);
-        var (status, text, isClosing) = await server.PostAsync(client, Reviews.Create(Reviews.Orders.Replace("604800000", new string('7', 8 << 20))));
+        var (status, text, isClosing) = await server.PostAsync(
+            client,
+            Reviews.Create(Reviews.Orders.Replace("604800000", new string('7', 8 << 20)))
+        );
         Assert.Equal(HttpStatusCode.OK, status);
         Assert.Contains(Reviews.Uid, text);
         Assert.Contains("larger than 7 MiB", text);
         Assert.True(isClosing);
     }
 
-    /// <summary>Few large reviews are read at once, for the memory that they take.</summary>
+    /// <summary>To limit memory use, the server reads only a few large reviews concurrently.</summary>
     [Fact]
-    public async Task Large_review_that_comes_slowly_holds_up_no_usual_one()
+    public async Task Slow_large_review_does_not_block_a_normal_review()
     {
         await using var server = await WebhookServer.StartAsync("--maximum-concurrency", "1");
-        await using var slow = await BeginAsync(server, 2_000_000);
+        await using var slow = await BeginRequestAsync(server, 2_000_000);
         using var client = server.Client();
 
         Assert.Equal(HttpStatusCode.OK, (await server.PostAsync(client, Reviews.Create(Reviews.Orders))).Status);
     }
 
-    /// <summary>One is judged and two wait.</summary>
+    /// <summary>The server processes one review and queues two, so it rejects the fourth.</summary>
     [Fact]
-    public async Task Review_that_finds_too_many_before_it_is_turned_away_and_counted()
+    public async Task Review_is_rejected_and_counted_when_the_queue_is_full()
     {
         await using var server = await WebhookServer.StartAsync("--maximum-concurrency", "1");
         using var client = server.Client();
-        var reviews = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => BeginAsync(server, 2)));
-        var answers = reviews.Select(StatusAsync).ToList();
+        var reviews = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => BeginRequestAsync(server, 2)));
+        var responses = reviews.Select(ReadStatusCodeAsync).ToList();
 
-        Assert.Equal("503", await await Task.WhenAny(answers));
+        Assert.Equal("503", await await Task.WhenAny(responses));
         foreach (var review in reviews)
             await review.WriteAsync("}"u8.ToArray());
-        Assert.Equal(["400", "400", "400", "503"], (await Task.WhenAll(answers)).Order(StringComparer.Ordinal));
+        Assert.Equal(["400", "400", "400", "503"], (await Task.WhenAll(responses)).Order(StringComparer.Ordinal));
 
         var metrics = PrometheusText.Parse(await client.GetStringAsync(new Uri(server.Http, "/metrics")));
         Assert.Equal(1, Assert.Single(metrics.Families["gitopskafka_webhook_overloaded_total"].Samples).Value);
@@ -139,15 +148,21 @@ public sealed class ServingTests
     }
 
     [Fact]
-    public async Task New_chain_of_the_same_certificate_is_taken_into_use()
+    public async Task New_chain_for_the_same_certificate_is_served()
     {
         await using var server = await WebhookServer.StartAsync();
         var serving = server.Services.GetRequiredService<ServingCertificate>();
         var before = serving.Current!;
-        var (leaf, key) = (await File.ReadAllTextAsync(server.Files.Certificate), await File.ReadAllTextAsync(server.Files.Key));
+        var (leaf, key) = (
+            await File.ReadAllTextAsync(server.Files.Certificate),
+            await File.ReadAllTextAsync(server.Files.Key)
+        );
         server.Files.Renew(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(30));
 
-        await File.WriteAllTextAsync(server.Files.Certificate, $"{leaf}\n{await File.ReadAllTextAsync(server.Files.Certificate)}");
+        await File.WriteAllTextAsync(
+            server.Files.Certificate,
+            $"{leaf}\n{await File.ReadAllTextAsync(server.Files.Certificate)}"
+        );
         await File.WriteAllTextAsync(server.Files.Key, key);
         server.Services.GetServices<IHostedService>().OfType<CertificateReloader>().Single().Reload();
 
@@ -161,12 +176,22 @@ public sealed class ServingTests
         await using var server = await WebhookServer.StartAsync();
         var current = server.Services.GetRequiredService<ServingCertificate>().Current!;
 
-        Assert.Same(current, CertificateFiles.Read(server.Files.Certificate, server.Files.Key, current.NotAfter.AddSeconds(-1), current));
-        Assert.IsType<CertificateReading.Unusable>(CertificateFiles.Read(server.Files.Certificate, server.Files.Key, current.NotAfter, current));
+        Assert.Same(
+            current,
+            CertificateFileReader.Read(
+                server.Files.Certificate,
+                server.Files.Key,
+                current.NotAfter.AddSeconds(-1),
+                current
+            )
+        );
+        Assert.IsType<CertificateReadResult.Unusable>(
+            CertificateFileReader.Read(server.Files.Certificate, server.Files.Key, current.NotAfter, current)
+        );
     }
 
     [Fact]
-    public async Task Unusable_new_certificate_leaves_the_old_one_in_use()
+    public async Task Old_certificate_stays_in_use_if_the_new_files_are_invalid()
     {
         await using var server = await WebhookServer.StartAsync();
         var serving = server.Services.GetRequiredService<ServingCertificate>();
@@ -196,11 +221,14 @@ public sealed class ServingTests
     public async Task Server_is_ready_once_its_rules_are_compiled()
     {
         using var compiled = new ManualResetEventSlim();
-        await using var server = await WebhookServer.StartAsync(new KeptTrail(), compiled.Wait);
+        await using var server = await WebhookServer.StartAsync(new GatedEventPublisher(), compiled.Wait);
         using var client = server.Client();
 
         using var ready = await client.GetAsync(new Uri(server.Http, "/readyz"));
-        Assert.Equal((HttpStatusCode.ServiceUnavailable, "the rules are not compiled yet"), (ready.StatusCode, await ready.Content.ReadAsStringAsync()));
+        Assert.Equal(
+            (HttpStatusCode.ServiceUnavailable, "the rules are not compiled yet"),
+            (ready.StatusCode, await ready.Content.ReadAsStringAsync())
+        );
 
         compiled.Set();
         await server.Services.GetRequiredService<WarmUp>().ExecuteTask!;
@@ -208,7 +236,7 @@ public sealed class ServingTests
     }
 
     [Fact]
-    public async Task Stopping_server_goes_on_serving_and_asks_for_new_connections()
+    public async Task Server_keeps_serving_during_the_grace_period_and_closes_connections()
     {
         await using var server = await WebhookServer.StartAsync("--grace-period", "00:00:15");
         using var client = server.Client();
@@ -226,10 +254,10 @@ public sealed class ServingTests
     }
 
     [Fact]
-    public async Task Verdicts_are_on_the_trail_when_the_process_has_ended_but_for_dry_runs()
+    public async Task Admission_decisions_except_dry_runs_are_flushed_to_the_audit_log_on_shutdown()
     {
-        var trail = new KeptTrail();
-        await using var server = await WebhookServer.StartAsync(trail, "--grace-period", "00:00:00");
+        var auditLog = new GatedEventPublisher();
+        await using var server = await WebhookServer.StartAsync(auditLog, "--grace-period", "00:00:00");
         using var client = server.Client();
         await server.PostAsync(client, Reviews.Create(Reviews.Orders));
         await server.PostAsync(client, Reviews.Create(Reviews.Orders.Replace(":12", ":0")));
@@ -238,8 +266,17 @@ public sealed class ServingTests
         await server.StopAsync();
 
         Assert.Equal(
-            ["io.gitopskafka.admission.allowed.v1 KafkaTopic/streaming/orders CREATE ada system:authenticated ", "io.gitopskafka.admission.denied.v1 KafkaTopic/streaming/orders CREATE ada system:authenticated KT-07"],
-            trail.Events.Cast<PlatformEvent.AdmissionJudged>().Select(judged => $"{judged.EventType} {judged.Resource} {judged.Operation} {judged.User} {string.Join(',', judged.Groups)} {string.Join(',', judged.RuleIds)}"));
+            [
+                "io.gitopskafka.admission.allowed.v1 KafkaTopic/streaming/orders CREATE ada system:authenticated ",
+                "io.gitopskafka.admission.denied.v1 KafkaTopic/streaming/orders CREATE ada system:authenticated KT-07",
+            ],
+            auditLog
+                .Events.Cast<PlatformEvent.AdmissionReviewed>()
+                .Select(decision =>
+                    $"{decision.EventType} {decision.Resource} {decision.Operation} {decision.User} "
+                    + $"{string.Join(',', decision.Groups)} {string.Join(',', decision.RuleIds)}"
+                )
+        );
     }
 
     [Fact]
@@ -247,41 +284,62 @@ public sealed class ServingTests
     {
         await using var server = await WebhookServer.StartAsync();
         using var client = server.Client();
-        var counted = new List<string>();
+        var measurements = new List<string>();
         using var listener = new MeterListener
         {
             InstrumentPublished = (instrument, self) =>
             {
-                if (instrument.Meter.Name == AdmissionMetrics.MeterName && instrument.Meter.Scope == server.Services.GetRequiredService<IMeterFactory>())
+                if (
+                    instrument.Meter.Name == AdmissionMetrics.MeterName
+                    && instrument.Meter.Scope == server.Services.GetRequiredService<IMeterFactory>()
+                )
                     self.EnableMeasurementEvents(instrument);
             },
         };
-        listener.SetMeasurementEventCallback<long>((instrument, value, tags, _) =>
-        {
-            lock (counted)
-                counted.Add($"{instrument.Name} {string.Join(' ', tags.ToArray().Select(tag => $"{tag.Key}={tag.Value}"))}");
-        });
+        listener.SetMeasurementEventCallback<long>(
+            (instrument, value, tags, _) =>
+            {
+                lock (measurements)
+                    measurements.Add(
+                        $"{instrument.Name} {string.Join(' ', tags.ToArray().Select(tag => $"{tag.Key}={tag.Value}"))}"
+                    );
+            }
+        );
         listener.Start();
 
         await server.PostAsync(client, Reviews.Create(Reviews.Orders.Replace(":12", ":0")));
 
         Assert.Equal(
-            ["gitopskafka.webhook.requests operation=CREATE kind=KafkaTopic allowed=False dry_run=False webhook=validate", "gitopskafka.webhook.violations rule=KT-07 severity=deny"],
-            counted);
+            [
+                "gitopskafka.webhook.requests operation=CREATE kind=KafkaTopic allowed=False dry_run=False "
+                    + "webhook=validate",
+                "gitopskafka.webhook.violations rule=KT-07 severity=deny",
+            ],
+            measurements
+        );
     }
 
-    /// <summary>A review of which the head and the first byte have been sent.</summary>
-    private static async Task<SslStream> BeginAsync(WebhookServer server, int length)
+    /// <summary>Opens a connection and sends the request headers and the first byte of the body.</summary>
+    private static async Task<SslStream> BeginRequestAsync(WebhookServer server, int length)
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         await socket.ConnectAsync(server.Https.Host, server.Https.Port);
-        var review = new SslStream(new NetworkStream(socket, ownsSocket: true), leaveInnerStreamOpen: false, (_, certificate, _, _) => certificate?.GetCertHashString() == server.Files.Thumbprint);
+        var review = new SslStream(
+            new NetworkStream(socket, ownsSocket: true),
+            leaveInnerStreamOpen: false,
+            (_, certificate, _, _) => certificate?.GetCertHashString() == server.Files.Thumbprint
+        );
         await review.AuthenticateAsClientAsync("webhook");
-        await review.WriteAsync(Encoding.ASCII.GetBytes($"POST /validate HTTP/1.1\r\nHost: webhook\r\nContent-Type: application/json\r\nContent-Length: {length}\r\n\r\n{{"));
+        await review.WriteAsync(
+            Encoding.ASCII.GetBytes(
+                "POST /validate HTTP/1.1\r\nHost: webhook\r\nContent-Type: application/json\r\n"
+                    + $"Content-Length: {length}\r\n\r\n{{"
+            )
+        );
         return review;
     }
 
-    private static async Task<string> StatusAsync(SslStream review)
+    private static async Task<string> ReadStatusCodeAsync(SslStream review)
     {
         using var reader = new StreamReader(review, leaveOpen: true);
         return (await reader.ReadLineAsync())!.Split(' ')[1];

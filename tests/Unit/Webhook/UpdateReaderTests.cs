@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -14,7 +15,7 @@ public sealed class UpdateReaderTests
 
     private static readonly ResourceKind Kind = ResourceKinds.Get(KafkaCluster.KindName);
     private static readonly string Before = JsonNode.Parse(Reviews.Prod)!.ToJsonString();
-    private static readonly KafkaCluster Stored = Whole(Before);
+    private static readonly KafkaCluster Live = ParseFully(Before);
 
     [Theory]
     [InlineData(Brokers, "\"brokers\":{\"replicas\":30,")]
@@ -24,22 +25,25 @@ public sealed class UpdateReaderTests
     [InlineData("\"100Gi\"", "\"200Gi\"")]
     [InlineData("\"min.insync.replicas\":2", "\"min.insync.replicas\":1")]
     [InlineData("\"name\":\"prod\"", "\"labels\":{\"team\":\"orders\"},\"managedFields\":[{}],\"name\":\"prod\"")]
-    public void It_reads_what_reading_all_gives(string was, string now)
+    public void Incremental_parse_matches_a_full_parse(string oldText, string newText)
     {
-        var after = Edited(was, now);
+        var after = Edited(oldText, newText);
 
-        Assert.Equal(JsonSerializer.Serialize(Whole(after), ResourceJson.Options), JsonSerializer.Serialize(Read(after), ResourceJson.Options));
+        Assert.Equal(
+            JsonSerializer.Serialize(ParseFully(after), ResourceJson.Options),
+            JsonSerializer.Serialize(Read(after), ResourceJson.Options)
+        );
     }
 
     [Fact]
-    public void What_did_not_change_is_shared()
+    public void Unchanged_parts_are_shared_with_the_live_resource()
     {
         var read = Read(Edited(Brokers, "\"brokers\":{\"replicas\":4,"))!;
 
-        Assert.Same(Stored.Metadata, read.Metadata);
-        Assert.Same(Stored.Spec.Config, read.Spec.Config);
-        Assert.Same(Stored.Spec.Brokers.Storage, read.Spec.Brokers.Storage);
-        Assert.Equal((3, 4), (Stored.Spec.Brokers.Replicas, read.Spec.Brokers.Replicas));
+        Assert.Same(Live.Metadata, read.Metadata);
+        Assert.Same(Live.Spec.Config, read.Spec.Config);
+        Assert.Same(Live.Spec.Brokers.Storage, read.Spec.Brokers.Storage);
+        Assert.Equal((3, 4), (Live.Spec.Brokers.Replicas, read.Spec.Brokers.Replicas));
     }
 
     [Theory]
@@ -49,21 +53,27 @@ public sealed class UpdateReaderTests
     [InlineData(Brokers, "\"brokers\":{\"replicas\":3,\"jvm\":null,")]
     [InlineData("\"version\":\"4.2.1\",", "")]
     [InlineData("\"name\":\"prod\"", "\"name\":null")]
-    public void It_gives_up_at_a_fault(string was, string now) => Assert.Null(Read(Edited(was, now)));
+    public void Invalid_object_returns_null(string oldText, string newText) =>
+        Assert.Null(Read(Edited(oldText, newText)));
 
-    private static string Edited(string was, string now)
+    private static string Edited(string oldText, string newText)
     {
-        Assert.Contains(was, Before, StringComparison.Ordinal);
-        return Before.Replace(was, now, StringComparison.Ordinal);
+        Assert.Contains(oldText, Before, StringComparison.Ordinal);
+        return Before.Replace(oldText, newText, StringComparison.Ordinal);
     }
 
-    private static KafkaCluster Whole(string json) => ResourceJson.Read<KafkaCluster>(JsonElement.Parse(json));
+    private static KafkaCluster ParseFully(string json) => ResourceJson.Read<KafkaCluster>(JsonElement.Parse(json));
 
     private static KafkaCluster? Read(string after)
     {
-        var json = new JsonStepper(Encoding.UTF8.GetBytes($"{{\"object\":{after}}}"));
+        var json = new JsonCursor(Encoding.UTF8.GetBytes($"{{\"object\":{after}}}"));
         json.EnterObject();
         json.ReadName();
-        return (KafkaCluster?)UpdateReader.Read(ref json, Kind, new StoredResource(KubeObject.Of(Kind.Type, JsonElement.Parse(Before)), Stored));
+        return (KafkaCluster?)
+            UpdateReader.Read(
+                ref json,
+                Kind,
+                new CachedResource(KubeObject.Of(Kind.Type, JsonElement.Parse(Before)), Live)
+            );
     }
 }

@@ -9,7 +9,7 @@ namespace GitOpsKafka.Tests.Unit.Webhook;
 public sealed class WarmUpTests
 {
     [Fact]
-    public async Task Failure_is_logged_and_does_not_keep_the_webhook_from_being_ready()
+    public async Task Warm_up_failure_is_logged_and_does_not_block_readiness()
     {
         var log = new MemoryLog<WarmUp>();
         using var warmUp = new WarmUp(() => throw new InvalidOperationException("a bug"), log);
@@ -17,21 +17,27 @@ public sealed class WarmUpTests
         await warmUp.StartAsync(CancellationToken.None);
         await warmUp.ExecuteTask!;
 
-        Assert.Null(warmUp.WhyNotReady);
+        Assert.Null(warmUp.NotReadyReason);
         Assert.Contains("a bug", Assert.Single(log.Lines));
     }
 
-    /// <summary>What is refused or fails is judged by half.</summary>
+    /// <summary>A warm-up review that is denied or fails would exercise only part of the validation code.</summary>
     [Fact]
-    public void Each_kind_is_created_and_updated_in_the_rehearsal()
+    public void Warm_up_creates_and_updates_every_kind()
     {
         var log = new MemoryLog<UpdatePreview>();
 
-        var verdicts = new Rehearsal(new FakeTimeProvider(), log).Run().Select(answer => answer.Facts!).Where(facts => !facts.IsDefaulting);
+        var results = new WarmUpReviews(new FakeTimeProvider(), log)
+            .Run()
+            .Select(response => response.Summary!)
+            .Where(facts => !facts.IsDefaulting);
 
         Assert.Equal(
-            ResourceKinds.All.SelectMany(kind => new[] { $"Create {kind.Type.Kind} True", $"Update {kind.Type.Kind} True" }),
-            verdicts.Select(facts => $"{facts.Operation} {facts.Kind} {facts.IsAllowed}"));
+            ResourceKinds.All.SelectMany(kind =>
+                new[] { $"Create {kind.Type.Kind} True", $"Update {kind.Type.Kind} True" }
+            ),
+            results.Select(facts => $"{facts.Operation} {facts.Kind} {facts.IsAllowed}")
+        );
         Assert.Empty(log.Lines);
     }
 }

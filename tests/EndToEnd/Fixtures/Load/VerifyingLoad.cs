@@ -4,67 +4,100 @@ using System.Globalization;
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures.Load;
 
 /// <summary>
-/// Clients that go on while a cluster changes under them: an idempotent writer, a transactional one, and a group of two readers. In the end it
-/// is told what of the brokers' promises was kept.
+/// Clients that keep running while a cluster changes: an idempotent producer, a transactional producer and a group of
+/// two consumers. At the end, the load reports whether the brokers kept every acknowledged record.
 /// </summary>
 internal sealed class VerifyingLoad : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(90);
 
-    private readonly CancellationTokenSource _write = new();
-    private readonly CancellationTokenSource _read = new();
-    private readonly Ledger _ledger = new();
+    private readonly CancellationTokenSource _stopProducers = new();
+    private readonly CancellationTokenSource _stopConsumers = new();
+    private readonly LoadLedger _ledger = new();
     private readonly ConcurrentDictionary<(int Partition, long Offset), string> _seen = new();
-    private readonly Task _writing;
-    private readonly Task _reading;
+    private readonly Task _producing;
+    private readonly Task _consuming;
 
-    /// <param name="topic">With <see cref="Writers.Partitions"/> partitions.</param>
+    /// <param name="topic">A topic with <see cref="LoadProducers.Partitions"/> partitions.</param>
     public VerifyingLoad(string bootstrap, string topic)
     {
-        var writers = new Writers(bootstrap, topic, _ledger);
-        _writing = Task.WhenAll(writers.WriteAsync(_write.Token), writers.WriteInTransactionsAsync(_write.Token));
-        _reading = Task.WhenAll(Enumerable.Range(0, 2).Select(_ => new Reader(bootstrap, topic, _ledger, _seen).ReadAsync(_read.Token)));
+        var producers = new LoadProducers(bootstrap, topic, _ledger);
+        _producing = Task.WhenAll(
+            producers.ProduceAsync(_stopProducers.Token),
+            producers.ProduceTransactionsAsync(_stopProducers.Token)
+        );
+        _consuming = Task.WhenAll(
+            Enumerable
+                .Range(0, 2)
+                .Select(_ => new LoadConsumer(bootstrap, topic, _ledger, _seen).RunAsync(_stopConsumers.Token))
+        );
     }
 
-    /// <summary>Waits until both writers have got further than they are now.</summary>
-    public Task UntilFlowingAsync()
+    /// <summary>Waits until both producers have received another acknowledgment.</summary>
+    public Task WaitForProgressAsync()
     {
-        var before = Written();
-        return Eventually.TrueAsync(() => Task.FromResult(_writing.IsCompleted || Written().Zip(before).All(counts => counts.First > counts.Second)), "records of both writers");
+        var before = CountAcknowledged();
+        return Eventually.TrueAsync(
+            () =>
+                Task.FromResult(
+                    _producing.IsCompleted
+                        || CountAcknowledged().Zip(before).All(counts => counts.First > counts.Second)
+                ),
+            "both producers to make progress"
+        );
     }
 
-    /// <summary>Stops writing, and reads on until nothing comes any more that was promised.</summary>
-    public async Task<LoadReport> EndAsync()
+    /// <summary>
+    /// Stops the producers, and keeps consuming until every acknowledged record has arrived or the timeout expires.
+    /// </summary>
+    public async Task<LoadReport> StopAsync()
     {
-        await _write.CancelAsync();
-        await _writing;
-        var until = DateTimeOffset.UtcNow + Patience;
-        while (Missing() > 0 && DateTimeOffset.UtcNow < until)
+        await _stopProducers.CancelAsync();
+        await _producing;
+        var deadline = DateTimeOffset.UtcNow + DrainTimeout;
+        while (CountMissing() > 0 && DateTimeOffset.UtcNow < deadline)
             await Task.Delay(200);
-        await _read.CancelAsync();
-        await _reading;
+        await _stopConsumers.CancelAsync();
+        await _consuming;
         var values = _seen.Values.ToList();
-        return new LoadReport(_ledger.Acknowledged.Count, Missing(), values.Count - values.Distinct(StringComparer.Ordinal).Count(), Reordered(), _ledger.LongestStall, _ledger.Errors);
+        return new LoadReport(
+            _ledger.Acknowledged.Count,
+            CountMissing(),
+            values.Count - values.Distinct(StringComparer.Ordinal).Count(),
+            CountReordered(),
+            _ledger.LongestStall,
+            _ledger.Errors
+        );
     }
 
     public async ValueTask DisposeAsync()
     {
-        await _write.CancelAsync();
-        await _read.CancelAsync();
-        await Task.WhenAll(_writing, _reading).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _write.Dispose();
-        _read.Dispose();
+        await _stopProducers.CancelAsync();
+        await _stopConsumers.CancelAsync();
+        await Task.WhenAll(_producing, _consuming).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _stopProducers.Dispose();
+        _stopConsumers.Dispose();
     }
 
-    /// <summary>How many records each writer was promised to be kept.</summary>
-    private List<int> Written() => [.. new[] { "steady", "transaction" }.Select(writer => _ledger.Acknowledged.Count(record => record.StartsWith(writer, StringComparison.Ordinal)))];
+    /// <summary>Returns the number of acknowledged records of each producer.</summary>
+    private List<int> CountAcknowledged() =>
+        [
+            .. new[] { "steady", "transaction" }.Select(producer =>
+                _ledger.Acknowledged.Count(record => record.StartsWith(producer, StringComparison.Ordinal))
+            ),
+        ];
 
-    private int Missing() => _ledger.Acknowledged.Except(_seen.Values, StringComparer.Ordinal).Count();
+    private int CountMissing() => _ledger.Acknowledged.Except(_seen.Values, StringComparer.Ordinal).Count();
 
-    private int Reordered() => (
-        from record in _seen
-        let words = record.Value.Split(' ')
-        group (record.Key.Offset, Number: int.Parse(words[1], CultureInfo.InvariantCulture)) by (record.Key.Partition, words[0]) into written
-        let numbers = written.OrderBy(entry => entry.Offset).Select(entry => entry.Number).ToList()
-        select numbers.Zip(numbers.Skip(1)).Count(pair => pair.Second < pair.First)).Sum();
+    private int CountReordered() =>
+        (
+            from record in _seen
+            let words = record.Value.Split(' ')
+            group (record.Key.Offset, Number: int.Parse(words[1], CultureInfo.InvariantCulture)) by (
+                record.Key.Partition,
+                words[0]
+            ) into written
+            let numbers = written.OrderBy(entry => entry.Offset).Select(entry => entry.Number).ToList()
+            select numbers.Zip(numbers.Skip(1)).Count(pair => pair.Second < pair.First)
+        ).Sum();
 }

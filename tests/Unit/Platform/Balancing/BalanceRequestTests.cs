@@ -9,7 +9,8 @@ public sealed class BalanceRequestTests
     [InlineData("drain=3")]
     [InlineData("fill=4,5")]
     [InlineData("drain=3;fill=4,5")]
-    public void What_is_read_is_written_alike(string text) => Assert.Equal(text, BalanceRequest.Parse(text)?.ToString());
+    public void Request_round_trips_through_Parse_and_ToString(string text) =>
+        Assert.Equal(text, BalanceRequest.Parse(text)?.ToString());
 
     [Theory]
     [InlineData("")]
@@ -20,5 +21,5 @@ public sealed class BalanceRequestTests
     [InlineData("drain=3,x")]
     [InlineData("drain=3;drain=4")]
     [InlineData("all;fill=4")]
-    public void Other_words_are_no_request(string text) => Assert.Null(BalanceRequest.Parse(text));
+    public void Parse_returns_null_for_invalid_text(string text) => Assert.Null(BalanceRequest.Parse(text));
 }

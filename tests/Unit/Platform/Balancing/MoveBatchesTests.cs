@@ -9,51 +9,112 @@ public sealed class MoveBatchesTests
     private const long Gi = Placements.Gi;
 
     [Fact]
-    public void Nothing_gives_no_batch() => Assert.Empty(MoveBatches.Of([], new BatchLimits(10, Gi)));
+    public void Empty_plan_has_no_batches() => Assert.Empty(MoveBatches.Split([], new BatchLimits(10, Gi)));
 
     [Fact]
-    public void Batch_holds_no_more_moves_than_allowed() =>
-        Assert.Equal([4, 4, 2], MoveBatches.Of([.. Enumerable.Range(0, 10).Select(id => Move(id, 0, 1, 1))], new BatchLimits(4, Gi)).Select(batch => batch.Moves.Length));
+    public void Batch_respects_the_move_limit() =>
+        Assert.Equal(
+            [4, 4, 2],
+            MoveBatches
+                .Split([.. Enumerable.Range(0, 10).Select(id => Move(id, 0, 1, 1))], new BatchLimits(4, Gi))
+                .Select(batch => batch.Moves.Length)
+        );
 
     [Fact]
     public void Small_moves_come_first() =>
-        Assert.Equal([2, 0, 1], MoveBatches.Of([Move(0, 0, 1, 2), Move(1, 0, 1, 3), Move(2, 0, 1, 1)], new BatchLimits(1, Gi)).Select(batch => batch.Moves.Single().Partition));
+        Assert.Equal(
+            [2, 0, 1],
+            MoveBatches
+                .Split([Move(0, 0, 1, 2), Move(1, 0, 1, 3), Move(2, 0, 1, 1)], new BatchLimits(1, Gi))
+                .Select(batch => batch.Moves.Single().Partition)
+        );
 
     [Fact]
-    public void Broker_that_is_busy_lets_others_go_before_it()
+    public void Move_on_a_busy_broker_is_deferred_behind_moves_on_other_brokers()
     {
-        var batches = MoveBatches.Of([Move(0, 0, 1, 6), Move(1, 0, 1, 7), Move(2, 2, 3, 8)], new BatchLimits(10, 10));
+        var batches = MoveBatches.Split(
+            [Move(0, 0, 1, 6), Move(1, 0, 1, 7), Move(2, 2, 3, 8)],
+            new BatchLimits(10, 10)
+        );
 
-        Assert.Equal([[0, 2], [1]], batches.Select(batch => batch.Moves.Select(move => move.Partition).ToArray()));
+        Assert.Equal(
+            [
+                [0, 2],
+                [1],
+            ],
+            batches.Select(batch => batch.Moves.Select(move => move.Partition).ToArray())
+        );
         Assert.Equal([14, 7], batches.Select(batch => batch.Bytes));
     }
 
     [Fact]
-    public void Move_beyond_the_limit_goes_alone() =>
-        Assert.Equal([[0], [1]], MoveBatches.Of([Move(0, 0, 1, 5), Move(1, 0, 2, 50)], new BatchLimits(10, 10)).Select(batch => batch.Moves.Select(move => move.Partition).ToArray()));
+    public void Move_that_exceeds_the_byte_limit_gets_its_own_batch() =>
+        Assert.Equal(
+            [
+                [0],
+                [1],
+            ],
+            MoveBatches
+                .Split([Move(0, 0, 1, 5), Move(1, 0, 2, 50)], new BatchLimits(10, 10))
+                .Select(batch => batch.Moves.Select(move => move.Partition).ToArray())
+        );
 
     [Fact]
-    public void New_orders_come_last_and_apart()
+    public void Replica_reorderings_come_last_in_a_separate_batch()
     {
-        var reorder = new PartitionMove("orders", 0, [0, 1], [1, 0], 0, "broker 1 leads 0 of 2 partitions, its share is 1");
+        var reorder = new PartitionMove(
+            "orders",
+            0,
+            [0, 1],
+            [1, 0],
+            0,
+            "broker 1 leads 0 of 2 partitions, but its share is 1"
+        );
 
-        Assert.Equal([[5], [0]], MoveBatches.Of([reorder, Move(5, 0, 1, 8)], new BatchLimits(10, 10)).Select(batch => batch.Moves.Select(move => move.Partition).ToArray()));
+        Assert.Equal(
+            [
+                [5],
+                [0],
+            ],
+            MoveBatches
+                .Split([reorder, Move(5, 0, 1, 8)], new BatchLimits(10, 10))
+                .Select(batch => batch.Moves.Select(move => move.Partition).ToArray())
+        );
     }
 
     [Fact]
-    public void New_orders_go_together_whatever_the_limit()
+    public void Replica_reorderings_share_one_batch_regardless_of_the_limit()
     {
-        var orders = Enumerable.Range(2, 3).Select(id => new PartitionMove("orders", id, [0, 1], [1, 0], 0, "broker 0 serves 30 MiB/s, its share is 20 MiB/s"));
+        var reorders = Enumerable
+            .Range(2, 3)
+            .Select(id => new PartitionMove(
+                "orders",
+                id,
+                [0, 1],
+                [1, 0],
+                0,
+                "broker 0 serves 30 MiB/s, but its share is 20 MiB/s"
+            ));
 
-        Assert.Equal([1, 1, 3], MoveBatches.Of([.. orders, Move(0, 0, 1, 1), Move(1, 0, 1, 1)], new BatchLimits(1, Gi)).Select(batch => batch.Moves.Length));
+        Assert.Equal(
+            [1, 1, 3],
+            MoveBatches
+                .Split([.. reorders, Move(0, 0, 1, 1), Move(1, 0, 1, 1)], new BatchLimits(1, Gi))
+                .Select(batch => batch.Moves.Length)
+        );
     }
 
     [Fact]
-    public void What_Kafka_did_not_begin_is_left_out()
+    public void Batch_omits_the_moves_that_Kafka_did_not_start()
     {
-        var fault = new PartitionFault(new PartitionId("orders", 1), Code: 3, "it is being deleted");
+        var error = new PartitionError(new PartitionId("orders", 1), Code: 3, "it is being deleted");
 
-        Assert.Equal([0, 2], new MoveBatch([Move(0, 0, 1, 1), Move(1, 0, 1, 1), Move(2, 0, 1, 1)]).Without([fault]).Select(move => move.Partition));
+        Assert.Equal(
+            [0, 2],
+            new MoveBatch([Move(0, 0, 1, 1), Move(1, 0, 1, 1), Move(2, 0, 1, 1)])
+                .ExceptFailed([error])
+                .Select(move => move.Partition)
+        );
     }
 
     [Fact]
@@ -65,23 +126,38 @@ public sealed class MoveBatchesTests
             var plan = Balancer.Plan(placement, BalanceRequest.Rebalance, BalanceTolerance.Default);
             var limits = new BatchLimits(random.Next(1, 20), random.Next(1, 2000) * 1_000_000L);
 
-            var batches = MoveBatches.Of(plan.Moves, limits);
+            var batches = MoveBatches.Split(plan.Moves, limits);
 
-            Assert.Equal(plan.Moves, batches.SelectMany(batch => batch.Moves).OrderBy(move => move.Topic, StringComparer.Ordinal).ThenBy(move => move.Partition));
-            Assert.All(batches.Where(batch => !batch.Moves[0].Added.IsEmpty), batch => Assert.InRange(batch.Moves.Length, 1, limits.Moves));
-            Assert.All(batches.SelectMany(InFlight), bytes => Assert.True(bytes.Sum() <= limits.BytesPerBroker || bytes.Count(one => one > 0) == 1));
-            Assert.Equal(Print(batches), Print(MoveBatches.Of([.. plan.Moves.Reverse()], limits)));
+            Assert.Equal(
+                plan.Moves,
+                batches
+                    .SelectMany(batch => batch.Moves)
+                    .OrderBy(move => move.Topic, StringComparer.Ordinal)
+                    .ThenBy(move => move.Partition)
+            );
+            Assert.All(batches.Where(batch => !batch.Moves[0].Added.IsEmpty), batch =>
+                Assert.InRange(batch.Moves.Length, 1, limits.Moves)
+            );
+            Assert.All(batches.SelectMany(BytesInFlight), bytes =>
+                Assert.True(bytes.Sum() <= limits.BytesPerBroker || bytes.Count(moveBytes => moveBytes > 0) == 1)
+            );
+            Assert.Equal(Print(batches), Print(MoveBatches.Split([.. plan.Moves.Reverse()], limits)));
         }
     }
 
-    /// <summary>What each broker sends and receives for each move of a batch.</summary>
-    private static IEnumerable<long[]> InFlight(MoveBatch batch) =>
+    /// <summary>Returns, for each broker, the bytes that it sends or receives for each move of the batch.</summary>
+    private static IEnumerable<long[]> BytesInFlight(MoveBatch batch) =>
         from move in batch.Moves
         from broker in move.Added.Add(move.From[0])
         group broker == move.From[0] ? move.Bytes : move.Bytes / move.Added.Length by broker into loads
         select loads.ToArray();
 
-    private static string Print(ImmutableArray<MoveBatch> batches) => string.Join('\n', batches.Select(batch => string.Join(' ', batch.Moves.Select(move => $"{move.Topic}-{move.Partition}"))));
+    private static string Print(ImmutableArray<MoveBatch> batches) =>
+        string.Join(
+            '\n',
+            batches.Select(batch => string.Join(' ', batch.Moves.Select(move => $"{move.Topic}-{move.Partition}")))
+        );
 
-    private static PartitionMove Move(int id, int from, int to, long bytes) => new("orders", id, [from], [to], bytes, $"broker {from} is drained");
+    private static PartitionMove Move(int id, int from, int to, long bytes) =>
+        new("orders", id, [from], [to], bytes, $"broker {from} is drained");
 }

@@ -1,28 +1,34 @@
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
 
-/// <summary>Nodes that speak TLS among each other restart in time, and no more often than they must.</summary>
+/// <summary>
+/// Checks that nodes with internal TLS restart in time for new certificates, and no more often than necessary.
+/// </summary>
 public sealed class CertificateRestartsTests
 {
-    private readonly Vault _vault = new();
+    private readonly CertificateHarness _harness = new();
 
     public CertificateRestartsTests()
     {
-        _vault.Wanted = _vault.Wanted with { Operator = new WantedNodes("orders-operator", [new NodeNames("gitopskafka-operator", [])]) };
-        _vault.Settle();
-        _vault.Pass(TimeSpan.FromSeconds(10));
-        foreach (var node in _vault.Nodes)
-            _vault.Restart(node);
+        _harness.Desired = _harness.Desired with
+        {
+            Operator = new CertificateGroup("orders-operator", [new NodeNames("gitopskafka-operator", [])]),
+        };
+        _harness.ApplyAllSteps();
+        _harness.AdvanceTime(TimeSpan.FromSeconds(10));
+        foreach (var node in _harness.Nodes)
+            _harness.Restart(node);
     }
 
     [Fact]
-    public void Nobody_restarts_while_the_first_certificate_lives()
+    public void No_node_restarts_before_the_first_renewal()
     {
         for (var day = 0; day < 243; day += 9)
         {
-            Assert.True(_vault.Plan().IsSettled);
-            _vault.Pass(TimeSpan.FromDays(9));
+            Assert.True(_harness.Plan().IsSettled);
+            _harness.AdvanceTime(TimeSpan.FromDays(9));
         }
     }
 
@@ -32,154 +38,171 @@ public sealed class CertificateRestartsTests
         var restarts = 0;
         for (var day = 0; day < 3 * 243; day++)
         {
-            _vault.Settle();
-            restarts += RestartAll();
-            _vault.Pass(TimeSpan.FromDays(1));
+            _harness.ApplyAllSteps();
+            restarts += RestartDueNodes();
+            _harness.AdvanceTime(TimeSpan.FromDays(1));
         }
 
-        // Renewed on days 244 and 488, which two nodes heed on the day after.
+        // The certificates are renewed on days 244 and 488. Both nodes restart on the following day.
         Assert.Equal(4, restarts);
     }
 
     [Fact]
-    public void A_restart_waits_until_the_new_certificate_has_surely_come()
+    public void Restart_waits_until_the_kubelet_has_delivered_the_new_certificate()
     {
-        _vault.Pass(TimeSpan.FromDays(244));
-        _vault.Settle();
-        Assert.Empty(_vault.Plan().MustRestart);
-        _vault.Pass(TimeSpan.FromMinutes(3));
+        _harness.AdvanceTime(TimeSpan.FromDays(244));
+        _harness.ApplyAllSteps();
+        Assert.Empty(_harness.Plan().NodesToRestart);
+        _harness.AdvanceTime(TimeSpan.FromMinutes(3));
 
-        Assert.Equal<string>(["orders-brokers-0", "orders-brokers-1"], _vault.Plan().MustRestart);
-        _vault.Restart(_vault.Nodes[0]);
+        Assert.Equal<string>(["orders-brokers-0", "orders-brokers-1"], _harness.Plan().NodesToRestart);
+        _harness.Restart(_harness.Nodes[0]);
 
-        Assert.Equal<string>(["orders-brokers-1"], _vault.Plan().MustRestart);
-        _vault.Restart(_vault.Nodes[1]);
+        Assert.Equal<string>(["orders-brokers-1"], _harness.Plan().NodesToRestart);
+        _harness.Restart(_harness.Nodes[1]);
 
-        Assert.True(_vault.Plan().IsSettled);
+        Assert.True(_harness.Plan().IsSettled);
     }
 
     [Fact]
-    public void Node_that_happened_to_restart_after_the_renewal_need_not_do_so_again()
+    public void Node_that_already_restarted_after_the_renewal_does_not_restart_again()
     {
-        _vault.Pass(TimeSpan.FromDays(244));
-        _vault.Settle();
-        _vault.Pass(TimeSpan.FromMinutes(2));
-        _vault.Restart(_vault.Nodes[0]);
-        _vault.Pass(TimeSpan.FromMinutes(2));
-        _vault.Restart(_vault.Nodes[1]);
+        _harness.AdvanceTime(TimeSpan.FromDays(244));
+        _harness.ApplyAllSteps();
+        _harness.AdvanceTime(TimeSpan.FromMinutes(2));
+        _harness.Restart(_harness.Nodes[0]);
+        _harness.AdvanceTime(TimeSpan.FromMinutes(2));
+        _harness.Restart(_harness.Nodes[1]);
 
-        // Two minutes after the change the kubelet may not have brought it yet.
-        Assert.Equal<string>(["orders-brokers-0"], _vault.Plan().MustRestart);
+        // Two minutes after the change, the kubelet may not have delivered the Secret yet.
+        Assert.Equal<string>(["orders-brokers-0"], _harness.Plan().NodesToRestart);
     }
 
     [Fact]
-    public void Other_names_are_no_reason()
+    public void New_names_do_not_cause_a_restart()
     {
-        Rename("kafka-1.example.com");
-        Assert.Equal(["IssueLeaves"], _vault.Settle());
-        _vault.Pass(TimeSpan.FromDays(1));
-        Assert.True(_vault.Plan().IsSettled);
+        AddNodeName("kafka-1.example.com");
+        Assert.Equal(["IssueLeaves"], _harness.ApplyAllSteps());
+        _harness.AdvanceTime(TimeSpan.FromDays(1));
+        Assert.True(_harness.Plan().IsSettled);
 
         var restarts = 0;
         for (var day = 0; day < 300; day++)
         {
-            _vault.Settle();
-            restarts += RestartAll();
-            _vault.Pass(TimeSpan.FromDays(1));
+            _harness.ApplyAllSteps();
+            restarts += RestartDueNodes();
+            _harness.AdvanceTime(TimeSpan.FromDays(1));
         }
 
         Assert.Equal(2, restarts);
     }
 
     [Fact]
-    public void Old_authority_stays_trusted_until_every_node_was_restarted()
+    public void Old_CA_stays_trusted_until_every_node_has_restarted()
     {
-        var before = _vault.State.Cluster.Usable!.Certificate;
-        _vault.Wanted = _vault.Wanted with { Rotations = RotationRequests.Parse("cluster") };
-        _vault.Settle();
+        var before = _harness.State.Cluster.UsableCa!.Certificate;
+        _harness.Desired = _harness.Desired with { Rotations = RotationRequests.Parse("cluster") };
+        _harness.ApplyAllSteps();
 
-        Assert.Equal("CN=orders cluster CA v2", _vault.State.Cluster.Usable!.Certificate.Subject);
-        Assert.Contains(before, _vault.State.Cluster.Trust!.Value);
-        _vault.Pass(TimeSpan.FromMinutes(3));
-        _vault.Settle();
-        Assert.Equal(2, _vault.Plan().MustRestart.Length);
-        _vault.Restart(_vault.Nodes[0]);
-        Assert.Equal([], _vault.Settle());
-        _vault.Restart(_vault.Nodes[1]);
+        Assert.Equal("CN=orders cluster CA v2", _harness.State.Cluster.UsableCa!.Certificate.Subject);
+        Assert.Contains(before, _harness.State.Cluster.Trust!.Value);
+        _harness.AdvanceTime(TimeSpan.FromMinutes(3));
+        _harness.ApplyAllSteps();
+        Assert.Equal(2, _harness.Plan().NodesToRestart.Length);
+        _harness.Restart(_harness.Nodes[0]);
+        Assert.Equal([], _harness.ApplyAllSteps());
+        _harness.Restart(_harness.Nodes[1]);
 
-        Assert.Equal(["PublishTrust", "IssueLeaves", "IssueLeaves"], _vault.Settle());
-        Assert.DoesNotContain(before, _vault.State.Cluster.Trust!.Value);
-        _vault.Pass(TimeSpan.FromDays(1));
-        Assert.True(_vault.Plan().IsSettled);
+        Assert.Equal(["PublishTrust", "IssueLeaves", "IssueLeaves"], _harness.ApplyAllSteps());
+        Assert.DoesNotContain(before, _harness.State.Cluster.Trust!.Value);
+        _harness.AdvanceTime(TimeSpan.FromDays(1));
+        Assert.True(_harness.Plan().IsSettled);
     }
 
     [Fact]
-    public void Controllers_are_restarted_to_present_what_is_stored()
+    public void Controllers_are_restarted_to_serve_the_stored_certificate()
     {
-        _vault.Wanted = _vault.Wanted with { Nodes = [_vault.Wanted.Nodes[0] with { LoadByRestart = true }] };
-        Rename("kafka-1.example.com");
-        while (_vault.Step() is not null)
-            Assert.Empty(_vault.Plan().MustRestart);
-        _vault.Load(_vault.Nodes[0]);
-        _vault.Pass(TimeSpan.FromMinutes(3));
+        _harness.Desired = _harness.Desired with
+        {
+            Nodes = [_harness.Desired.Nodes[0] with { RequiresRestartToReload = true }],
+        };
+        AddNodeName("kafka-1.example.com");
+        while (_harness.ApplyNextStep() is not null)
+            Assert.Empty(_harness.Plan().NodesToRestart);
+        _harness.Load(_harness.Nodes[0]);
+        _harness.AdvanceTime(TimeSpan.FromMinutes(3));
 
-        Assert.Equal<string>(["orders-brokers-1"], _vault.Plan().MustRestart);
-        _vault.Restart(_vault.Nodes[1]);
+        Assert.Equal<string>(["orders-brokers-1"], _harness.Plan().NodesToRestart);
+        _harness.Restart(_harness.Nodes[1]);
 
-        Assert.True(_vault.Plan().IsSettled);
+        Assert.True(_harness.Plan().IsSettled);
     }
 
     [Fact]
-    public void Node_older_than_all_that_is_known_restarts()
+    public void Node_that_is_older_than_every_known_certificate_restarts()
     {
-        _vault.Pass(TimeSpan.FromDays(244));
-        _vault.Settle();
-        _vault.Edit("orders-brokers-certs", "orders-brokers-0.before.crt", "hello");
-        _vault.Edit("orders-brokers-certs", "orders-brokers-1.before.crt", "hello");
-        _vault.Pass(TimeSpan.FromMinutes(3));
+        _harness.AdvanceTime(TimeSpan.FromDays(244));
+        _harness.ApplyAllSteps();
+        _harness.EditFile("orders-brokers-certs", "orders-brokers-0.before.crt", "hello");
+        _harness.EditFile("orders-brokers-certs", "orders-brokers-1.before.crt", "hello");
+        _harness.AdvanceTime(TimeSpan.FromMinutes(3));
 
-        Assert.Equal(2, _vault.Plan().MustRestart.Length);
+        Assert.Equal(2, _harness.Plan().NodesToRestart.Length);
     }
 
     [Fact]
-    public void Certificates_before_are_kept_while_they_are_valid_and_without_keys()
+    public void Previous_certificates_are_kept_without_their_keys_until_they_expire()
     {
         for (var renewal = 0; renewal < 4; renewal++)
         {
-            _vault.Pass(TimeSpan.FromDays(244));
-            _vault.Settle();
+            _harness.AdvanceTime(TimeSpan.FromDays(244));
+            _harness.ApplyAllSteps();
         }
 
-        var before = _vault.Text("orders-brokers-certs", "orders-brokers-0.before.crt");
+        var before = _harness.ReadFile("orders-brokers-certs", "orders-brokers-0.before.crt");
         Assert.Single(Certificate.ReadAll(before));
         Assert.DoesNotContain("PRIVATE", before);
-        Assert.Null(_vault.Find("orders-operator-certs")!.At("data", "gitopskafka-operator.before.crt"));
+        Assert.Null(_harness.FindSecret("orders-operator-certs")!.At("data", "gitopskafka-operator.before.crt"));
     }
 
     [Fact]
-    public void Nodes_that_speak_without_TLS_among_each_other_never_restart_for_it()
+    public void Nodes_without_internal_TLS_never_restart_for_certificates()
     {
-        var vault = new Vault();
-        vault.Settle();
-        vault.Restart(vault.Nodes[0]);
-        vault.Pass(TimeSpan.FromDays(244));
-        vault.Settle();
-        vault.Pass(TimeSpan.FromDays(1));
+        var harness = new CertificateHarness();
+        harness.ApplyAllSteps();
+        harness.Restart(harness.Nodes[0]);
+        harness.AdvanceTime(TimeSpan.FromDays(244));
+        harness.ApplyAllSteps();
+        harness.AdvanceTime(TimeSpan.FromDays(1));
 
-        Assert.True(vault.Plan().IsSettled);
-        Assert.Null(vault.Find("orders-brokers-certs")!.At("data", "orders-brokers-0.before.crt"));
+        Assert.True(harness.Plan().IsSettled);
+        Assert.Null(harness.FindSecret("orders-brokers-certs")!.At("data", "orders-brokers-0.before.crt"));
     }
 
-    private void Rename(string name) => _vault.Wanted = _vault.Wanted with
-    {
-        Nodes = [_vault.Wanted.Nodes[0] with { Nodes = [Vault.Node(0), Vault.Node(1) with { Names = [.. Vault.Node(1).Names, name] }] }],
-    };
+    private void AddNodeName(string name) =>
+        _harness.Desired = _harness.Desired with
+        {
+            Nodes =
+            [
+                _harness.Desired.Nodes[0] with
+                {
+                    Nodes =
+                    [
+                        CertificateHarness.Node(0),
+                        CertificateHarness.Node(1) with
+                        {
+                            Names = [.. CertificateHarness.Node(1).Names, name],
+                        },
+                    ],
+                },
+            ],
+        };
 
-    private int RestartAll()
+    private int RestartDueNodes()
     {
-        var pods = _vault.Plan().MustRestart;
-        var due = _vault.Nodes.Where(node => pods.Contains(node.Pod)).ToList();
-        due.ForEach(_vault.Restart);
+        var pods = _harness.Plan().NodesToRestart;
+        var due = _harness.Nodes.Where(node => pods.Contains(node.Pod)).ToList();
+        due.ForEach(_harness.Restart);
         return due.Count;
     }
 }

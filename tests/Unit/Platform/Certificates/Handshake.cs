@@ -7,30 +7,49 @@ using GitOpsKafka.Platform.Certificates;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
 
-/// <summary>A real TLS 1.3 handshake over loopback in which both sides verify the other, and one byte each way.</summary>
+/// <summary>Performs a real mutual TLS 1.3 handshake over loopback, and sends one byte in each direction.</summary>
 internal static class Handshake
 {
-    /// <param name="trustOfServer">PEM of those whom the server accepts as issuers of clients.</param>
-    /// <param name="host">The name under which the client calls the server.</param>
-    /// <returns>Null when it succeeded, else why not.</returns>
-    public static async Task<string?> TryAsync(IssuedCertificate server, string trustOfServer, IssuedCertificate? client, string trustOfClient, string host, DateTimeOffset now)
+    /// <summary>Attempts a handshake between the server and the client.</summary>
+    /// <param name="serverTrust">
+    /// The PEM certificates of the CAs that the server accepts as issuers of client certificates.
+    /// </param>
+    /// <param name="host">The host name that the client connects to.</param>
+    /// <returns>Null if the handshake succeeded, otherwise the reason for the failure.</returns>
+    public static async Task<string?> TryAsync(
+        IssuedCertificate server,
+        string serverTrust,
+        IssuedCertificate? client,
+        string clientTrust,
+        string host,
+        DateTimeOffset now
+    )
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(20));
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        using var calling = new TcpClient();
-        await calling.ConnectAsync((IPEndPoint)listener.LocalEndpoint, patience.Token);
-        using var accepted = await listener.AcceptTcpClientAsync(patience.Token);
+        using var clientConnection = new TcpClient();
+        await clientConnection.ConnectAsync((IPEndPoint)listener.LocalEndpoint, timeout.Token);
+        using var serverConnection = await listener.AcceptTcpClientAsync(timeout.Token);
 
-        var serving = ServeAsync(accepted, server, trustOfServer, now, patience.Token);
-        var asking = AskAsync(calling, client, trustOfClient, host, now, patience.Token);
-        var reasons = await Task.WhenAll(asking, serving);
+        var serverResult = ServeAsync(serverConnection, server, serverTrust, now, timeout.Token);
+        var clientResult = ConnectAsync(clientConnection, client, clientTrust, host, now, timeout.Token);
+        var reasons = await Task.WhenAll(clientResult, serverResult);
 
-        // The one who refused knows why; the other only lost the connection.
-        return reasons.Where(reason => reason is not null).OrderBy(reason => !reason!.Contains("RemoteCertificate", StringComparison.Ordinal)).FirstOrDefault();
+        // Prefer the error of the side that rejected the certificate. The other side only lost the connection.
+        return reasons
+            .Where(reason => reason is not null)
+            .OrderBy(reason => !reason!.Contains("RemoteCertificate", StringComparison.Ordinal))
+            .FirstOrDefault();
     }
 
-    private static async Task<string?> ServeAsync(TcpClient connection, IssuedCertificate server, string trust, DateTimeOffset now, CancellationToken cancellationToken)
+    private static async Task<string?> ServeAsync(
+        TcpClient connection,
+        IssuedCertificate server,
+        string trust,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
     {
         var errors = SslPolicyErrors.None;
         try
@@ -39,13 +58,15 @@ internal static class Handshake
             await stream.AuthenticateAsServerAsync(
                 new SslServerAuthenticationOptions
                 {
-                    ServerCertificateContext = Context(server),
+                    ServerCertificateContext = CreateContext(server),
                     ClientCertificateRequired = true,
                     EnabledSslProtocols = SslProtocols.Tls13,
-                    CertificateChainPolicy = Policy(trust, now),
-                    RemoteCertificateValidationCallback = (_, _, _, found) => (errors = found) == SslPolicyErrors.None,
+                    CertificateChainPolicy = CreateChainPolicy(trust, now),
+                    RemoteCertificateValidationCallback = (_, _, _, policyErrors) =>
+                        (errors = policyErrors) == SslPolicyErrors.None,
                 },
-                cancellationToken);
+                cancellationToken
+            );
             await stream.ReadExactlyAsync(new byte[1], cancellationToken);
             await stream.WriteAsync(new byte[1], cancellationToken);
             return null;
@@ -57,7 +78,14 @@ internal static class Handshake
         }
     }
 
-    private static async Task<string?> AskAsync(TcpClient connection, IssuedCertificate? client, string trust, string host, DateTimeOffset now, CancellationToken cancellationToken)
+    private static async Task<string?> ConnectAsync(
+        TcpClient connection,
+        IssuedCertificate? client,
+        string trust,
+        string host,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
     {
         var errors = SslPolicyErrors.None;
         try
@@ -68,11 +96,13 @@ internal static class Handshake
                 {
                     TargetHost = host,
                     EnabledSslProtocols = SslProtocols.Tls13,
-                    ClientCertificateContext = client is null ? null : Context(client),
-                    CertificateChainPolicy = Policy(trust, now),
-                    RemoteCertificateValidationCallback = (_, _, _, found) => (errors = found) == SslPolicyErrors.None,
+                    ClientCertificateContext = client is null ? null : CreateContext(client),
+                    CertificateChainPolicy = CreateChainPolicy(trust, now),
+                    RemoteCertificateValidationCallback = (_, _, _, policyErrors) =>
+                        (errors = policyErrors) == SslPolicyErrors.None,
                 },
-                cancellationToken);
+                cancellationToken
+            );
             await stream.WriteAsync(new byte[1], cancellationToken);
             await stream.ReadExactlyAsync(new byte[1], cancellationToken);
             return null;
@@ -84,17 +114,26 @@ internal static class Handshake
         }
     }
 
-    private static SslStreamCertificateContext Context(IssuedCertificate issued) => SslStreamCertificateContext.Create(
-        X509Certificate2.CreateFromPem(issued.Certificate.Pem, issued.Key.Reveal()), Collection(string.Concat(issued.Chain.Skip(1).Select(certificate => certificate.Pem))), offline: true);
+    private static SslStreamCertificateContext CreateContext(IssuedCertificate issued) =>
+        SslStreamCertificateContext.Create(
+            X509Certificate2.CreateFromPem(issued.Certificate.Pem, issued.Key.Reveal()),
+            ParseCertificates(string.Concat(issued.Chain.Skip(1).Select(certificate => certificate.Pem))),
+            offline: true
+        );
 
-    private static X509ChainPolicy Policy(string trust, DateTimeOffset now)
+    private static X509ChainPolicy CreateChainPolicy(string trust, DateTimeOffset now)
     {
-        var policy = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck, VerificationTime = now.LocalDateTime };
-        policy.CustomTrustStore.AddRange(Collection(trust));
+        var policy = new X509ChainPolicy
+        {
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+            RevocationMode = X509RevocationMode.NoCheck,
+            VerificationTime = now.LocalDateTime,
+        };
+        policy.CustomTrustStore.AddRange(ParseCertificates(trust));
         return policy;
     }
 
-    private static X509Certificate2Collection Collection(string pem)
+    private static X509Certificate2Collection ParseCertificates(string pem)
     {
         var certificates = new X509Certificate2Collection();
         certificates.ImportFromPem(pem);

@@ -1,121 +1,168 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
 
-/// <summary>A certificate that is brought for a listener, here in a Secret whose keys are not those of cert-manager.</summary>
+/// <summary>
+/// Tests a user-provided listener certificate, in a Secret whose keys differ from those that cert-manager uses.
+/// </summary>
 public sealed class ListenerCertificateTests
 {
-    private readonly Vault _vault = new();
-    private readonly CertificateAuthority _company;
+    private readonly CertificateHarness _harness = new();
+    private readonly CertificateAuthority _companyCa;
 
     public ListenerCertificateTests()
     {
-        _company = CertificateAuthority.Create("Example CA", TimeSpan.FromDays(1000), _vault.Now);
-        Want("public");
+        _companyCa = CertificateAuthority.Create("Example CA", TimeSpan.FromDays(1000), _harness.Now);
+        SetListeners("public");
     }
 
     [Theory]
     [InlineData("ec", "pkcs8")]
     [InlineData("ec", "sec1")]
     [InlineData("rsa", "pkcs1")]
-    public void It_comes_to_new_nodes_with_their_own_and_its_key_as_Kafka_reads_it(string algorithm, string form)
+    public void New_nodes_get_the_listener_certificate_with_its_key_in_PKCS8(string algorithm, string keyFormat)
     {
-        var (certificate, key) = CertificateAuthorityTests.Bring(algorithm, form);
-        _vault.Bring("kafka-public", certificate, key);
+        var (certificate, key) = CertificateAuthorityTests.CreateUserProvidedCa(algorithm, keyFormat);
+        _harness.ProvideSecret("kafka-public", certificate, key);
 
-        Assert.Equal("IssueLeaves", _vault.Settle()[^1]);
+        Assert.Equal("IssueLeaves", _harness.ApplyAllSteps()[^1]);
 
-        Assert.StartsWith("-----BEGIN PRIVATE KEY-----\n", _vault.Text("orders-brokers-certs", "public.keystore"));
-        Assert.EndsWith(certificate, _vault.Text("orders-brokers-certs", "public.keystore"));
+        Assert.StartsWith(
+            "-----BEGIN PRIVATE KEY-----\n",
+            _harness.ReadFile("orders-brokers-certs", "public.keystore")
+        );
+        Assert.EndsWith(certificate, _harness.ReadFile("orders-brokers-certs", "public.keystore"));
     }
 
     [Fact]
-    public void Nodes_wait_for_the_first_one_and_keep_the_last()
+    public void Nodes_wait_for_the_first_certificate_and_keep_the_last_if_the_Secret_is_deleted()
     {
-        _vault.Settle();
-        Assert.Equal("the certificate of listener public in Secret kafka-public", _vault.Plan().Awaited);
-        Assert.Equal("CERT-013", Assert.Single(_vault.Plan().Problems).Code);
+        _harness.ApplyAllSteps();
+        Assert.Equal("the certificate of listener public in Secret kafka-public", _harness.Plan().WaitingFor);
+        Assert.Equal("CERT-013", Assert.Single(_harness.Plan().Problems).Code);
 
-        var issued = Bring();
-        Assert.Equal(["TakeCertificates"], _vault.Settle());
-        Assert.Null(_vault.Plan().Awaited);
-        Assert.Empty(_vault.Plan().Problems);
+        var issued = ProvideCertificate();
+        Assert.Equal(["TakeCertificates"], _harness.ApplyAllSteps());
+        Assert.Null(_harness.Plan().WaitingFor);
+        Assert.Empty(_harness.Plan().Problems);
 
-        _vault.Delete("kafka-public");
-        Assert.Empty(_vault.Settle());
-        Assert.Null(_vault.Plan().Awaited);
-        Assert.Equal("CERT-013", Assert.Single(_vault.Plan().Problems).Code);
-        Assert.EndsWith(issued.ChainPem, _vault.Text("orders-brokers-certs", "public.keystore"));
+        _harness.DeleteSecret("kafka-public");
+        Assert.Empty(_harness.ApplyAllSteps());
+        Assert.Null(_harness.Plan().WaitingFor);
+        Assert.Equal("CERT-013", Assert.Single(_harness.Plan().Problems).Code);
+        Assert.EndsWith(issued.ChainPem, _harness.ReadFile("orders-brokers-certs", "public.keystore"));
     }
 
     [Fact]
-    public void Another_one_is_waited_for_until_every_node_presents_it()
+    public void Replacement_is_pending_until_every_node_serves_it()
     {
-        var first = Bring();
-        _vault.Settle();
-        var own = _vault.Text("orders-brokers-certs", "orders-brokers-0.pem");
-        Assert.Empty(NotLoaded(first, first));
+        var first = ProvideCertificate();
+        _harness.ApplyAllSteps();
+        var nodeKeystore = _harness.ReadFile("orders-brokers-certs", "orders-brokers-0.pem");
+        Assert.Empty(NodesNotLoaded(first, first));
 
-        var next = Bring();
+        var next = ProvideCertificate();
 
-        Assert.Equal(["TakeCertificates"], _vault.Settle());
-        Assert.Equal<string>(["orders-brokers-1/public"], NotLoaded(next, first));
-        Assert.Empty(NotLoaded(next, next));
-        Assert.Equal(own, _vault.Text("orders-brokers-certs", "orders-brokers-0.pem"));
-        Assert.Contains(CertificateExpiry.All(_vault.State, _vault.Wanted.Times, _vault.Now), expiry => expiry.Name == "public" && expiry.NotAfter == next.Certificate.NotAfter);
+        Assert.Equal(["TakeCertificates"], _harness.ApplyAllSteps());
+        Assert.Equal<string>(["orders-brokers-1/public"], NodesNotLoaded(next, first));
+        Assert.Empty(NodesNotLoaded(next, next));
+        Assert.Equal(nodeKeystore, _harness.ReadFile("orders-brokers-certs", "orders-brokers-0.pem"));
+        Assert.Contains(CertificateExpiry.All(_harness.State, _harness.Desired.Times, _harness.Now), expiry =>
+            expiry.Name == "public" && expiry.NotAfter == next.Certificate.NotAfter
+        );
     }
 
     [Fact]
-    public void What_brokers_could_not_load_is_not_taken_over()
+    public void Certificate_that_brokers_cannot_load_is_not_copied()
     {
-        var (one, other) = (Issue(), Issue());
+        var (first, second) = (Issue(), Issue());
 
-        foreach (var (certificates, key) in new[] { (one.ChainPem, other.Key.Reveal()), (one.ChainPem + other.ChainPem, one.Key.Reveal()), ("hello", one.Key.Reveal()), (one.ChainPem, "hello") })
+        foreach (
+            var (certificates, key) in new[]
+            {
+                (first.ChainPem, second.Key.Reveal()),
+                (first.ChainPem + second.ChainPem, first.Key.Reveal()),
+                ("hello", first.Key.Reveal()),
+                (first.ChainPem, "hello"),
+            }
+        )
         {
-            _vault.Bring("kafka-public", certificates, key);
-            _vault.Settle();
-            Assert.NotNull(_vault.Plan().Awaited);
+            _harness.ProvideSecret("kafka-public", certificates, key);
+            _harness.ApplyAllSteps();
+            Assert.NotNull(_harness.Plan().WaitingFor);
         }
     }
 
     [Fact]
-    public void It_goes_when_the_listener_has_none_any_more()
+    public void Keystore_is_removed_when_the_listener_no_longer_has_a_certificate()
     {
-        Bring();
-        _vault.Settle();
-        Want();
+        ProvideCertificate();
+        _harness.ApplyAllSteps();
+        SetListeners();
 
-        Assert.Equal(["TakeCertificates"], _vault.Settle());
+        Assert.Equal(["TakeCertificates"], _harness.ApplyAllSteps());
 
-        Assert.Null(_vault.Find("orders-brokers-certs")!.At("data", "public.keystore"));
+        Assert.Null(_harness.FindSecret("orders-brokers-certs")!.At("data", "public.keystore"));
     }
 
-    private void Want(params string[] listeners) => _vault.Wanted = _vault.Wanted with
-    {
-        Nodes =
-        [
-            _vault.Wanted.Nodes[0] with
-            {
-                Listeners = listeners.ToImmutableSortedDictionary(name => name, _ => new CertificateAndKey { SecretName = "kafka-public", Certificate = "ca.crt", Key = "ca.key" }, StringComparer.Ordinal),
-            },
-        ],
-    };
+    private void SetListeners(params string[] listeners) =>
+        _harness.Desired = _harness.Desired with
+        {
+            Nodes =
+            [
+                _harness.Desired.Nodes[0] with
+                {
+                    Listeners = listeners.ToImmutableSortedDictionary(
+                        name => name,
+                        _ => new CertificateAndKey
+                        {
+                            SecretName = "kafka-public",
+                            Certificate = "ca.crt",
+                            Key = "ca.key",
+                        },
+                        StringComparer.Ordinal
+                    ),
+                },
+            ],
+        };
 
-    private IssuedCertificate Issue() => CertificateIssuer.ForNode(_company, null, new NodeNames("kafka.example.com", ["kafka.example.com"]), TimeSpan.FromDays(90), _vault.Now);
+    private IssuedCertificate Issue() =>
+        CertificateIssuer.ForNode(
+            _companyCa,
+            null,
+            new NodeNames("kafka.example.com", ["kafka.example.com"]),
+            TimeSpan.FromDays(90),
+            _harness.Now
+        );
 
-    private IssuedCertificate Bring()
+    private IssuedCertificate ProvideCertificate()
     {
         var issued = Issue();
-        _vault.Bring("kafka-public", issued.ChainPem, issued.Key.Reveal());
+        _harness.ProvideSecret("kafka-public", issued.ChainPem, issued.Key.Reveal());
         return issued;
     }
 
-    /// <param name="presented">By each node in turn.</param>
-    private ImmutableArray<string> NotLoaded(params IssuedCertificate[] presented)
+    /// <summary>Returns the nodes that do not serve the stored certificate yet.</summary>
+    /// <param name="presented">The certificate that each node serves, in the order of the nodes.</param>
+    private ImmutableArray<string> NodesNotLoaded(params IssuedCertificate[] presented)
     {
-        var served = presented.Index().Select(node => KeyValuePair.Create($"orders-brokers-{node.Index}/public", node.Item.Certificate.Thumbprint));
-        return CertificatePlan.Next(_vault.Wanted, _vault.State with { Served = _vault.State.Served.AddRange(served) }, _vault.Now).NotLoaded;
+        var served = presented
+            .Index()
+            .Select(node =>
+                KeyValuePair.Create($"orders-brokers-{node.Index}/public", node.Item.Certificate.Thumbprint)
+            );
+        return CertificatePlan
+            .Next(
+                _harness.Desired,
+                _harness.State with
+                {
+                    ServedThumbprints = _harness.State.ServedThumbprints.AddRange(served),
+                },
+                _harness.Now
+            )
+            .NodesToReload;
     }
 }

@@ -1,39 +1,56 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
 
-/// <summary>Secrets of authorities are deleted or changed by hand: what depends on them goes on to work, and another authority takes over in phases.</summary>
+/// <summary>
+/// Tests manual deletions and edits of CA Secrets. Nodes and clients keep working while a new CA takes over in phases.
+/// </summary>
 public sealed class LostKeyTests
 {
-    private static readonly TimeSpan Grace = TimeSpan.FromDays(7);
+    private static readonly TimeSpan GracePeriod = TimeSpan.FromDays(7);
 
-    private readonly Vault _vault = new();
+    private readonly CertificateHarness _harness = new();
 
-    public LostKeyTests() => _vault.Settle();
+    public LostKeyTests() => _harness.ApplyAllSteps();
 
     [Fact]
-    public async Task Deleted_key_of_the_cluster_authority_gives_clients_time_to_trust_another()
+    public async Task Deleted_cluster_CA_key_gives_clients_time_to_trust_a_new_CA()
     {
-        var before = _vault.State.Cluster.Usable!.Certificate;
-        var callers = new Callers(_vault);
-        _vault.Delete("orders-cluster-ca-key");
+        var before = _harness.State.Cluster.UsableCa!.Certificate;
+        var handshakes = new HandshakeChecker(_harness);
+        _harness.DeleteSecret("orders-cluster-ca-key");
 
-        Assert.Equal(["NoteLostKey", "PrepareAuthority", "PublishTrust", "HandOutTrust"], await callers.PlayAsync());
-        Assert.Equal<string>([before.Subject, "CN=orders cluster CA v2"], _vault.State.Cluster.Trust!.Value.Select(authority => authority.Subject));
         Assert.Equal(
-            "Secret orders-cluster-ca-key holds no usable key of the cluster CA (CERT-002): put it back from a backup, or have clients trust what Secret orders-cluster-ca holds now; "
-            + "from 2026-03-08T12:00:00Z on nodes present certificates of the new CA, and until then none gets another  [CERT-012]",
-            Assert.Single(_vault.Plan().Problems).ToString());
-        Assert.Contains(CertificateExpiry.All(_vault.State, _vault.Wanted.Times, _vault.Now), expiry => expiry.Name == "cluster-ca" && expiry.NotAfter == before.NotAfter);
-        _vault.Pass(Grace - TimeSpan.FromMinutes(1));
-        Assert.Equal([], await callers.PlayAsync());
-        _vault.Pass(TimeSpan.FromMinutes(1));
+            ["NoteLostKey", "PrepareAuthority", "PublishTrust", "HandOutTrust"],
+            await handshakes.RunStepsAsync()
+        );
+        Assert.Equal<string>(
+            [before.Subject, "CN=orders cluster CA v2"],
+            _harness.State.Cluster.Trust!.Value.Select(ca => ca.Subject)
+        );
+        Assert.Equal(
+            "Secret orders-cluster-ca-key has no usable key for the cluster CA (CERT-002): "
+                + "restore it from a backup, or configure clients to trust the CAs in Secret orders-cluster-ca; "
+                + "nodes switch to certificates from the new CA at 2026-03-08T12:00:00Z, and no node certificate "
+                + "is issued before then  [CERT-012]",
+            Assert.Single(_harness.Plan().Problems).ToString()
+        );
+        Assert.Contains(CertificateExpiry.All(_harness.State, _harness.Desired.Times, _harness.Now), expiry =>
+            expiry.Name == "cluster-ca" && expiry.NotAfter == before.NotAfter
+        );
+        _harness.AdvanceTime(GracePeriod - TimeSpan.FromMinutes(1));
+        Assert.Equal([], await handshakes.RunStepsAsync());
+        _harness.AdvanceTime(TimeSpan.FromMinutes(1));
 
-        callers.TakeOverTrust();
-        Assert.Equal(["PromoteAuthority", "IssueLeaves", "PublishTrust", "IssueLeaves"], await callers.PlayAsync());
-        Assert.Equal("CN=orders cluster CA v2", Assert.Single(_vault.State.Cluster.Trust!.Value).Subject);
-        Assert.True(_vault.Plan().IsSettled);
+        handshakes.ReloadTrust();
+        Assert.Equal(
+            ["PromoteAuthority", "IssueLeaves", "PublishTrust", "IssueLeaves"],
+            await handshakes.RunStepsAsync()
+        );
+        Assert.Equal("CN=orders cluster CA v2", Assert.Single(_harness.State.Cluster.Trust!.Value).Subject);
+        Assert.True(_harness.Plan().IsSettled);
     }
 
     [Theory]
@@ -42,189 +59,235 @@ public sealed class LostKeyTests
     [InlineData(4)]
     [InlineData(5)]
     [InlineData(6)]
-    public async Task Key_may_be_deleted_at_any_step_of_a_rotation(int steps)
+    public async Task Key_can_be_deleted_at_any_step_of_a_rotation(int steps)
     {
-        _vault.Wanted = _vault.Wanted with { Rotations = RotationRequests.Parse("cluster") };
+        _harness.Desired = _harness.Desired with { Rotations = RotationRequests.Parse("cluster") };
         for (var step = 0; step < steps; step++)
         {
-            _vault.Step();
-            _vault.Nodes.ToList().ForEach(_vault.Load);
+            _harness.ApplyNextStep();
+            _harness.Nodes.ToList().ForEach(_harness.Load);
         }
 
-        var callers = new Callers(_vault);
-        _vault.Delete("orders-cluster-ca-key");
-        await callers.PlayAsync();
-        _vault.Pass(Grace);
-        callers.TakeOverTrust();
-        await callers.PlayAsync();
+        var handshakes = new HandshakeChecker(_harness);
+        _harness.DeleteSecret("orders-cluster-ca-key");
+        await handshakes.RunStepsAsync();
+        _harness.AdvanceTime(GracePeriod);
+        handshakes.ReloadTrust();
+        await handshakes.RunStepsAsync();
 
-        Assert.True(_vault.Plan().IsSettled);
-        Assert.Equal(_vault.State.Cluster.Usable!.Certificate, Assert.Single(_vault.State.Cluster.Trust!.Value));
+        Assert.True(_harness.Plan().IsSettled);
+        Assert.Equal(_harness.State.Cluster.UsableCa!.Certificate, Assert.Single(_harness.State.Cluster.Trust!.Value));
     }
 
     [Fact]
-    public async Task Deleted_key_of_the_clients_authority_leaves_certificates_of_clients_valid()
+    public async Task Deleted_clients_CA_key_keeps_client_certificates_valid()
     {
-        _vault.Pass(TimeSpan.FromDays(200));
-        _vault.Settle();
-        _vault.Pass(TimeSpan.FromDays(200));
-        _vault.Settle();
-        var callers = new Callers(_vault);
-        _vault.Delete("orders-clients-ca-key");
+        _harness.AdvanceTime(TimeSpan.FromDays(200));
+        _harness.ApplyAllSteps();
+        _harness.AdvanceTime(TimeSpan.FromDays(200));
+        _harness.ApplyAllSteps();
+        var handshakes = new HandshakeChecker(_harness);
+        _harness.DeleteSecret("orders-clients-ca-key");
 
-        Assert.Equal(["NoteLostKey", "PrepareAuthority", "PublishTrust", "IssueLeaves", "PromoteAuthority"], await callers.PlayAsync());
-        Assert.True(_vault.Plan().IsSettled);
-        _vault.Pass(TimeSpan.FromDays(300));
+        Assert.Equal(
+            ["NoteLostKey", "PrepareAuthority", "PublishTrust", "IssueLeaves", "PromoteAuthority"],
+            await handshakes.RunStepsAsync()
+        );
+        Assert.True(_harness.Plan().IsSettled);
+        _harness.AdvanceTime(TimeSpan.FromDays(300));
 
-        await callers.PlayAsync();
-        Assert.Equal(2, _vault.State.Clients.Trust!.Value.Length);
+        await handshakes.RunStepsAsync();
+        Assert.Equal(2, _harness.State.Clients.Trust!.Value.Length);
     }
 
     [Fact]
-    public async Task Both_keys_may_be_deleted_at_once()
+    public async Task Both_keys_can_be_deleted_at_the_same_time()
     {
-        var callers = new Callers(_vault);
-        _vault.Delete("orders-cluster-ca-key");
-        _vault.Delete("orders-clients-ca-key");
+        var handshakes = new HandshakeChecker(_harness);
+        _harness.DeleteSecret("orders-cluster-ca-key");
+        _harness.DeleteSecret("orders-clients-ca-key");
 
-        Assert.DoesNotContain("PromoteAuthority", await callers.PlayAsync());
-        _vault.Pass(Grace);
-        callers.TakeOverTrust();
+        Assert.DoesNotContain("PromoteAuthority", await handshakes.RunStepsAsync());
+        _harness.AdvanceTime(GracePeriod);
+        handshakes.ReloadTrust();
 
-        Assert.Equal(2, (await callers.PlayAsync()).Count(step => step == "PromoteAuthority"));
-        Assert.True(_vault.Plan().IsSettled);
+        Assert.Equal(2, (await handshakes.RunStepsAsync()).Count(step => step == "PromoteAuthority"));
+        Assert.True(_harness.Plan().IsSettled);
     }
 
     [Fact]
-    public async Task Damaged_key_that_is_put_back_vouches_for_the_new_authority()
+    public async Task Restored_key_cross_signs_the_new_CA()
     {
-        var (callers, key) = (new Callers(_vault), _vault.Text("orders-cluster-ca-key", "ca.key"));
-        _vault.Edit("orders-cluster-ca-key", "ca.key", "hello");
-        Assert.Equal(["PrepareAuthority", "PublishTrust", "HandOutTrust"], await callers.PlayAsync());
-        _vault.Edit("orders-cluster-ca-key", "ca.key", key);
+        var (handshakes, key) = (new HandshakeChecker(_harness), _harness.ReadFile("orders-cluster-ca-key", "ca.key"));
+        _harness.EditFile("orders-cluster-ca-key", "ca.key", "hello");
+        Assert.Equal(["PrepareAuthority", "PublishTrust", "HandOutTrust"], await handshakes.RunStepsAsync());
+        _harness.EditFile("orders-cluster-ca-key", "ca.key", key);
 
-        // Even clients that trust only the old one go on.
-        Assert.Equal(["PromoteAuthority", "IssueLeaves", "PublishTrust", "IssueLeaves"], await callers.PlayAsync());
-        Assert.True(_vault.Plan().IsSettled);
+        // Even clients that trust only the old CA keep working.
+        Assert.Equal(
+            ["PromoteAuthority", "IssueLeaves", "PublishTrust", "IssueLeaves"],
+            await handshakes.RunStepsAsync()
+        );
+        Assert.True(_harness.Plan().IsSettled);
     }
 
     [Fact]
-    public async Task Another_authority_put_into_our_Secret_by_hand_issues_nothing()
+    public async Task Foreign_CA_that_is_written_into_the_managed_Secret_issues_nothing()
     {
-        var (callers, stranger) = (new Callers(_vault), CertificateAuthority.Create("Stranger", TimeSpan.FromDays(700), _vault.Now));
-        _vault.Edit("orders-cluster-ca-key", "ca.crt", stranger.CertificatesPem);
-        _vault.Edit("orders-cluster-ca-key", "ca.key", stranger.Key.Reveal());
+        var (handshakes, foreignCa) = (
+            new HandshakeChecker(_harness),
+            CertificateAuthority.Create("Stranger", TimeSpan.FromDays(700), _harness.Now)
+        );
+        _harness.EditFile("orders-cluster-ca-key", "ca.crt", foreignCa.CertificatesPem);
+        _harness.EditFile("orders-cluster-ca-key", "ca.key", foreignCa.Key.Reveal());
 
-        Assert.Equal(["PrepareAuthority", "PublishTrust", "HandOutTrust"], await callers.PlayAsync());
-        Assert.DoesNotContain(stranger.Certificate, _vault.State.Cluster.Trust!.Value);
-        Assert.Contains("(CERT-009)", Assert.Single(_vault.Plan().Problems).Message);
+        Assert.Equal(["PrepareAuthority", "PublishTrust", "HandOutTrust"], await handshakes.RunStepsAsync());
+        Assert.DoesNotContain(foreignCa.Certificate, _harness.State.Cluster.Trust!.Value);
+        Assert.Contains("(CERT-009)", Assert.Single(_harness.Plan().Problems).Message);
     }
 
     [Fact]
-    public void Brought_authority_is_taken_over_again_at_once()
+    public void User_provided_CA_is_copied_again_immediately()
     {
-        var (certificates, key) = CertificateAuthorityTests.Bring("ec", "pkcs8");
-        _vault.Wanted = _vault.Wanted with { Brought = ImmutableDictionary<AuthorityKind, string>.Empty.Add(AuthorityKind.Cluster, "example-ca") };
-        _vault.Bring("example-ca", certificates, key);
-        _vault.Settle();
-        _vault.Delete("orders-cluster-ca-key");
+        var (certificates, key) = CertificateAuthorityTests.CreateUserProvidedCa("ec", "pkcs8");
+        _harness.Desired = _harness.Desired with
+        {
+            UserProvidedCaSecrets = ImmutableDictionary<CaKind, string>.Empty.Add(CaKind.Cluster, "example-ca"),
+        };
+        _harness.ProvideSecret("example-ca", certificates, key);
+        _harness.ApplyAllSteps();
+        _harness.DeleteSecret("orders-cluster-ca-key");
 
-        Assert.Equal(["MakeAuthority"], _vault.Settle());
-        _vault.Edit("orders-cluster-ca-key", "ca.key", "hello");
-        Assert.Equal(["PrepareAuthority"], _vault.Settle());
-        Assert.True(_vault.Plan().IsSettled);
+        Assert.Equal(["MakeAuthority"], _harness.ApplyAllSteps());
+        _harness.EditFile("orders-cluster-ca-key", "ca.key", "hello");
+        Assert.Equal(["PrepareAuthority"], _harness.ApplyAllSteps());
+        Assert.True(_harness.Plan().IsSettled);
     }
 
     [Fact]
-    public async Task Lost_authority_that_is_brought_back_stays()
+    public async Task Lost_CA_stays_active_when_the_user_provides_it_from_a_backup()
     {
-        var before = _vault.State.Cluster.Usable!;
-        _vault.Delete("orders-cluster-ca-key");
-        await new Callers(_vault).PlayAsync();
-        _vault.Bring("from-backup", before.CertificatesPem, before.Key.Reveal());
-        _vault.Wanted = _vault.Wanted with { Brought = ImmutableDictionary<AuthorityKind, string>.Empty.Add(AuthorityKind.Cluster, "from-backup") };
+        var before = _harness.State.Cluster.UsableCa!;
+        _harness.DeleteSecret("orders-cluster-ca-key");
+        await new HandshakeChecker(_harness).RunStepsAsync();
+        _harness.ProvideSecret("from-backup", before.CertificatesPem, before.Key.Reveal());
+        _harness.Desired = _harness.Desired with
+        {
+            UserProvidedCaSecrets = ImmutableDictionary<CaKind, string>.Empty.Add(CaKind.Cluster, "from-backup"),
+        };
 
-        _vault.Settle();
-        Assert.Equal(before.Certificate, _vault.State.Cluster.Usable!.Certificate);
-        Assert.All(_vault.State.Leaves["orders-brokers"].Pods.Values, leaf => Assert.Equal(before.Certificate.KeyId, leaf.Certificate.IssuerKeyId));
-        Assert.True(_vault.Plan().IsSettled);
+        _harness.ApplyAllSteps();
+        Assert.Equal(before.Certificate, _harness.State.Cluster.UsableCa!.Certificate);
+        Assert.All(_harness.State.Leaves["orders-brokers"].Pods.Values, leaf =>
+            Assert.Equal(before.Certificate.KeyId, leaf.Certificate.IssuerKeyId)
+        );
+        Assert.True(_harness.Plan().IsSettled);
     }
 
     [Fact]
-    public void Node_that_comes_in_the_meantime_waits_and_is_not_waited_for()
+    public void Node_added_during_the_grace_period_waits_for_its_certificate_without_blocking_the_rotation()
     {
-        _vault.Delete("orders-cluster-ca-key");
-        _vault.Wanted = _vault.Wanted with { Nodes = [new WantedNodes("orders-brokers", [Vault.Node(0), Vault.Node(1), Vault.Node(2)])] };
-        _vault.Settle();
-        Assert.DoesNotContain("orders-brokers-2", _vault.State.Leaves["orders-brokers"].Pods.Keys);
-        _vault.Pass(Grace);
+        _harness.DeleteSecret("orders-cluster-ca-key");
+        _harness.Desired = _harness.Desired with
+        {
+            Nodes =
+            [
+                new CertificateGroup(
+                    "orders-brokers",
+                    [CertificateHarness.Node(0), CertificateHarness.Node(1), CertificateHarness.Node(2)]
+                ),
+            ],
+        };
+        _harness.ApplyAllSteps();
+        Assert.DoesNotContain("orders-brokers-2", _harness.State.Leaves["orders-brokers"].Pods.Keys);
+        _harness.AdvanceTime(GracePeriod);
 
-        Assert.Equal("PromoteAuthority", _vault.Settle()[0]);
-        Assert.Contains("orders-brokers-2", _vault.State.Leaves["orders-brokers"].Pods.Keys);
+        Assert.Equal("PromoteAuthority", _harness.ApplyAllSteps()[0]);
+        Assert.Contains("orders-brokers-2", _harness.State.Leaves["orders-brokers"].Pods.Keys);
     }
 
     [Fact]
-    public void Certificates_that_end_sooner_are_not_waited_for_in_vain()
+    public void Grace_period_ends_early_if_certificates_would_expire()
     {
-        _vault.Wanted = _vault.Wanted with { Times = new CertificateTimes { TrustGrace = TimeSpan.FromDays(365) } };
-        _vault.Delete("orders-cluster-ca-key");
-        _vault.Settle();
-        _vault.Pass(TimeSpan.FromDays(363));
-        Assert.Equal([], _vault.Settle());
-        _vault.Pass(TimeSpan.FromDays(1));
+        _harness.Desired = _harness.Desired with
+        {
+            Times = new CertificateTimes { TrustGrace = TimeSpan.FromDays(365) },
+        };
+        _harness.DeleteSecret("orders-cluster-ca-key");
+        _harness.ApplyAllSteps();
+        _harness.AdvanceTime(TimeSpan.FromDays(363));
+        Assert.Equal([], _harness.ApplyAllSteps());
+        _harness.AdvanceTime(TimeSpan.FromDays(1));
 
-        Assert.Equal("PromoteAuthority", _vault.Settle()[0]);
+        Assert.Equal("PromoteAuthority", _harness.ApplyAllSteps()[0]);
     }
 
     [Fact]
-    public void Where_no_certificate_is_left_another_authority_issues_at_once()
+    public void New_CA_issues_immediately_if_no_certificate_remains()
     {
-        _vault.Delete("orders-cluster-ca-key");
-        _vault.Delete("orders-brokers-certs");
+        _harness.DeleteSecret("orders-cluster-ca-key");
+        _harness.DeleteSecret("orders-brokers-certs");
 
-        Assert.Equal(["MakeAuthority", "PublishTrust", "IssueLeaves", "PublishTrust", "IssueLeaves"], _vault.Settle());
-        Assert.Equal("CN=orders cluster CA v2", _vault.State.Cluster.Usable!.Certificate.Subject);
+        Assert.Equal(
+            ["MakeAuthority", "PublishTrust", "IssueLeaves", "PublishTrust", "IssueLeaves"],
+            _harness.ApplyAllSteps()
+        );
+        Assert.Equal("CN=orders cluster CA v2", _harness.State.Cluster.UsableCa!.Certificate.Subject);
     }
 
     [Fact]
-    public void Nodes_that_speak_TLS_among_each_other_restart_before_another_authority_issues()
+    public void Nodes_with_internal_TLS_restart_before_the_new_CA_issues()
     {
-        _vault.Wanted = _vault.Wanted with { Operator = new WantedNodes("orders-operator", [new NodeNames("gitopskafka-operator", [])]) };
-        _vault.Settle();
-        _vault.Nodes.ToList().ForEach(_vault.Restart);
-        _vault.Pass(TimeSpan.FromDays(1));
-        _vault.Delete("orders-cluster-ca-key");
-        Assert.Equal(["NoteLostKey", "PrepareAuthority", "PublishTrust", "HandOutTrust", "HandOutTrust"], _vault.Settle());
-        Assert.Empty(_vault.Plan().MustRestart);
-        _vault.Pass(TimeSpan.FromMinutes(3));
+        _harness.Desired = _harness.Desired with
+        {
+            Operator = new CertificateGroup("orders-operator", [new NodeNames("gitopskafka-operator", [])]),
+        };
+        _harness.ApplyAllSteps();
+        _harness.Nodes.ToList().ForEach(_harness.Restart);
+        _harness.AdvanceTime(TimeSpan.FromDays(1));
+        _harness.DeleteSecret("orders-cluster-ca-key");
+        Assert.Equal(
+            ["NoteLostKey", "PrepareAuthority", "PublishTrust", "HandOutTrust", "HandOutTrust"],
+            _harness.ApplyAllSteps()
+        );
+        Assert.Empty(_harness.Plan().NodesToRestart);
+        _harness.AdvanceTime(TimeSpan.FromMinutes(3));
 
-        Assert.Equal<string>(["orders-brokers-0", "orders-brokers-1"], _vault.Plan().MustRestart);
-        _vault.Restart(_vault.Nodes[0]);
-        _vault.Pass(Grace);
-        Assert.Equal([], _vault.Settle());
-        Assert.Equal<string>(["orders-brokers-1"], _vault.Plan().MustRestart);
-        _vault.Restart(_vault.Nodes[1]);
+        Assert.Equal<string>(["orders-brokers-0", "orders-brokers-1"], _harness.Plan().NodesToRestart);
+        _harness.Restart(_harness.Nodes[0]);
+        _harness.AdvanceTime(GracePeriod);
+        Assert.Equal([], _harness.ApplyAllSteps());
+        Assert.Equal<string>(["orders-brokers-1"], _harness.Plan().NodesToRestart);
+        _harness.Restart(_harness.Nodes[1]);
 
-        Assert.Equal("PromoteAuthority", _vault.Settle()[0]);
+        Assert.Equal("PromoteAuthority", _harness.ApplyAllSteps()[0]);
     }
 
     [Theory]
     [InlineData("orders-cluster-ca")]
     [InlineData("orders-clients-ca")]
-    public async Task Trust_that_was_deleted_or_changed_is_put_back_as_nodes_have_it(string secret)
+    public async Task Deleted_or_edited_trust_bundle_is_restored_from_the_bundle_of_the_nodes(string secret)
     {
-        _vault.Wanted = _vault.Wanted with { Rotations = RotationRequests.Parse("clients") };
-        _vault.Settle();
-        var (callers, before) = (new Callers(_vault), _vault.Text(secret, "ca.crt"));
-        _vault.Delete(secret);
-        Assert.Equal(["PublishTrust"], await callers.PlayAsync());
-        Assert.Equal(before, _vault.Text(secret, "ca.crt"));
+        _harness.Desired = _harness.Desired with { Rotations = RotationRequests.Parse("clients") };
+        _harness.ApplyAllSteps();
+        var (handshakes, before) = (new HandshakeChecker(_harness), _harness.ReadFile(secret, "ca.crt"));
+        _harness.DeleteSecret(secret);
+        Assert.Equal(["PublishTrust"], await handshakes.RunStepsAsync());
+        Assert.Equal(before, _harness.ReadFile(secret, "ca.crt"));
 
-        foreach (var text in new[] { "", "hello", CertificateAuthority.Create("Stranger", Grace, _vault.Now).CertificatesPem, before + CertificateAuthority.Create("Stranger", Grace, _vault.Now).CertificatesPem })
+        foreach (
+            var text in new[]
+            {
+                "",
+                "hello",
+                CertificateAuthority.Create("Stranger", GracePeriod, _harness.Now).CertificatesPem,
+                before + CertificateAuthority.Create("Stranger", GracePeriod, _harness.Now).CertificatesPem,
+            }
+        )
         {
-            _vault.Edit(secret, "ca.crt", text);
-            Assert.Equal(["PublishTrust"], _vault.Settle());
-            Assert.Equal(before, _vault.Text(secret, "ca.crt"));
+            _harness.EditFile(secret, "ca.crt", text);
+            Assert.Equal(["PublishTrust"], _harness.ApplyAllSteps());
+            Assert.Equal(before, _harness.ReadFile(secret, "ca.crt"));
         }
     }
 }

@@ -1,116 +1,150 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
 
-/// <summary>The certificate by which the worker and the reconciler are known to nodes that speak TLS among each other.</summary>
+/// <summary>
+/// Tests the certificate with which the worker and the reconciler authenticate to nodes that use internal TLS.
+/// </summary>
 public sealed class OperatorCertificateTests
 {
-    private readonly Vault _vault = new();
+    private readonly CertificateHarness _harness = new();
 
-    public OperatorCertificateTests() => _vault.Wanted = _vault.Wanted with { Operator = new WantedNodes("orders-operator", [new NodeNames("gitopskafka-operator", [])]) };
+    public OperatorCertificateTests() =>
+        _harness.Desired = _harness.Desired with
+        {
+            Operator = new CertificateGroup("orders-operator", [new NodeNames("gitopskafka-operator", [])]),
+        };
 
-    private KafkaCredentials Credentials => KafkaCredentials.Of(_vault.Find("orders-operator-certs")!)!;
+    private KafkaCredentials Credentials => KafkaCredentials.FromSecret(_harness.FindSecret("orders-operator-certs")!)!;
 
     [Fact]
-    public async Task It_is_issued_by_the_cluster_authority_and_makes_its_holder_a_client_only()
+    public async Task Certificate_is_issued_by_the_cluster_CA_for_client_authentication_only()
     {
-        Assert.Equal(["MakeAuthority", "PublishTrust", "MakeAuthority", "PublishTrust", "IssueLeaves", "IssueLeaves"], _vault.Settle());
+        Assert.Equal(
+            ["MakeAuthority", "PublishTrust", "MakeAuthority", "PublishTrust", "IssueLeaves", "IssueLeaves"],
+            _harness.ApplyAllSteps()
+        );
 
         Assert.Equal("CN=gitopskafka-operator", Credentials.Certificate.Certificate.Subject);
-        Assert.Equal(_vault.State.Cluster.Usable!.Certificate.KeyId, Credentials.Certificate.Certificate.IssuerKeyId);
-        Assert.Equal(_vault.Text("orders-cluster-ca", "ca.crt"), Credentials.TrustPem);
-        Assert.Null(await CallAsync(_vault.Nodes[0], Credentials));
+        Assert.Equal(
+            _harness.State.Cluster.UsableCa!.Certificate.KeyId,
+            Credentials.Certificate.Certificate.IssuerKeyId
+        );
+        Assert.Equal(_harness.ReadFile("orders-cluster-ca", "ca.crt"), Credentials.TrustPem);
+        Assert.Null(await TryHandshakeAsync(_harness.Nodes[0], Credentials));
         Assert.Equal(
             "client: RemoteCertificateChainErrors",
-            await Handshake.TryAsync(Credentials.Certificate, Credentials.TrustPem, Credentials.Certificate, Credentials.TrustPem, "gitopskafka-operator", _vault.Now));
+            await Handshake.TryAsync(
+                Credentials.Certificate,
+                Credentials.TrustPem,
+                Credentials.Certificate,
+                Credentials.TrustPem,
+                "gitopskafka-operator",
+                _harness.Now
+            )
+        );
     }
 
     [Fact]
-    public void Nobody_waits_for_the_operator_to_present_it()
+    public void Plan_does_not_wait_for_the_operator_to_serve_the_certificate()
     {
-        _vault.Settle();
+        _harness.ApplyAllSteps();
 
-        Assert.True(_vault.Plan().IsSettled);
+        Assert.True(_harness.Plan().IsSettled);
     }
 
     [Fact]
-    public void It_is_renewed_when_a_third_of_its_life_is_left()
+    public void Certificate_is_renewed_when_a_third_of_its_lifetime_remains()
     {
-        _vault.Settle();
+        _harness.ApplyAllSteps();
         var before = Credentials;
-        _vault.Pass(TimeSpan.FromDays(243));
-        Assert.Equal([], _vault.Settle());
-        _vault.Pass(TimeSpan.FromDays(1));
+        _harness.AdvanceTime(TimeSpan.FromDays(243));
+        Assert.Equal([], _harness.ApplyAllSteps());
+        _harness.AdvanceTime(TimeSpan.FromDays(1));
 
-        Assert.Equal(["IssueLeaves", "IssueLeaves"], _vault.Settle());
+        Assert.Equal(["IssueLeaves", "IssueLeaves"], _harness.ApplyAllSteps());
 
         Assert.NotEqual(before, Credentials);
-        Assert.Equal(_vault.Now + TimeSpan.FromDays(365), Credentials.Certificate.Certificate.NotAfter);
+        Assert.Equal(_harness.Now + TimeSpan.FromDays(365), Credentials.Certificate.Certificate.NotAfter);
     }
 
     [Fact]
-    public void One_that_cannot_be_read_is_made_anew()
+    public void Unreadable_certificate_is_reissued()
     {
-        _vault.Settle();
-        _vault.Edit("orders-operator-certs", "gitopskafka-operator.pem", "hello");
-        Assert.Null(KafkaCredentials.Of(_vault.Find("orders-operator-certs")!));
+        _harness.ApplyAllSteps();
+        _harness.EditFile("orders-operator-certs", "gitopskafka-operator.pem", "hello");
+        Assert.Null(KafkaCredentials.FromSecret(_harness.FindSecret("orders-operator-certs")!));
 
-        Assert.Equal(["IssueLeaves"], _vault.Settle());
+        Assert.Equal(["IssueLeaves"], _harness.ApplyAllSteps());
 
         Assert.Equal("CN=gitopskafka-operator", Credentials.Certificate.Certificate.Subject);
     }
 
     [Fact]
-    public async Task Every_node_answers_it_in_every_phase_of_a_rotation_even_when_it_is_one_step_late()
+    public async Task Every_node_accepts_the_current_and_previous_credentials_in_every_rotation_phase()
     {
-        _vault.Settle();
-        var (late, steps) = (Credentials, 0);
-        _vault.Wanted = _vault.Wanted with { Rotations = ImmutableDictionary<AuthorityKind, string>.Empty.Add(AuthorityKind.Cluster, "cluster") };
-
-        for (; _vault.Step() is { } step; steps++)
+        _harness.ApplyAllSteps();
+        var (previous, steps) = (Credentials, 0);
+        _harness.Desired = _harness.Desired with
         {
-            foreach (var node in _vault.Nodes)
+            Rotations = ImmutableDictionary<CaKind, string>.Empty.Add(CaKind.Cluster, "cluster"),
+        };
+
+        for (; _harness.ApplyNextStep() is { } step; steps++)
+        {
+            foreach (var node in _harness.Nodes)
             {
-                await AnsweredAsync(late, step);
-                await AnsweredAsync(Credentials, step);
-                _vault.Load(node);
+                await AssertAllNodesAcceptAsync(previous, step);
+                await AssertAllNodesAcceptAsync(Credentials, step);
+                _harness.Load(node);
             }
 
-            late = Credentials;
+            previous = Credentials;
         }
 
         Assert.InRange(steps, 7, 20);
-        Assert.Equal("CN=orders cluster CA v2", _vault.State.Cluster.Usable!.Certificate.Subject);
-        Assert.Equal(_vault.State.Cluster.Usable!.Certificate.Pem, Credentials.TrustPem);
-        Assert.True(_vault.Plan().IsSettled);
+        Assert.Equal("CN=orders cluster CA v2", _harness.State.Cluster.UsableCa!.Certificate.Subject);
+        Assert.Equal(_harness.State.Cluster.UsableCa!.Certificate.Pem, Credentials.TrustPem);
+        Assert.True(_harness.Plan().IsSettled);
     }
 
     [Fact]
-    public void Its_end_is_told_of()
+    public void Expiry_of_the_certificate_is_reported()
     {
-        _vault.Settle();
+        _harness.ApplyAllSteps();
 
-        Assert.Contains("gitopskafka-operator", CertificateExpiry.All(_vault.State, _vault.Wanted.Times, _vault.Now).Select(expiry => expiry.Name));
+        Assert.Contains(
+            "gitopskafka-operator",
+            CertificateExpiry.All(_harness.State, _harness.Desired.Times, _harness.Now).Select(expiry => expiry.Name)
+        );
     }
 
     [Fact]
-    public void Credentials_show_no_key()
+    public void Credentials_do_not_print_the_key()
     {
-        _vault.Settle();
+        _harness.ApplyAllSteps();
 
         Assert.StartsWith("CN=gitopskafka-operator until ", Credentials.ToString(), StringComparison.Ordinal);
     }
 
-    private async Task AnsweredAsync(KafkaCredentials credentials, CertificateStep step)
+    private async Task AssertAllNodesAcceptAsync(KafkaCredentials credentials, CertificateStep step)
     {
-        foreach (var node in _vault.Nodes)
+        foreach (var node in _harness.Nodes)
         {
-            var reason = await CallAsync(node, credentials);
+            var reason = await TryHandshakeAsync(node, credentials);
             Assert.True(reason is null, $"{step.Describe()}: {node.Pod}: {reason}");
         }
     }
 
-    private Task<string?> CallAsync(LoadedNode node, KafkaCredentials credentials) =>
-        Handshake.TryAsync(node.Leaf!, node.ClusterTrust, credentials.Certificate, credentials.TrustPem, node.Host, _vault.Now);
+    private Task<string?> TryHandshakeAsync(LoadedNode node, KafkaCredentials credentials) =>
+        Handshake.TryAsync(
+            node.Leaf!,
+            node.ClusterTrust,
+            credentials.Certificate,
+            credentials.TrustPem,
+            node.Host,
+            _harness.Now
+        );
 }

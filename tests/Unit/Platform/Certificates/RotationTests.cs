@@ -1,199 +1,242 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
 
-/// <summary>Authorities are replaced under the eyes of nodes and clients that hold old or new certificates and old or new trust: every handshake succeeds.</summary>
+/// <summary>
+/// Checks that every handshake succeeds during a CA rotation, whether nodes and clients have old or new certificates
+/// and trust bundles.
+/// </summary>
 public sealed class RotationTests
 {
-    private static readonly string[] Phases = ["PrepareAuthority", "PublishTrust", "IssueLeaves", "PromoteAuthority", "IssueLeaves", "PublishTrust", "IssueLeaves"];
+    private static readonly string[] Phases =
+    [
+        "PrepareAuthority",
+        "PublishTrust",
+        "IssueLeaves",
+        "PromoteAuthority",
+        "IssueLeaves",
+        "PublishTrust",
+        "IssueLeaves",
+    ];
 
-    private readonly Vault _vault = new();
+    private readonly CertificateHarness _harness = new();
 
     [Fact]
-    public async Task Cluster_authority_is_replaced_without_a_failed_handshake()
+    public async Task Cluster_CA_is_rotated_without_a_failed_handshake()
     {
-        _vault.Settle();
-        var before = _vault.State.Cluster.Usable!.Certificate;
-        Ask("cluster");
+        _harness.ApplyAllSteps();
+        var before = _harness.State.Cluster.UsableCa!.Certificate;
+        RequestRotation("cluster");
 
-        var done = await PlayAsync();
+        var stepNames = await RunStepsAsync();
 
-        Assert.Equal([.. Phases], done);
-        Assert.Equal("CN=orders cluster CA v2", _vault.State.Cluster.Usable!.Certificate.Subject);
-        Assert.DoesNotContain(before, _vault.State.Cluster.Trust!.Value);
-        Assert.True(_vault.Plan().IsSettled);
+        Assert.Equal([.. Phases], stepNames);
+        Assert.Equal("CN=orders cluster CA v2", _harness.State.Cluster.UsableCa!.Certificate.Subject);
+        Assert.DoesNotContain(before, _harness.State.Cluster.Trust!.Value);
+        Assert.True(_harness.Plan().IsSettled);
     }
 
     [Fact]
-    public async Task Clients_authority_is_replaced_without_a_failed_handshake()
+    public async Task Clients_CA_is_rotated_without_a_failed_handshake()
     {
-        _vault.Settle();
-        Ask("clients");
+        _harness.ApplyAllSteps();
+        RequestRotation("clients");
 
-        // The old one stays trusted for as long as a client may hold a certificate of it.
-        Assert.Equal(["PrepareAuthority", "PublishTrust", "IssueLeaves", "PromoteAuthority"], await PlayAsync());
-        Assert.Equal(2, _vault.State.Clients.Trust!.Value.Length);
-        _vault.Pass(TimeSpan.FromDays(200));
-        _vault.Pass(TimeSpan.FromDays(166));
-        _vault.Settle();
+        // The old CA stays trusted for as long as a client may have a certificate that it issued.
+        Assert.Equal(["PrepareAuthority", "PublishTrust", "IssueLeaves", "PromoteAuthority"], await RunStepsAsync());
+        Assert.Equal(2, _harness.State.Clients.Trust!.Value.Length);
+        _harness.AdvanceTime(TimeSpan.FromDays(200));
+        _harness.AdvanceTime(TimeSpan.FromDays(166));
+        _harness.ApplyAllSteps();
 
-        Assert.Equal(_vault.State.Clients.Usable!.Certificate, Assert.Single(_vault.State.Clients.Trust!.Value));
+        Assert.Equal(_harness.State.Clients.UsableCa!.Certificate, Assert.Single(_harness.State.Clients.Trust!.Value));
     }
 
     [Fact]
-    public async Task Both_are_replaced_when_a_third_of_their_life_is_left()
+    public async Task Both_CAs_are_rotated_when_a_third_of_their_lifetime_remains()
     {
-        _vault.Settle();
+        _harness.ApplyAllSteps();
         for (var days = 0; days < 1300; days += 100)
         {
-            _vault.Pass(TimeSpan.FromDays(100));
-            await PlayAsync();
+            _harness.AdvanceTime(TimeSpan.FromDays(100));
+            await RunStepsAsync();
         }
 
-        Assert.Equal(("CN=orders cluster CA v2", "CN=orders clients CA v2"), (_vault.State.Cluster.Usable!.Certificate.Subject, _vault.State.Clients.Usable!.Certificate.Subject));
+        Assert.Equal(
+            ("CN=orders cluster CA v2", "CN=orders clients CA v2"),
+            (_harness.State.Cluster.UsableCa!.Certificate.Subject, _harness.State.Clients.UsableCa!.Certificate.Subject)
+        );
     }
 
     [Fact]
-    public void Nothing_is_issued_by_the_new_authority_while_a_node_does_not_trust_it()
+    public void New_CA_issues_nothing_until_every_node_trusts_it()
     {
-        _vault.Settle();
-        Ask("cluster");
-        while (_vault.Step() is not null)
-            _vault.Load(_vault.Nodes[0]);
+        _harness.ApplyAllSteps();
+        RequestRotation("cluster");
+        while (_harness.ApplyNextStep() is not null)
+            _harness.Load(_harness.Nodes[0]);
 
-        Assert.Equal<string>(["orders-brokers-1"], _vault.Plan().NotLoaded);
-        Assert.NotNull(_vault.State.Cluster.Next);
-        Assert.All(_vault.State.Leaves["orders-brokers"].Pods.Values, leaf => Assert.Equal(_vault.State.Cluster.Usable!.Certificate.KeyId, leaf.Certificate.IssuerKeyId));
+        Assert.Equal<string>(["orders-brokers-1"], _harness.Plan().NodesToReload);
+        Assert.NotNull(_harness.State.Cluster.Next);
+        Assert.All(_harness.State.Leaves["orders-brokers"].Pods.Values, leaf =>
+            Assert.Equal(_harness.State.Cluster.UsableCa!.Certificate.KeyId, leaf.Certificate.IssuerKeyId)
+        );
 
-        _vault.Load(_vault.Nodes[1]);
-        Assert.IsType<CertificateStep.PromoteAuthority>(_vault.Plan().Step);
+        _harness.Load(_harness.Nodes[1]);
+        Assert.IsType<CertificateStep.PromoteAuthority>(_harness.Plan().Step);
     }
 
     [Fact]
-    public void Old_authority_stays_trusted_while_a_node_presents_what_it_issued()
+    public void Old_CA_stays_trusted_while_a_node_serves_a_certificate_that_it_issued()
     {
-        _vault.Settle();
-        Ask("cluster");
-        var before = _vault.State.Cluster.Usable!.Certificate;
-        while (_vault.Step() is not CertificateStep.PromoteAuthority)
-            _vault.Nodes.ToList().ForEach(_vault.Load);
-        while (_vault.Step() is not null)
-            _vault.Load(_vault.Nodes[0]);
+        _harness.ApplyAllSteps();
+        RequestRotation("cluster");
+        var before = _harness.State.Cluster.UsableCa!.Certificate;
+        while (_harness.ApplyNextStep() is not CertificateStep.PromoteAuthority)
+            _harness.Nodes.ToList().ForEach(_harness.Load);
+        while (_harness.ApplyNextStep() is not null)
+            _harness.Load(_harness.Nodes[0]);
 
-        Assert.Contains(before, _vault.State.Cluster.Trust!.Value);
-        Assert.Equal<string>(["orders-brokers-1"], _vault.Plan().NotLoaded);
-        _vault.Load(_vault.Nodes[1]);
-        _vault.Settle();
+        Assert.Contains(before, _harness.State.Cluster.Trust!.Value);
+        Assert.Equal<string>(["orders-brokers-1"], _harness.Plan().NodesToReload);
+        _harness.Load(_harness.Nodes[1]);
+        _harness.ApplyAllSteps();
 
-        Assert.DoesNotContain(before, _vault.State.Cluster.Trust!.Value);
+        Assert.DoesNotContain(before, _harness.State.Cluster.Trust!.Value);
     }
 
     [Fact]
-    public void A_request_is_served_once_and_may_be_made_again()
+    public void Annotation_value_triggers_one_rotation_and_can_be_reused_after_its_removal()
     {
-        _vault.Settle();
-        Ask("cluster");
-        Assert.Equal([.. Phases], _vault.Settle());
-        Assert.Equal([], _vault.Settle());
+        _harness.ApplyAllSteps();
+        RequestRotation("cluster");
+        Assert.Equal([.. Phases], _harness.ApplyAllSteps());
+        Assert.Equal([], _harness.ApplyAllSteps());
 
-        Ask("cluster:2027-01");
-        Assert.Equal([.. Phases], _vault.Settle());
+        RequestRotation("cluster:2027-01");
+        Assert.Equal([.. Phases], _harness.ApplyAllSteps());
 
-        Ask(null);
-        Assert.Equal(["ForgetRequest"], _vault.Settle());
-        Ask("cluster:2027-01");
-        Assert.Equal([.. Phases], _vault.Settle());
-        Assert.Equal("CN=orders cluster CA v4", _vault.State.Cluster.Usable!.Certificate.Subject);
+        RequestRotation(null);
+        Assert.Equal(["ForgetRequest"], _harness.ApplyAllSteps());
+        RequestRotation("cluster:2027-01");
+        Assert.Equal([.. Phases], _harness.ApplyAllSteps());
+        Assert.Equal("CN=orders cluster CA v4", _harness.State.Cluster.UsableCa!.Certificate.Subject);
     }
 
     [Fact]
-    public void Both_may_be_asked_for_at_once()
+    public void One_annotation_can_rotate_both_CAs()
     {
-        _vault.Settle();
-        Ask("clients, cluster, nonsense");
+        _harness.ApplyAllSteps();
+        RequestRotation("clients, cluster, nonsense");
 
-        _vault.Settle();
+        _harness.ApplyAllSteps();
 
-        Assert.Equal(("CN=orders cluster CA v2", "CN=orders clients CA v2"), (_vault.State.Cluster.Usable!.Certificate.Subject, _vault.State.Clients.Usable!.Certificate.Subject));
+        Assert.Equal(
+            ("CN=orders cluster CA v2", "CN=orders clients CA v2"),
+            (_harness.State.Cluster.UsableCa!.Certificate.Subject, _harness.State.Clients.UsableCa!.Certificate.Subject)
+        );
     }
 
     [Fact]
-    public async Task Another_brought_authority_goes_through_the_same_phases()
+    public async Task Replaced_user_provided_CA_goes_through_the_same_phases()
     {
-        Bring(AuthorityKind.Cluster);
-        Assert.Equal(["MakeAuthority", "PublishTrust", "MakeAuthority", "PublishTrust", "IssueLeaves"], _vault.Settle());
-        var second = CertificateAuthority.Create("Second CA", TimeSpan.FromDays(700), _vault.Now);
-        _vault.Bring("example-ca", second.CertificatesPem, second.Key.Reveal());
+        ProvideCa(CaKind.Cluster);
+        Assert.Equal(
+            ["MakeAuthority", "PublishTrust", "MakeAuthority", "PublishTrust", "IssueLeaves"],
+            _harness.ApplyAllSteps()
+        );
+        var secondCa = CertificateAuthority.Create("Second CA", TimeSpan.FromDays(700), _harness.Now);
+        _harness.ProvideSecret("example-ca", secondCa.CertificatesPem, secondCa.Key.Reveal());
 
-        var done = await PlayAsync();
+        var stepNames = await RunStepsAsync();
 
-        Assert.Equal([.. Phases], done);
-        Assert.Equal(second.Certificate, Assert.Single(_vault.State.Cluster.Trust!.Value));
+        Assert.Equal([.. Phases], stepNames);
+        Assert.Equal(secondCa.Certificate, Assert.Single(_harness.State.Cluster.Trust!.Value));
     }
 
     [Fact]
-    public void Brought_authority_that_cannot_vouch_gives_clients_time()
+    public void User_provided_CA_that_cannot_cross_sign_gives_clients_a_grace_period()
     {
-        Bring(AuthorityKind.Cluster, pathLength: 0);
-        _vault.Settle();
-        var second = CertificateAuthority.Create("Second CA", TimeSpan.FromDays(700), _vault.Now);
-        _vault.Bring("example-ca", second.CertificatesPem, second.Key.Reveal());
+        ProvideCa(CaKind.Cluster, pathLength: 0);
+        _harness.ApplyAllSteps();
+        var secondCa = CertificateAuthority.Create("Second CA", TimeSpan.FromDays(700), _harness.Now);
+        _harness.ProvideSecret("example-ca", secondCa.CertificatesPem, secondCa.Key.Reveal());
 
-        Assert.Equal(["PrepareAuthority", "PublishTrust", "IssueLeaves"], _vault.Settle());
-        Assert.True(_vault.Plan().IsSettled);
-        _vault.Pass(TimeSpan.FromDays(7));
+        Assert.Equal(["PrepareAuthority", "PublishTrust", "IssueLeaves"], _harness.ApplyAllSteps());
+        Assert.True(_harness.Plan().IsSettled);
+        _harness.AdvanceTime(TimeSpan.FromDays(7));
 
-        Assert.Equal(["PromoteAuthority", "IssueLeaves", "PublishTrust", "IssueLeaves"], _vault.Settle());
+        Assert.Equal(["PromoteAuthority", "IssueLeaves", "PublishTrust", "IssueLeaves"], _harness.ApplyAllSteps());
     }
 
     [Fact]
-    public void Brought_authority_is_never_made_by_us()
+    public void User_provided_CA_is_never_replaced_by_a_generated_CA()
     {
-        Bring(AuthorityKind.Cluster);
-        _vault.Settle();
-        Ask("cluster");
-        _vault.Pass(TimeSpan.FromDays(300));
+        ProvideCa(CaKind.Cluster);
+        _harness.ApplyAllSteps();
+        RequestRotation("cluster");
+        _harness.AdvanceTime(TimeSpan.FromDays(300));
 
-        _vault.Settle();
+        _harness.ApplyAllSteps();
 
-        Assert.Equal("CERT-011", Assert.Single(_vault.Plan().Problems).Code);
-        Assert.Equal("CN=Example CA, O=Example", _vault.State.Cluster.Usable!.Certificate.Subject);
+        Assert.Equal("CERT-011", Assert.Single(_harness.Plan().Problems).Code);
+        Assert.Equal("CN=Example CA, O=Example", _harness.State.Cluster.UsableCa!.Certificate.Subject);
     }
 
     [Fact]
-    public void Brought_authority_that_is_missing_or_unusable_stops_what_needs_it()
+    public void Missing_or_unusable_user_provided_CA_blocks_the_steps_that_need_it()
     {
-        _vault.Wanted = _vault.Wanted with { Brought = ImmutableDictionary<AuthorityKind, string>.Empty.Add(AuthorityKind.Cluster, "example-ca") };
+        _harness.Desired = _harness.Desired with
+        {
+            UserProvidedCaSecrets = ImmutableDictionary<CaKind, string>.Empty.Add(CaKind.Cluster, "example-ca"),
+        };
 
-        Assert.Equal(["MakeAuthority", "PublishTrust"], _vault.Settle());
-        Assert.Equal("CERT-010", Assert.Single(_vault.Plan().Problems).Code);
-        _vault.Bring("example-ca", "hello", "hello");
+        Assert.Equal(["MakeAuthority", "PublishTrust"], _harness.ApplyAllSteps());
+        Assert.Equal("CERT-010", Assert.Single(_harness.Plan().Problems).Code);
+        _harness.ProvideSecret("example-ca", "hello", "hello");
 
-        Assert.Equal([], _vault.Settle());
-        Assert.StartsWith("Secret example-ca: ca.crt holds no certificate", Assert.Single(_vault.Plan().Problems).Message);
+        Assert.Equal([], _harness.ApplyAllSteps());
+        Assert.StartsWith(
+            "Secret example-ca: ca.crt contains no certificate",
+            Assert.Single(_harness.Plan().Problems).Message
+        );
     }
 
     [Fact]
-    public void An_unusable_successor_leaves_the_brought_authority_in_use()
+    public void Unusable_replacement_keeps_the_current_user_provided_CA_active()
     {
-        Bring(AuthorityKind.Cluster);
-        _vault.Settle();
-        _vault.Edit("example-ca", "ca.key", "hello");
-        _vault.Wanted = _vault.Wanted with { Nodes = [new WantedNodes("orders-brokers", [Vault.Node(0), Vault.Node(1) with { Names = ["kafka-1.example.com"] }])] };
+        ProvideCa(CaKind.Cluster);
+        _harness.ApplyAllSteps();
+        _harness.EditFile("example-ca", "ca.key", "hello");
+        _harness.Desired = _harness.Desired with
+        {
+            Nodes =
+            [
+                new CertificateGroup(
+                    "orders-brokers",
+                    [CertificateHarness.Node(0), CertificateHarness.Node(1) with { Names = ["kafka-1.example.com"] }]
+                ),
+            ],
+        };
 
-        Assert.Equal(["IssueLeaves"], _vault.Settle());
-        Assert.Equal("CERT-002", Assert.Single(_vault.Plan().Problems).Code);
+        Assert.Equal(["IssueLeaves"], _harness.ApplyAllSteps());
+        Assert.Equal("CERT-002", Assert.Single(_harness.Plan().Problems).Code);
     }
 
-    private void Ask(string? annotation) => _vault.Wanted = _vault.Wanted with { Rotations = RotationRequests.Parse(annotation) };
+    private void RequestRotation(string? annotation) =>
+        _harness.Desired = _harness.Desired with { Rotations = RotationRequests.Parse(annotation) };
 
-    private void Bring(AuthorityKind kind, int? pathLength = null)
+    private void ProvideCa(CaKind kind, int? pathLength = null)
     {
-        var (certificates, key) = CertificateAuthorityTests.Bring("ec", "pkcs8", pathLength: pathLength);
-        _vault.Wanted = _vault.Wanted with { Brought = ImmutableDictionary<AuthorityKind, string>.Empty.Add(kind, "example-ca") };
-        _vault.Bring("example-ca", certificates, key);
+        var (certificates, key) = CertificateAuthorityTests.CreateUserProvidedCa("ec", "pkcs8", pathLength: pathLength);
+        _harness.Desired = _harness.Desired with
+        {
+            UserProvidedCaSecrets = ImmutableDictionary<CaKind, string>.Empty.Add(kind, "example-ca"),
+        };
+        _harness.ProvideSecret("example-ca", certificates, key);
     }
 
-    private Task<List<string>> PlayAsync() => new Callers(_vault).PlayAsync();
+    private Task<List<string>> RunStepsAsync() => new HandshakeChecker(_harness).RunStepsAsync();
 }

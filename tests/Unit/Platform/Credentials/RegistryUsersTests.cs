@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Platform.Kinds.Registries;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Credentials;
 
@@ -10,6 +10,9 @@ public sealed class RegistryUsersTests
     [InlineData("ada:admin", null)]
     [InlineData("", null)]
     [InlineData(null, null)]
-    public void We_are_the_first_who_may_do_everything(string? text, string? expected) =>
-        Assert.Equal(expected, RegistryUsers.AdminOf(text) is { } admin ? $"{admin.Name} {admin.Password.Reveal()}" : null);
+    public void First_user_with_the_admin_role_is_selected(string? text, string? expected) =>
+        Assert.Equal(
+            expected,
+            RegistryUsers.FindAdmin(text) is { } admin ? $"{admin.Name} {admin.Password.Reveal()}" : null
+        );
 }

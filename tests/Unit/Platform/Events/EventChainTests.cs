@@ -17,7 +17,7 @@ public sealed class EventChainTests
         {
             var json = JsonNode.Parse(link.Bytes.Span)!.AsObject();
             json.Remove("chain");
-            // As any tool may print it: the canonical form undoes the layout.
+            // Other tools may reformat the JSON. The canonical form does not depend on the formatting.
             var pretty = SampleEvents.Json(json.ToJsonString(new() { WriteIndented = true }));
 
             previous = SHA256.HashData([.. previous, .. CanonicalJson.Write(pretty)]);
@@ -28,24 +28,42 @@ public sealed class EventChainTests
 
     [Fact]
     public void Links_are_numbered_from_one_without_gaps() =>
-        Assert.Equal(Enumerable.Range(1, SampleEvents.OneOfEach.Length).Select(number => (long)number), Links().Select(link => link.Envelope.Sequence));
+        Assert.Equal(
+            Enumerable.Range(1, SampleEvents.OneOfEach.Length).Select(number => (long)number),
+            Links().Select(link => link.Envelope.Sequence)
+        );
 
     [Fact]
     public void Time_is_written_in_UTC()
     {
         var link = EventChain.Seal(
-            SampleEvents.OneOfEach[0], SampleEvents.Noon.ToOffset(TimeSpan.FromHours(2)), "/reconciler", ChainHead.Start("reconciler-1"), null);
+            SampleEvents.OneOfEach[0],
+            SampleEvents.Noon.ToOffset(TimeSpan.FromHours(2)),
+            "/reconciler",
+            ChainHead.Start("reconciler-1"),
+            null
+        );
 
-        Assert.Contains("\"time\":\"2026-03-01T12:00:00.0000000Z\"", Encoding.UTF8.GetString(link.Bytes.Span), StringComparison.Ordinal);
+        Assert.Contains(
+            "\"time\":\"2026-03-01T12:00:00.0000000Z\"",
+            Encoding.UTF8.GetString(link.Bytes.Span),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
-    public void Block_that_is_told_in_other_words_is_another_event()
+    public void Blocked_event_with_a_different_explanation_has_a_different_id()
     {
         var blocked = SampleEvents.OneOfEach.OfType<PlatformEvent.ChangeBlocked>().Single();
 
-        Assert.Equal(blocked.EventId, (blocked with { Reason = new BlockReason("DeletionProtected", "Remove the protection first.") }).EventId);
-        Assert.NotEqual(blocked.EventId, (blocked with { Reason = blocked.Reason with { Explanation = "Ask Ada." } }).EventId);
+        Assert.Equal(
+            blocked.EventId,
+            (blocked with { Reason = new BlockReason("DeletionProtected", "Remove the protection first.") }).EventId
+        );
+        Assert.NotEqual(
+            blocked.EventId,
+            (blocked with { Reason = blocked.Reason with { Explanation = "Ask Ada." } }).EventId
+        );
     }
 
     private static IEnumerable<SealedEvent> Links()

@@ -1,11 +1,14 @@
 using System.Text;
+using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Manifests;
 
-/// <summary>The integration test KubectlAgreementTests compares the same forms with the real kubectl.</summary>
+/// <summary>
+/// Checks that the parser reads YAML and JSON as kubectl does. The integration test KubectlAgreementTests compares the
+/// same forms with the real kubectl.
+/// </summary>
 public sealed class KubectlSyntaxTests
 {
     private const string Topic = """
@@ -58,7 +61,7 @@ public sealed class KubectlSyntaxTests
     [InlineData("partitions: 1\n  config: {retention.ms: }", "partitions: 1\n  config: {}")]
     [InlineData("partitions: 1\n  config: {preallocate: no}", "partitions: 1\n  config: {preallocate: false}")]
     [InlineData("partitions: 1\n  config: {flush.ms: 6.048e+08}", "partitions: 1\n  config: {flush.ms: 604800000}")]
-    public void Other_spelling_gives_the_same_hash_without_warnings(string written, string plain)
+    public void Equivalent_syntax_has_the_same_hash_and_no_warnings(string written, string plain)
     {
         var file = Read(Topic.Replace("partitions: 12", written));
 
@@ -66,7 +69,7 @@ public sealed class KubectlSyntaxTests
         Assert.Equal(Hash(Read(Topic.Replace("partitions: 12", plain))), Hash(file));
     }
 
-    /// <summary>Each value is the one that the YAML 1.2 parser of earlier releases gave.</summary>
+    /// <summary>Each expected value is the one that the YAML 1.2 parser of earlier releases produced.</summary>
     [Theory]
     [InlineData("off", "off", true)]
     [InlineData("1.10", "1.10", true)]
@@ -91,14 +94,17 @@ public sealed class KubectlSyntaxTests
     public void Integer_that_Helm_printed_reaches_a_connector_as_an_integer() =>
         Assert.Equal(
             Hash(Read($"{Connector}  config: {{flush.size: 1000000}}\n")),
-            Hash(Read($"{Connector}  config: {{flush.size: 1e+06}}\n")));
+            Hash(Read($"{Connector}  config: {{flush.size: 1e+06}}\n"))
+        );
 
     [Fact]
     public void Sidecar_gets_booleans_and_integers_only_where_Kubernetes_needs_them()
     {
-        const string Written = "{tty: yes, securityContext: {runAsUser: 1.00065e+09}, env: [{name: A, value: on}], "
+        const string Written =
+            "{tty: yes, securityContext: {runAsUser: 1.00065e+09}, env: [{name: A, value: on}], "
             + "resources: {limits: {cpu: 1.0, memory: 1e+09}}, workingDir: null}";
-        const string Plain = "{tty: true, securityContext: {runAsUser: 1000650000}, env: [{name: A, value: 'on'}], "
+        const string Plain =
+            "{tty: true, securityContext: {runAsUser: 1000650000}, env: [{name: A, value: 'on'}], "
             + "resources: {limits: {cpu: '1.0', memory: '1e+09'}}, workingDir: null}";
 
         var file = Read(WithSidecar(Written));
@@ -111,21 +117,22 @@ public sealed class KubectlSyntaxTests
     }
 
     [Fact]
-    public void Boolean_label_stays_a_string_with_a_warning()
+    public void Boolean_label_remains_a_string_with_a_warning()
     {
         var file = Read(Topic.Replace("spec:", "  labels: {critical: yes}\nspec:"));
 
         Assert.Equal("yes", file.Resources.Single().Manifest.Label("critical"));
         Assert.Equal(
             "orders.yaml:6:12: metadata.labels[critical]: kubectl reads this value as a boolean and rejects the "
-            + "manifest; quote it [YAML-18]",
-            RevisionReader.Read(World.Commit, [file]).Warnings.Single().ToString());
+                + "manifest; quote it [YAML-18]",
+            RevisionReader.Read(World.Commit, [file]).Warnings.Single().ToString()
+        );
     }
 
     [Theory]
     [InlineData("partitions: 014")]
     [InlineData("partitions: 6\n  <<: {partitions: 12}")]
-    public void Surprising_result_of_kubectl_is_used_with_a_warning(string written)
+    public void Ambiguous_syntax_is_read_as_in_kubectl_with_a_warning(string written)
     {
         var file = Read(Topic.Replace("partitions: 12", written));
 
@@ -151,7 +158,8 @@ public sealed class KubectlSyntaxTests
             """;
         var exported = Connector.Replace(
             "metadata: {name: archive, namespace: streaming}\n",
-            $"metadata:\n  name: archive\n  namespace: streaming\n{Metadata}");
+            $"metadata:\n  name: archive\n  namespace: streaming\n{Metadata}"
+        );
 
         Assert.Equal(Hash(Read(Connector)), Hash(Read(exported)));
     }
@@ -168,11 +176,11 @@ public sealed class KubectlSyntaxTests
     }
 
     [Fact]
-    public void Joined_files_may_each_have_a_byte_order_mark() =>
+    public void Concatenated_files_may_each_have_a_byte_order_mark() =>
         Assert.Equal(2, Read($"\uFEFF{Topic}---\n\uFEFF{Connector}").Resources.Length);
 
     [Fact]
-    public void Json_values_in_a_row_are_read_with_their_positions()
+    public void Concatenated_JSON_values_are_read_with_their_positions()
     {
         var file = Read($"{Json}\n{Json.Replace("1.2e1", "\"\\ud83d\\ude00\"")}");
 
@@ -192,7 +200,7 @@ public sealed class KubectlSyntaxTests
     [InlineData("\"123456\\q\"")]
     [InlineData("{123456.5}")]
     [InlineData("|123456")]
-    public void Message_about_the_text_never_shows_the_value(string password)
+    public void Syntax_error_or_warning_never_shows_the_value(string password)
     {
         var file = Read($"{Connector}  config:\n    password: {password}\n");
 
@@ -219,7 +227,8 @@ public sealed class KubectlSyntaxTests
         Assert.StartsWith(
             "orders.yaml:10:12: spec.config: this entry is read as a key without a value",
             Assert.Single(Read(Topic + "  config: {retention.ms:1000}\n").Warnings).ToString(),
-            StringComparison.Ordinal);
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("apiVersion", "```yaml\napiVersion", "1:1: this line is a Markdown code fence")]
@@ -233,7 +242,8 @@ public sealed class KubectlSyntaxTests
         Assert.StartsWith(
             $"orders.yaml:{expected}",
             Read(Topic.Replace(original, replacement)).Errors[0].ToString(),
-            StringComparison.Ordinal);
+            StringComparison.Ordinal
+        );
 
     private static string Hash(ManifestFile file)
     {

@@ -5,14 +5,15 @@ namespace GitOpsKafka.Tests.Unit.Platform.Manifests;
 
 public sealed class SkippedDocumentTests
 {
-    private const string Body = "metadata: {name: orders, namespace: streaming}\n"
+    private const string Body =
+        "metadata: {name: orders, namespace: streaming}\n"
         + "spec: {clusterRef: {name: main}, partitions: 6, replicationFactor: 3}\n";
 
     private const string Topic = "apiVersion: gitopskafka.io/v1alpha1\nkind: KafkaTopic\n" + Body;
 
     private const string Namespace = "apiVersion: v1\nkind: Namespace\nmetadata: {name: streaming}\n";
 
-    private const string NoObject = "not a Kubernetes object";
+    private const string NotAnObject = "not a Kubernetes object";
 
     [Theory]
     [InlineData(Namespace, "v1 Namespace streaming")]
@@ -20,16 +21,16 @@ public sealed class SkippedDocumentTests
     [InlineData("apiVersion: gitops.io/v1\nkind: Schema\n", "gitops.io/v1 Schema")]
     [InlineData("apiVersion: v1\nkind: Secret\nstringData: {password: 0123456}\nsops: {version: 3.9.0}\n", "v1 Secret")]
     [InlineData("apiVersion: v1\nkind: ConfigMap\ndata: {a: \"\uFEFF\", a: x}\n", "v1 ConfigMap")]
-    [InlineData("apiVersion: v2\nname: topics\nversion: 1.0.0\n", NoObject)]
-    [InlineData("on: push\njobs: {validate: {runs-on: ubuntu-latest}}\n", NoObject)]
-    [InlineData("topics:\n- {kind: KafkaTopic, name: orders}\n", NoObject)]
-    [InlineData("- op: replace\n  path: /spec/partitions\n  value: 12\n", NoObject)]
-    [InlineData("script: !reference [.setup, script]\nbucket: !Ref Logs\n", NoObject)]
-    [InlineData("replicas: 1\nreplicas: 2\n1.5: .inf\n~: *shared\n", NoObject)]
-    [InlineData("plain text\n", NoObject)]
+    [InlineData("apiVersion: v2\nname: topics\nversion: 1.0.0\n", NotAnObject)]
+    [InlineData("on: push\njobs: {validate: {runs-on: ubuntu-latest}}\n", NotAnObject)]
+    [InlineData("topics:\n- {kind: KafkaTopic, name: orders}\n", NotAnObject)]
+    [InlineData("- op: replace\n  path: /spec/partitions\n  value: 12\n", NotAnObject)]
+    [InlineData("script: !reference [.setup, script]\nbucket: !Ref Logs\n", NotAnObject)]
+    [InlineData("replicas: 1\nreplicas: 2\n1.5: .inf\n~: *shared\n", NotAnObject)]
+    [InlineData("plain text\n", NotAnObject)]
     [InlineData("apiVersion: apps/v1\nkind: Deployment\nspec: [\n", "another API group")]
     [InlineData("apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nspec: a: b\n", "another API group")]
-    public void Document_of_another_tool_is_skipped_beside_our_resources(string document, string description)
+    public void Document_of_another_tool_is_skipped_and_other_documents_are_read(string document, string description)
     {
         var file = Read("all.yaml", $"{document}---\n{Topic}");
 
@@ -60,7 +61,7 @@ public sealed class SkippedDocumentTests
     [InlineData("<<<<<<< HEAD\n" + Topic + "=======\n>>>>>>> main\n", "YAML-16")]
     [InlineData("\0GITCRYPT\0abc", "YAML-14")]
     [InlineData("version https://git-lfs.github.com/spec/v1\noid sha256:4d7a\nsize 12345\n", "YAML-01")]
-    public void Document_that_might_be_ours_is_an_error(string document, string rule)
+    public void Document_that_might_be_a_GitOpsKafka_resource_is_an_error(string document, string rule)
     {
         var file = Read("topic.yaml", document);
 
@@ -90,7 +91,7 @@ public sealed class SkippedDocumentTests
     [InlineData("""{"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaTopic", "metadata": {""")]
     [InlineData("""{/* a */ "apiVersion": "gitopskafka.io/v1alpha1", /* b */ "kind": "KafkaTopic"}""")]
     [InlineData("""{"kind": "KafkaTopic", "metadata": {"name": "orders"}}""")]
-    public void Json_file_that_might_be_ours_is_an_error(string content) =>
+    public void Json_file_that_might_be_a_GitOpsKafka_resource_is_an_error(string content) =>
         Assert.NotEmpty(Read("topic.json", content).Errors);
 
     [Fact]
@@ -105,9 +106,11 @@ public sealed class SkippedDocumentTests
     }
 
     [Fact]
-    public void Items_of_a_list_are_read_or_skipped_one_by_one()
+    public void List_items_are_read_or_skipped_individually()
     {
-        var file = Read("list.yaml", """
+        var file = Read(
+            "list.yaml",
+            """
             apiVersion: v1
             kind: List
             items:
@@ -117,7 +120,8 @@ public sealed class SkippedDocumentTests
               items:
               - metadata: {name: orders, namespace: streaming}
                 spec: {clusterRef: {name: main}, partitions: 6, replicationFactor: 3}
-            """);
+            """
+        );
 
         Assert.Empty(file.Errors);
         Assert.Equal("list.yaml:8", Assert.Single(file.Resources).Location);

@@ -7,50 +7,135 @@ namespace GitOpsKafka.Tests.Unit.Platform.Manifests;
 
 public sealed class YamlTextTests
 {
-    private static readonly Gen<string> Words = Gen.OneOf(
-        OneOf("", "yes", "No", "null", "~", "true", "on", "0777", "1_000", "1e3", ".5", "-", "--- a", "a: b", "a #b", "#", "a:", " a", "a ", "a\n", "a\nb", "a\nb\n", "a\n\n", "\na", "a\n  b", "a \nb",
-            "a\t", "\t", "[a]", "{}", "*a", "&a", "!a", "%a", "@a", "`a", "|", ">", "'a'", "\"a\"", "a\\b", "é", "日本", "😀", "\u0085", "\u2028", "\u0001", "\u007f", "\ufeff", "\r\n", "<<", "=", "?", "? a", "2026-01-31", "4.2.1", ".spec.version", ".inf", ".NaN", "..", "."),
+    private static readonly Gen<string> Strings = Gen.OneOf(
+        OneOf(
+            "",
+            "yes",
+            "No",
+            "null",
+            "~",
+            "true",
+            "on",
+            "0777",
+            "1_000",
+            "1e3",
+            ".5",
+            "-",
+            "--- a",
+            "a: b",
+            "a #b",
+            "#",
+            "a:",
+            " a",
+            "a ",
+            "a\n",
+            "a\nb",
+            "a\nb\n",
+            "a\n\n",
+            "\na",
+            "a\n  b",
+            "a \nb",
+            "a\t",
+            "\t",
+            "[a]",
+            "{}",
+            "*a",
+            "&a",
+            "!a",
+            "%a",
+            "@a",
+            "`a",
+            "|",
+            ">",
+            "'a'",
+            "\"a\"",
+            "a\\b",
+            "é",
+            "日本",
+            "😀",
+            "\u0085",
+            "\u2028",
+            "\u0001",
+            "\u007f",
+            "\ufeff",
+            "\r\n",
+            "<<",
+            "=",
+            "?",
+            "? a",
+            "2026-01-31",
+            "4.2.1",
+            ".spec.version",
+            ".inf",
+            ".NaN",
+            "..",
+            "."
+        ),
         Gen.String[Gen.Char.AlphaNumeric, 0, 12],
-        Gen.String[Gen.OneOf(Gen.Char[' ', '~'], OneOf('\n', '\t', ':', '#', '-', '"', '\'', 'é', '\u00a0', '\r')), 0, 30]);
+        Gen.String[
+            Gen.OneOf(Gen.Char[' ', '~'], OneOf('\n', '\t', ':', '#', '-', '"', '\'', 'é', '\u00a0', '\r')),
+            0,
+            30
+        ]
+    );
 
     private static readonly Gen<JsonNode?> Scalars = Gen.OneOf(
-        Words.Select(text => (JsonNode?)text),
+        Strings.Select(text => (JsonNode?)text),
         Gen.Long.Select(number => (JsonNode?)number),
         Gen.Double.Where(double.IsFinite).Select(number => (JsonNode?)number),
         Gen.Bool.Select(flag => (JsonNode?)flag),
-        Gen.Const((JsonNode?)null));
+        Gen.Const((JsonNode?)null)
+    );
 
-    private static readonly Gen<JsonNode?> Trees = Gen.Recursive<JsonNode?>((depth, inner) => depth >= 5
-        ? Scalars
-        : Gen.OneOf(
-            Scalars,
-            inner.Array[0, 4].Select(items => (JsonNode?)new JsonArray([.. items.Select(Copy)])),
-            Gen.Select(Words, inner).Array[0, 4].Select(entries => (JsonNode?)new JsonObject(entries.DistinctBy(entry => entry.Item1).Select(entry => KeyValuePair.Create(entry.Item1, Copy(entry.Item2)))))));
+    private static readonly Gen<JsonNode?> Trees = Gen.Recursive<JsonNode?>(
+        (depth, inner) =>
+            depth >= 5
+                ? Scalars
+                : Gen.OneOf(
+                    Scalars,
+                    inner.Array[0, 4].Select(items => (JsonNode?)new JsonArray([.. items.Select(Copy)])),
+                    Gen.Select(Strings, inner)
+                        .Array[0, 4]
+                        .Select(entries =>
+                            (JsonNode?)
+                                new JsonObject(
+                                    entries
+                                        .DistinctBy(entry => entry.Item1)
+                                        .Select(entry => KeyValuePair.Create(entry.Item1, Copy(entry.Item2)))
+                                )
+                        )
+                )
+    );
 
     [Fact]
-    public void Reading_what_was_written_gives_the_same_tree_with_keys_in_the_same_order() =>
+    public void Round_trip_preserves_the_tree_and_the_key_order() =>
         Trees.Sample(
             tree =>
             {
                 var json = JsonSerializer.SerializeToElement(tree);
                 var yaml = YamlText.Write(json);
-                var back = Read(yaml);
-                Assert.True(JsonElement.DeepEquals(json, back), yaml);
-                Assert.Equal(Keys(json), Keys(back));
+                var parsed = Read(yaml);
+                Assert.True(JsonElement.DeepEquals(json, parsed), yaml);
+                Assert.Equal(KeyOrder(json), KeyOrder(parsed));
             },
-            iter: 1_000);
+            iter: 1_000
+        );
 
-    /// <summary>Found by the test above.</summary>
+    /// <summary>The round-trip property test found this case.</summary>
     [Fact]
-    public void Asterisk_after_a_space_is_quoted() => Assert.Equal("""
-        "p *s":
-        - null
-        b: 1
+    public void Asterisk_after_a_space_is_quoted() =>
+        Assert.Equal(
+            """
+            "p *s":
+            - null
+            b: 1
 
-        """, YamlText.Write(JsonElement.Parse("""{"p *s":[null],"b":1}""")));
+            """,
+            YamlText.Write(JsonElement.Parse("""{"p *s":[null],"b":1}"""))
+        );
 
     [Fact]
-    public void Block_style_reads_like_kubectl() =>
+    public void Output_uses_the_block_style_of_kubectl() =>
         Assert.Equal(
             """
             name: orders
@@ -69,7 +154,12 @@ public sealed class YamlTextTests
             version: "4.2"
 
             """,
-            YamlText.Write(JsonElement.Parse("""{"name":"orders","empty":{},"none":[],"list":[{"id":0,"tags":["a","yes"]},[1,null]],"text":"first\n  second\n","version":"4.2"}""")));
+            YamlText.Write(
+                JsonElement.Parse(
+                    """{"name":"orders","empty":{},"none":[],"list":[{"id":0,"tags":["a","yes"]},[1,null]],"text":"first\n  second\n","version":"4.2"}"""
+                )
+            )
+        );
 
     private static Gen<T> OneOf<T>(params T[] values) => Gen.Int[0, values.Length - 1].Select(index => values[index]);
 
@@ -77,8 +167,8 @@ public sealed class YamlTextTests
 
     internal static JsonElement Read(string yaml)
     {
-        var (roots, errors, _) = ComposedYaml.Of(yaml, 1, ManifestLimits.Default, new AliasBudget(1_000));
-        ManifestText.Check(yaml, 1, isBroken: false, errors);
+        var (roots, errors, _) = ComposedYaml.Parse(yaml, 1, ManifestLimits.Default, new AliasBudget(1_000));
+        ManifestText.Check(yaml, 1, hasParseErrors: false, errors);
         Assert.True(roots.Length == 1 && errors.Count == 0, $"{string.Join('\n', errors.ToSorted())}\n{yaml}");
         using var buffer = new MemoryStream();
         using (var writer = new Utf8JsonWriter(buffer))
@@ -86,10 +176,12 @@ public sealed class YamlTextTests
         return JsonElement.Parse(buffer.ToArray());
     }
 
-    private static string Keys(JsonElement json) => json.ValueKind switch
-    {
-        JsonValueKind.Object => $"{{{string.Join(',', json.EnumerateObject().Select(property => $"{JsonSerializer.Serialize(property.Name)}:{Keys(property.Value)}"))}}}",
-        JsonValueKind.Array => $"[{string.Join(',', json.EnumerateArray().Select(Keys))}]",
-        _ => "",
-    };
+    private static string KeyOrder(JsonElement json) =>
+        json.ValueKind switch
+        {
+            JsonValueKind.Object =>
+                $"{{{string.Join(',', json.EnumerateObject().Select(property => $"{JsonSerializer.Serialize(property.Name)}:{KeyOrder(property.Value)}"))}}}",
+            JsonValueKind.Array => $"[{string.Join(',', json.EnumerateArray().Select(KeyOrder))}]",
+            _ => "",
+        };
 }

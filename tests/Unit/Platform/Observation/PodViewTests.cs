@@ -1,6 +1,5 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Observation;
@@ -8,14 +7,22 @@ namespace GitOpsKafka.Tests.Unit.Platform.Observation;
 public sealed class PodViewTests
 {
     [Fact]
-    public void Pod_that_is_only_labelled_like_a_node_is_none()
+    public void Pod_that_only_has_the_labels_of_a_node_is_ignored()
     {
         var cluster = World.Cluster();
-        var world = new World().Has(cluster).HasNodesOf(cluster)
-            .Edit(key => key.Type == ResourceType.Pods && key.Name == "orders-controllers-2", json => json["metadata"]!["name"] = "kcat")
+        var world = new World()
+            .Has(cluster)
+            .HasNodesOf(cluster)
+            .Edit(
+                key => key.Type == ResourceType.Pods && key.Name == "orders-controllers-2",
+                json => json["metadata"]!["name"] = "kcat"
+            )
             .Lacks(ResourceType.StatefulSets, "orders-brokers");
 
-        Assert.Equal(["orders-controllers-0", "orders-controllers-1"], ClusterNodes.Of((KafkaCluster)cluster.Value, world.Observed).Nodes.Select(node => node.Pod.Name));
+        Assert.Equal(
+            ["orders-controllers-0", "orders-controllers-1"],
+            ClusterNodes.Of((KafkaCluster)cluster.Value, world.Observed).Nodes.Select(node => node.Pod.Name)
+        );
         Assert.NotNull(world.PlanOf(cluster));
     }
 }

@@ -4,70 +4,112 @@ using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 
-/// <summary>A cluster whose manifest does not say how many brokers there are.</summary>
+/// <summary>Tests a cluster whose manifest omits the number of brokers.</summary>
 public sealed class AutoscalingTests
 {
-    private static readonly DesiredResource Open = Cluster("\"controllers\":{\"replicas\":3},");
+    private static readonly DesiredResource Autoscaled = Cluster("\"controllers\":{\"replicas\":3},");
 
     [Theory]
-    [InlineData(5, "scale brokers 3 → 5", "move their share onto brokers 3, 4")]
-    [InlineData(2, "scale brokers 3 → 2", "move what broker 2 may hold to the others")]
-    public void Plan_follows_who_scales_the_stored_cluster_and_data_follows_too(int replicas, string scale, string data)
+    [InlineData(5, "scale brokers 3 → 5", "rebalance replicas onto brokers 3, 4")]
+    [InlineData(2, "scale brokers 3 → 2", "move any replicas on broker 2 to the other brokers")]
+    public void Plan_follows_external_scaling_and_moves_the_data(int replicas, string scale, string dataMove)
     {
-        var change = Assert.Single(Scaled(Open, replicas, "kube-controller-manager").Wants(Open).HasNodesOf(Open).Plan().Changes);
+        var change = Assert.Single(
+            ScaledBy(Autoscaled, replicas, "kube-controller-manager")
+                .HasInGit(Autoscaled)
+                .HasNodesOf(Autoscaled)
+                .Plan()
+                .Changes
+        );
 
-        Assert.Superset(new HashSet<string> { scale, data }, change.Effects.Select(effect => effect.Describe()).ToHashSet());
+        Assert.Superset(
+            new HashSet<string> { scale, dataMove },
+            change.Effects.Select(effect => effect.Describe()).ToHashSet()
+        );
     }
 
     [Theory]
     [InlineData(5)]
     [InlineData(2)]
-    public void Who_scales_the_stored_cluster_is_told_and_not_taken_for_drift(int replicas)
+    public void External_scaling_names_the_field_manager_and_is_not_drift(int replicas)
     {
-        var change = Assert.Single(Scaled(Open, replicas, "kube-controller-manager").Wants(Open).HasNodesOf(Open).Plan(PlanPolicy.Default with { RestoreDrift = false }).Changes);
+        var change = Assert.Single(
+            ScaledBy(Autoscaled, replicas, "kube-controller-manager")
+                .HasInGit(Autoscaled)
+                .HasNodesOf(Autoscaled)
+                .Plan(PlanPolicy.Default with { RestoreDrift = false })
+                .Changes
+        );
 
         Assert.Equal((ChangeOperation.Update, null), (change.Operation, change.Blocked));
-        Assert.Equal(["kube-controller-manager"], Assert.IsType<Cause.FromKubectl>(change.Cause).Managers.AsEnumerable());
+        Assert.Equal(
+            ["kube-controller-manager"],
+            Assert.IsType<Cause.FromKubectl>(change.Cause).Managers.AsEnumerable()
+        );
     }
 
     [Fact]
-    public void Who_scales_what_was_made_from_it_drifts()
+    public void Scaling_the_generated_StatefulSet_is_drift()
     {
-        var world = Scaled(Open, 3, "kube-controller-manager").Wants(Open).HasNodesOf(Open).Edit(key => key.Type == ResourceType.StatefulSets && key.Name == "orders-brokers", json =>
-        {
-            json["spec"]!["replicas"] = 2;
-            json["metadata"]!["managedFields"] = JsonNode.Parse("""[{"manager":"kubectl","operation":"Update","subresource":"scale","fieldsV1":{"f:spec":{"f:replicas":{}}}}]""");
-        });
+        var world = ScaledBy(Autoscaled, 3, "kube-controller-manager")
+            .HasInGit(Autoscaled)
+            .HasNodesOf(Autoscaled)
+            .Edit(
+                key => key.Type == ResourceType.StatefulSets && key.Name == "orders-brokers",
+                json =>
+                {
+                    json["spec"]!["replicas"] = 2;
+                    json["metadata"]!["managedFields"] = JsonNode.Parse(
+                        """[{"manager":"kubectl","operation":"Update","subresource":"scale","fieldsV1":{"f:spec":{"f:replicas":{}}}}]"""
+                    );
+                }
+            );
 
-        Assert.Equal(["kubectl"], Assert.IsType<Cause.FromDrift>(Assert.Single(world.Plan().Changes).Cause).Managers.AsEnumerable());
+        Assert.Equal(
+            ["kubectl"],
+            Assert.IsType<Cause.FromDrift>(Assert.Single(world.Plan().Changes).Cause).Managers.AsEnumerable()
+        );
     }
 
     [Fact]
-    public void Number_that_an_older_manifest_named_does_not_count() => AssertNotAdopted(Open, "gitopskafka");
+    public void Replica_count_from_an_earlier_manifest_is_not_adopted() => AssertNotAdopted(Autoscaled, "gitopskafka");
 
     [Fact]
-    public void Number_in_the_manifest_wins() => AssertNotAdopted(World.Cluster(), "kube-controller-manager");
+    public void Replica_count_in_the_manifest_takes_precedence() =>
+        AssertNotAdopted(World.Cluster(), "kube-controller-manager");
 
     [Fact]
-    public void Brokers_that_are_voters_too_neither_come_nor_go() => AssertNotAdopted(Cluster(""), "kube-controller-manager");
+    public void Combined_nodes_cannot_be_scaled_externally() =>
+        AssertNotAdopted(Cluster(""), "kube-controller-manager");
 
     private static void AssertNotAdopted(DesiredResource desired, string manager) =>
-        Assert.Same(desired, Autoscaling.Adopt(desired, Scaled(desired, 5, manager).Stored(World.OrdersCluster)));
+        Assert.Same(
+            desired,
+            Autoscaling.AdoptLiveReplicas(desired, ScaledBy(desired, 5, manager).GetLive(World.OrdersCluster))
+        );
 
-    /// <summary>Somebody wrote the number into the stored cluster.</summary>
-    private static World Scaled(DesiredResource cluster, int replicas, string manager) => new World().Has(cluster, json =>
-    {
-        json["spec"]!["brokers"]!["replicas"] = replicas;
-        json["metadata"]!["managedFields"] = new JsonArray(new JsonObject
+    /// <summary>
+    /// Creates a world in which <paramref name="manager"/> has set the number of brokers in the live KafkaCluster.
+    /// </summary>
+    private static World ScaledBy(DesiredResource cluster, int replicas, string manager) =>
+        new World().Has(cluster, json =>
         {
-            ["manager"] = manager,
-            ["operation"] = "Update",
-            ["fieldsV1"] = JsonNode.Parse("""{"f:spec":{"f:brokers":{"f:replicas":{}}}}"""),
+            json["spec"]!["brokers"]!["replicas"] = replicas;
+            json["metadata"]!["managedFields"] = new JsonArray(
+                new JsonObject
+                {
+                    ["manager"] = manager,
+                    ["operation"] = "Update",
+                    ["fieldsV1"] = JsonNode.Parse("""{"f:spec":{"f:brokers":{"f:replicas":{}}}}"""),
+                }
+            );
         });
-    });
 
-    private static DesiredResource Cluster(string controllers) => World.Desired($$"""
-        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-         "spec":{"version":"4.2.1",{{controllers}}"brokers":{"jvm":{"heap":"1Gi"} } } }
-        """);
+    private static DesiredResource Cluster(string controllers) =>
+        World.Desired(
+            $$"""
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
+             "spec":{"version":"4.2.1",{{controllers}}"brokers":{"jvm":{"heap":"1Gi"} } } }
+            """
+        );
 }

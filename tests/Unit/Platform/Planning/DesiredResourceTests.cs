@@ -1,53 +1,75 @@
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Events;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 
-/// <summary>What is planned next to what a worker reads out of the event.</summary>
+/// <summary>Compares the planned resource with the one that a worker reads from the event.</summary>
 public sealed class DesiredResourceTests
 {
-    /// <summary>The worker notes the hash of what it read: with another one the resource would be applied for ever.</summary>
+    /// <summary>
+    /// The worker records the hash of the manifest that it read. If that hash differed from the planned one, the
+    /// resource would be applied again forever.
+    /// </summary>
     [Theory]
     [InlineData("min.cleanable.dirty.ratio", "0.50")]
     [InlineData("flush.messages", "9223372036854775807")]
-    public void Setting_has_the_same_hash_after_an_event_carried_it(string name, string written)
+    public void Setting_has_the_same_hash_after_a_round_trip_through_an_event(string name, string written)
     {
         var topic = World.Topic(config: $$"""{"{{name}}": {{written}} }""");
 
-        var carried = Carried(topic);
+        var received = RoundTrip(topic);
 
-        Assert.Equal(topic.Hash, carried.Hash);
-        Assert.Equal(written, ((KafkaTopic)carried.Value).Spec.Config[name].Text);
+        Assert.Equal(topic.Hash, received.Hash);
+        Assert.Equal(written, ((KafkaTopic)received.Value).Spec.Config[name].Text);
     }
 
     [Fact]
-    public void Number_is_still_one_after_an_event_carried_it()
+    public void Numeric_field_remains_a_number_after_a_round_trip_through_an_event()
     {
         var user = World.User(""" "quotas":{"requestPercentage":12.50} """);
 
-        var carried = Carried(user);
+        var received = RoundTrip(user);
 
-        Assert.Equal(user.Hash, carried.Hash);
-        Assert.Equal(12.5, ((KafkaUser)carried.Value).Spec.Quotas!.RequestPercentage);
+        Assert.Equal(user.Hash, received.Hash);
+        Assert.Equal(12.5, ((KafkaUser)received.Value).Spec.Quotas!.RequestPercentage);
     }
 
-    /// <summary>No schema of ours tells which numbers of a sidecar are amounts.</summary>
+    /// <summary>The schemas of GitOpsKafka do not say which numbers in a sidecar are quantities.</summary>
     [Fact]
-    public void Sidecar_has_the_same_hash_after_an_event_carried_it()
+    public void Sidecar_has_the_same_hash_after_a_round_trip_through_an_event()
     {
-        var workers = World.Connect(""" "template":{"sidecars":[{"name":"backup","ports":[{"containerPort":8080}],"resources":{"limits":{"cpu":0.50} } }]} """);
+        var connect = World.Connect(
+            """ "template":{"sidecars":[{"name":"backup","ports":[{"containerPort":8080}],"resources":{"limits":{"cpu":0.50} } }]} """
+        );
 
-        Assert.Equal(workers.Hash, Carried(workers).Hash);
-        Assert.Contains("\"containerPort\":8080", ((KafkaConnect)workers.Value).Spec.Template!.Sidecars[0].ToString(), StringComparison.Ordinal);
+        Assert.Equal(connect.Hash, RoundTrip(connect).Hash);
+        Assert.Contains(
+            "\"containerPort\":8080",
+            ((KafkaConnect)connect.Value).Spec.Template!.Sidecars[0].ToString(),
+            StringComparison.Ordinal
+        );
     }
 
-    private static DesiredResource Carried(DesiredResource desired)
+    private static DesiredResource RoundTrip(DesiredResource desired)
     {
         var request = SampleEvents.Requested("c1", desired.Key) with { Manifest = desired.Manifest.Json };
-        var known = Assert.IsType<DecodedEvent.Known>(EventCodec.Decode(EventChain.Seal(request, SampleEvents.Noon, "/reconciler/platform", ChainHead.Start("reconciler-1"), null).Bytes));
-        return DesiredResource.FromManifest(KubeObject.Of(desired.Manifest.Key.Type, Assert.IsType<PlatformEvent.ChangeRequested>(known.Envelope.Data).Manifest));
+        var known = Assert.IsType<DecodedEvent.Known>(
+            EventCodec.Decode(
+                EventChain
+                    .Seal(request, SampleEvents.Noon, "/reconciler/platform", ChainHead.Start("reconciler-1"), null)
+                    .Bytes
+            )
+        );
+        return DesiredResource.FromManifest(
+            KubeObject.Of(
+                desired.Manifest.Key.Type,
+                Assert.IsType<PlatformEvent.ChangeRequested>(known.Envelope.Data).Manifest
+            )
+        );
     }
 }

@@ -6,15 +6,20 @@ namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 public sealed class PlanPrinterTests
 {
     [Fact]
-    public void Drift_names_who_changed_what()
+    public void Drift_shows_the_changed_fields_and_their_manager()
     {
-        var world = new World().Wants(World.Cluster()).Has(World.Cluster()).HasNodesOf(World.Cluster(), (key, json) =>
-        {
-            if (key.Name != "orders-brokers" || key.Type.Kind != "StatefulSet")
-                return;
-            json["spec"]!["replicas"] = 2;
-            json["metadata"]!["managedFields"] = System.Text.Json.Nodes.JsonNode.Parse("""[{"manager":"kubectl-edit","operation":"Update","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{"f:replicas":{}}}}]""");
-        });
+        var world = new World()
+            .HasInGit(World.Cluster())
+            .Has(World.Cluster())
+            .HasNodesOf(World.Cluster(), (key, json) =>
+            {
+                if (key.Name != "orders-brokers" || key.Type.Kind != "StatefulSet")
+                    return;
+                json["spec"]!["replicas"] = 2;
+                json["metadata"]!["managedFields"] = System.Text.Json.Nodes.JsonNode.Parse(
+                    """[{"manager":"kubectl-edit","operation":"Update","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{"f:replicas":{}}}}]"""
+                );
+            });
 
         Assert.Equal(
             [
@@ -23,48 +28,92 @@ public sealed class PlanPrinterTests
                 "  effects",
                 "    1. scale brokers 2 → 3",
                 "    2. update StatefulSet/streaming/orders-brokers: spec.replicas",
-                "  because others changed it: kubectl-edit",
+                "  drift: changed by kubectl-edit",
             ],
-            PlanPrinter.Print(world.Plan()));
+            PlanPrinter.Print(world.Plan())
+        );
     }
 
     [Fact]
-    public void An_empty_plan_has_only_a_summary()
+    public void Empty_plan_has_only_a_summary()
     {
         var plan = new World().Plan();
 
         Assert.Empty(PlanPrinter.Print(plan));
-        Assert.Equal("no change: the cluster is as desired", PlanPrinter.Summary(plan));
+        Assert.Equal("no changes: the live state matches the desired state", PlanPrinter.Summary(plan));
     }
 
     [Theory]
     [InlineData("spec.partitions", "6", "12", "spec.partitions: 6 → 12")]
     [InlineData("spec.version", null, "\"4.2.1\"", "spec.version: absent → \"4.2.1\"")]
-    [InlineData("spec.config[ssl.key.password]", "\"hunter2\"", "\"hunter3\"", "spec.config[ssl.key.password]: \"<redacted>\" → \"<redacted>\"")]
-    [InlineData("spec.config[ssl.key.password]", "\"hunter2\"", null, "spec.config[ssl.key.password]: \"<redacted>\" → absent")]
-    [InlineData("Secret/streaming/orders-brokers-certs: data[orders-brokers-0.pem]", "\"LS0t\"", "\"LS0u\"", "Secret/streaming/orders-brokers-certs: data[orders-brokers-0.pem]: \"<redacted>\" → \"<redacted>\"")]
-    [InlineData("StatefulSet/streaming/orders-brokers: spec.template.spec.containers[name=kafka].env[name=DB_PASSWORD].value", "\"hunter2\"", null, "StatefulSet/streaming/orders-brokers: spec.template.spec.containers[name=kafka].env[name=DB_PASSWORD].value: \"<redacted>\" → absent")]
-    [InlineData("spec.template.extraEnv[name=TZ].value", "\"UTC\"", "\"CET\"", "spec.template.extraEnv[name=TZ].value: \"UTC\" → \"CET\"")]
-    [InlineData("data[server.properties]", "\"a=1\\nb=2\\n\"", "\"a=1\\nb=2\\nc=3\\n\"", "data[server.properties]: text of 2 lines → text of 3 lines")]
-    public void Fields_are_printed_short_and_without_secrets(string path, string? before, string? after, string line) =>
+    [InlineData(
+        "spec.config[ssl.key.password]",
+        "\"hunter2\"",
+        "\"hunter3\"",
+        "spec.config[ssl.key.password]: \"<redacted>\" → \"<redacted>\""
+    )]
+    [InlineData(
+        "spec.config[ssl.key.password]",
+        "\"hunter2\"",
+        null,
+        "spec.config[ssl.key.password]: \"<redacted>\" → absent"
+    )]
+    [InlineData(
+        "Secret/streaming/orders-brokers-certs: data[orders-brokers-0.pem]",
+        "\"LS0t\"",
+        "\"LS0u\"",
+        "Secret/streaming/orders-brokers-certs: data[orders-brokers-0.pem]: \"<redacted>\" → \"<redacted>\""
+    )]
+    [InlineData(
+        "StatefulSet/streaming/orders-brokers: spec.template.spec.containers[name=kafka].env[name=DB_PASSWORD].value",
+        "\"hunter2\"",
+        null,
+        "StatefulSet/streaming/orders-brokers: "
+            + "spec.template.spec.containers[name=kafka].env[name=DB_PASSWORD].value: \"<redacted>\" → absent"
+    )]
+    [InlineData(
+        "spec.template.extraEnv[name=TZ].value",
+        "\"UTC\"",
+        "\"CET\"",
+        "spec.template.extraEnv[name=TZ].value: \"UTC\" → \"CET\""
+    )]
+    [InlineData(
+        "data[server.properties]",
+        "\"a=1\\nb=2\\n\"",
+        "\"a=1\\nb=2\\nc=3\\n\"",
+        "data[server.properties]: text of 2 lines → text of 3 lines"
+    )]
+    public void Fields_are_abbreviated_and_redacted(string path, string? before, string? after, string line) =>
         Assert.Equal(line, PlanPrinter.Print(new FieldDelta(path, Json(before), Json(after))));
 
     [Fact]
-    public void Secrets_inside_of_files_are_hidden_too()
+    public void Secrets_inside_files_are_redacted()
     {
-        var safe = Redaction.Of(new FieldDelta("data[server.properties]", null, Json("\"port=9092\\nssl.key.password=hunter2\\n\"")));
+        var redacted = Redaction.Of(
+            new FieldDelta("data[server.properties]", null, Json("\"port=9092\\nssl.key.password=hunter2\\n\""))
+        );
 
-        Assert.Equal("port=9092\nssl.key.password=<redacted>\n", safe.After!.Value.GetString());
+        Assert.Equal("port=9092\nssl.key.password=<redacted>\n", redacted.After!.Value.GetString());
     }
 
     [Fact]
-    public void Secrets_inside_of_containers_are_hidden_too()
+    public void Secrets_inside_containers_are_redacted()
     {
-        const string Added = """{"name":"backup","env":[{"name":"TZ","value":"UTC"},{"name":"DB_PASSWORD","value":"hunter2"},{"name":"DB_SECRET","value":"hunter2"}]}""";
+        const string Sidecar =
+            """{"name":"backup","env":[{"name":"TZ","value":"UTC"},{"name":"DB_PASSWORD","value":"hunter2"},{"name":"DB_SECRET","value":"hunter2"}]}""";
 
-        var safe = Redaction.Of(new FieldDelta("StatefulSet/streaming/orders-brokers: spec.template.spec.containers[name=backup]", Json(Added), null));
+        var redacted = Redaction.Of(
+            new FieldDelta(
+                "StatefulSet/streaming/orders-brokers: spec.template.spec.containers[name=backup]",
+                Json(Sidecar),
+                null
+            )
+        );
 
-        Assert.Equal(Added.Replace("hunter2", "<redacted>", StringComparison.Ordinal), safe.Before!.Value.GetRawText());
+        Assert.Equal(
+            Sidecar.Replace("hunter2", "<redacted>", StringComparison.Ordinal),
+            redacted.Before!.Value.GetRawText()
+        );
     }
 
     private static JsonElement? Json(string? text) => text is null ? null : JsonElement.Parse(text);

@@ -1,13 +1,13 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.RestProxies.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rendering.Karapace;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 
 public sealed class ProxyAcksTests
 {
-    private const string Variable = "KARAPACE_PRODUCER_ACKS";
+    private const string AcksVariable = "KARAPACE_PRODUCER_ACKS";
 
     [Theory]
     [InlineData(""" "replicas":2 """, "all")]
@@ -49,21 +49,25 @@ public sealed class ProxyAcksTests
     }
 
     private static World WithoutDefault(bool hasAnnotation) =>
-        new World().Has(World.Cluster()).Has(World.Proxy()).HasServersOf(World.Proxy(), (key, json) =>
-        {
-            if (key.Type != ResourceType.StatefulSets)
-                return;
-            Environment(json).RemoveAll(variable => (string?)variable!["name"] == Variable);
-            if (!hasAnnotation)
-                json["metadata"]!["annotations"]!.AsObject().Remove(ProducerAcks.Annotation);
-        });
+        new World()
+            .Has(World.Cluster())
+            .Has(World.Proxy())
+            .HasServersOf(World.Proxy(), (key, json) =>
+            {
+                if (key.Type != ResourceType.StatefulSets)
+                    return;
+                Environment(json).RemoveAll(variable => (string?)variable!["name"] == AcksVariable);
+                if (!hasAnnotation)
+                    json["metadata"]!["annotations"]!.AsObject().Remove(ProducerAcks.Annotation);
+            });
 
     private static IEnumerable<string?> Acks(Change change)
     {
-        var apply = change.Effects.OfType<Effect.ApplyObject>()
+        var apply = change
+            .Effects.OfType<Effect.ApplyObject>()
             .Single(effect => effect.Desired.Key.Type == ResourceType.StatefulSets);
         return Environment(apply.Desired.ToNode())
-            .Where(variable => (string?)variable!["name"] == Variable)
+            .Where(variable => (string?)variable!["name"] == AcksVariable)
             .Select(variable => (string?)variable!["value"]);
     }
 

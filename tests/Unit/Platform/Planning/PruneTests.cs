@@ -5,54 +5,89 @@ namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 public sealed class PruneTests
 {
     private static readonly DesiredResource Payments = World.Desired(
-        """{"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"payments","namespace":"streaming"},"spec":{"version":"4.2.1","brokers":{"replicas":1}}}""");
+        """{"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"payments","namespace":"streaming"},"spec":{"version":"4.2.1","brokers":{"replicas":1}}}"""
+    );
 
-    private static World Platform => new World().Wants(World.Cluster()).Has(World.Cluster()).HasNodesOf(World.Cluster());
+    private static World Platform =>
+        new World().HasInGit(World.Cluster()).Has(World.Cluster()).HasNodesOf(World.Cluster());
 
-    /// <summary>Git has another cluster than orders.</summary>
-    private static World OtherPlatform => new World().Wants(Payments).Has(Payments).HasNodesOf(Payments);
+    /// <summary>A world in which Git contains the cluster <c>payments</c> instead of <c>orders</c>.</summary>
+    private static World OtherPlatform => new World().HasInGit(Payments).Has(Payments).HasNodesOf(Payments);
 
     [Fact]
-    public void Plan_deletes_a_topic_that_left_Git()
+    public void Plan_deletes_a_topic_that_was_removed_from_Git()
     {
         var change = Assert.Single(Platform.Has(World.Topic()).HasTopic("orders.v1", 6).Plan().Changes);
 
         Assert.Equal(ChangeOperation.Delete, change.Operation);
-        Assert.Equal(["delete topic orders.v1 and its records", "delete KafkaTopic/streaming/orders.v1"], change.Effects.Select(effect => effect.Describe()));
+        Assert.Equal(
+            ["delete topic orders.v1 and its records", "delete KafkaTopic/streaming/orders.v1"],
+            change.Effects.Select(effect => effect.Describe())
+        );
         Assert.Equal(RiskClass.DataLoss, change.Risk);
         Assert.Null(change.Blocked);
     }
 
     [Fact]
-    public void Plan_never_deletes_what_another_source_applied() =>
-        Assert.True(Platform.Has(World.Topic(), json => json["metadata"]!["labels"]!["gitopskafka.io/source"] = "other").Plan().IsEmpty);
+    public void Plan_never_deletes_a_resource_of_another_source() =>
+        Assert.True(
+            Platform
+                .Has(World.Topic(), json => json["metadata"]!["labels"]!["gitopskafka.io/source"] = "other")
+                .Plan()
+                .IsEmpty
+        );
 
     [Fact]
-    public void Plan_never_deletes_what_nobody_applied_from_Git() =>
+    public void Plan_never_deletes_a_resource_that_is_not_managed_by_Git() =>
         Assert.True(Platform.Has(World.Topic(), json => json["metadata"]!.AsObject().Remove("labels")).Plan().IsEmpty);
 
     [Fact]
-    public void Plan_blocks_the_delete_of_a_protected_topic() =>
-        Assert.Equal("DeletionProtected", Assert.Single(Platform.Has(World.Topic(isProtected: true)).Plan().Changes).Blocked?.Code);
+    public void Plan_blocks_the_deletion_of_a_protected_topic() =>
+        Assert.Equal(
+            "DeletionProtected",
+            Assert.Single(Platform.Has(World.Topic(isProtected: true)).Plan().Changes).Blocked?.Code
+        );
 
     [Fact]
-    public void Plan_blocks_the_delete_of_a_topic_that_cannot_be_read() => Assert.Equal(
-        "Unreadable", Assert.Single(Platform.Has(World.Topic(), json => json["spec"]!["config"] = new System.Text.Json.Nodes.JsonObject { ["x"] = new System.Text.Json.Nodes.JsonObject() }).Plan().Changes).Blocked?.Code);
+    public void Plan_blocks_the_deletion_of_an_unreadable_topic() =>
+        Assert.Equal(
+            "Unreadable",
+            Assert
+                .Single(
+                    Platform
+                        .Has(World.Topic(), json =>
+                            json["spec"]!["config"] = new System.Text.Json.Nodes.JsonObject
+                            {
+                                ["x"] = new System.Text.Json.Nodes.JsonObject(),
+                            }
+                        )
+                        .Plan()
+                        .Changes
+                )
+                .Blocked?.Code
+        );
 
-    /// <summary>As when a manifest gets another <c>metadata.name</c>: a topic would go with its records, and a user be shut out.</summary>
+    /// <summary>
+    /// This happens when the <c>metadata.name</c> of a manifest changes. The deletion would destroy a topic's records
+    /// or lock out a user.
+    /// </summary>
     [Fact]
-    public void Plan_blocks_the_delete_of_what_Git_has_under_another_name()
+    public void Plan_blocks_the_deletion_of_a_resource_that_Git_contains_under_another_name()
     {
-        var topic = World.Desired("""
+        var topic = World.Desired(
+            """
             {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaTopic","metadata":{"name":"orders","namespace":"streaming"},
              "spec":{"clusterRef":{"name":"orders"},"topicName":"orders.v1","partitions":6,"replicationFactor":3} }
-            """);
-        var user = World.Desired("""
+            """
+        );
+        var user = World.Desired(
+            """
             {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaUser","metadata":{"name":"shop","namespace":"streaming"},
              "spec":{"clusterRef":{"name":"orders"},"userName":"checkout"} }
-            """);
+            """
+        );
 
-        var changes = Platform.Wants(topic, user).Has(World.Topic()).Has(World.User()).Plan().Changes;
+        var changes = Platform.HasInGit(topic, user).Has(World.Topic()).Has(World.User()).Plan().Changes;
 
         var deletes = changes.Where(change => change.Operation == ChangeOperation.Delete).ToList();
         Assert.Equal([World.User().Key, World.OrdersTopic], deletes.Select(change => change.Key));
@@ -67,8 +102,12 @@ public sealed class PruneTests
     [InlineData("KafkaTopic", "staging", "orders.v1", null)]
     [InlineData("KafkaTopic", "streaming", "orders", null)]
     [InlineData("KafkaUser", null, null, null)]
-    public void Plan_blocks_the_delete_of_what_an_ignored_manifest_may_describe(
-        string? kind, string? @namespace, string? name, string? code)
+    public void Plan_blocks_the_deletion_of_a_resource_that_an_ignored_manifest_may_describe(
+        string? kind,
+        string? @namespace,
+        string? name,
+        string? code
+    )
     {
         var world = Platform.Has(World.Topic());
         var revision = world.Revision with { Ignored = [new("hidden.yaml", kind, @namespace, name)] };
@@ -79,18 +118,19 @@ public sealed class PruneTests
     }
 
     [Fact]
-    public void Ignored_manifests_do_not_count_toward_the_limit_on_deletes()
+    public void Ignored_manifests_do_not_count_toward_the_deletion_limit()
     {
         var world = Platform.Has(World.Topic()).Has(World.User());
         var revision = world.Revision with { Ignored = [new("hidden.yaml", "KafkaTopic", "streaming", "orders.v1")] };
 
-        var changes = Planner.Plan(revision, world.Observed, PlanPolicy.Default with { MaximumDeletes = 1 }).Changes;
+        var changes = Planner.Plan(revision, world.Observed, PlanPolicy.Default with { MaxDeletes = 1 }).Changes;
 
         Assert.Null(changes.Single(change => change.Key == World.User().Key).Blocked);
         Assert.Equal(
             "hidden.yaml still describes this resource, but .sourceignore hides it; "
-            + "delete the file to delete the resource, or negate the pattern to manage it",
-            changes.Single(change => change.Key == World.OrdersTopic).Blocked?.Explanation);
+                + "delete the file to delete the resource, or negate the pattern to manage it",
+            changes.Single(change => change.Key == World.OrdersTopic).Blocked?.Explanation
+        );
     }
 
     [Fact]
@@ -103,7 +143,7 @@ public sealed class PruneTests
     }
 
     [Fact]
-    public void Plan_blocks_all_deletes_when_there_are_too_many()
+    public void Plan_blocks_all_deletions_when_there_are_too_many()
     {
         var world = Platform;
         for (var i = 0; i < 11; i++)
@@ -113,9 +153,9 @@ public sealed class PruneTests
     }
 
     [Fact]
-    public void Plan_blocks_the_delete_of_a_cluster_with_topics_that_stay()
+    public void Plan_blocks_the_deletion_of_a_cluster_that_still_has_topics()
     {
-        var changes = new World().Wants(World.Topic()).Has(World.Cluster()).Has(World.Topic()).Plan().Changes;
+        var changes = new World().HasInGit(World.Topic()).Has(World.Cluster()).Has(World.Topic()).Plan().Changes;
 
         Assert.Equal("InUse", Assert.Single(changes).Blocked?.Code);
     }
@@ -129,28 +169,50 @@ public sealed class PruneTests
         Assert.All(changes, change => Assert.Null(change.Blocked));
     }
 
-    /// <summary>The records of a protected topic would go with its cluster.</summary>
+    /// <summary>Deleting the cluster would destroy the records of the protected topic.</summary>
     [Fact]
-    public void Plan_blocks_the_delete_of_a_cluster_with_a_topic_that_may_not_be_deleted() =>
-        Assert.Equal(["DeletionProtected", "InUse"], OtherPlatform.Has(World.Cluster()).Has(World.Topic(isProtected: true)).Plan().Changes.Select(change => change.Blocked?.Code));
+    public void Plan_blocks_the_deletion_of_a_cluster_with_a_protected_topic() =>
+        Assert.Equal(
+            ["DeletionProtected", "InUse"],
+            OtherPlatform
+                .Has(World.Cluster())
+                .Has(World.Topic(isProtected: true))
+                .Plan()
+                .Changes.Select(change => change.Blocked?.Code)
+        );
 
-    /// <summary>Where Kafka is away for good, the user cannot be taken away from it, and waits for its cluster to go. A protected one, deleted past the webhook, is to stay.</summary>
+    /// <summary>
+    /// If Kafka is permanently unavailable, the user cannot be removed from it and waits for the cluster's deletion. A
+    /// protected user whose deletion bypassed the webhook must be kept.
+    /// </summary>
     [Theory]
     [InlineData("false", null)]
     [InlineData("true", "InUse")]
-    public void Plan_deletes_a_cluster_whose_last_user_is_on_its_way_out_unless_that_is_protected(string isProtected, string? block)
+    public void Plan_deletes_a_cluster_whose_last_user_is_terminating_unless_the_user_is_protected(
+        string isProtected,
+        string? block
+    )
     {
         var user = World.User($" \"deletionProtection\":{isProtected} ");
 
-        var change = Assert.Single(OtherPlatform.Has(World.Cluster()).Has(user, json => json["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z").Plan().Changes);
+        var change = Assert.Single(
+            OtherPlatform
+                .Has(World.Cluster())
+                .Has(user, json => json["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z")
+                .Plan()
+                .Changes
+        );
 
         Assert.Equal((World.OrdersCluster, block), (change.Key, change.Blocked?.Code));
     }
 
     [Fact]
-    public void Plan_of_a_paused_policy_blocks_everything() =>
-        Assert.All(new World().Wants(World.Cluster()).Plan(new PlanPolicy { IsPaused = true }).Changes, change => Assert.Equal("Paused", change.Blocked?.Code));
+    public void Paused_policy_blocks_every_change() =>
+        Assert.All(new World().HasInGit(World.Cluster()).Plan(new PlanPolicy { IsPaused = true }).Changes, change =>
+            Assert.Equal("Paused", change.Blocked?.Code)
+        );
 
     [Fact]
-    public void Plan_without_prune_deletes_nothing() => Assert.True(Platform.Has(World.Topic()).Plan(new PlanPolicy { Prune = false }).IsEmpty);
+    public void Plan_deletes_nothing_when_pruning_is_disabled() =>
+        Assert.True(Platform.Has(World.Topic()).Plan(new PlanPolicy { Prune = false }).IsEmpty);
 }

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.KafkaResources;
-using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;
@@ -11,33 +11,56 @@ internal sealed partial class World
 {
     private readonly Dictionary<ResourceKey, ImmutableSortedDictionary<string, ConnectorView>> _connectors = [];
 
-    /// <summary>Two workers of the cluster.</summary>
-    /// <param name="spec">More of their spec.</param>
-    public static DesiredResource Connect(string spec = """ "config":{} """) => Desired($$"""
-        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaConnect","metadata":{"name":"shop","namespace":"streaming"},"spec":{"clusterRef":{"name":"orders"},"replicas":2, {{spec}} } }
-        """);
+    /// <summary>
+    /// Returns the KafkaConnect <c>shop</c>, which has two workers and uses the cluster <c>orders</c>.
+    /// </summary>
+    /// <param name="spec">Additional spec fields, as a JSON fragment.</param>
+    public static DesiredResource Connect(string spec = """ "config":{} """) =>
+        Desired(
+            $$"""
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaConnect","metadata":{"name":"shop","namespace":"streaming"},"spec":{"clusterRef":{"name":"orders"},"replicas":2, {{spec}} } }
+            """
+        );
 
-    /// <summary>Connector letters of the workers.</summary>
-    /// <param name="config">Its settings.</param>
-    /// <param name="spec">More of its spec.</param>
-    public static DesiredResource Connector(string config = """{"file":"/tmp/letters","topic":"letters"}""", string spec = """ "state":"running" """) => Desired($$"""
-        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaConnector","metadata":{"name":"letters","namespace":"streaming"},
-         "spec":{"connectRef":{"name":"shop"},"class":"FileStreamSource","config":{{config}}, {{spec}} } }
-        """);
+    /// <summary>Returns the KafkaConnector <c>letters</c>, which runs on the KafkaConnect <c>shop</c>.</summary>
+    /// <param name="config">The connector's configuration, as a JSON object.</param>
+    /// <param name="spec">Additional spec fields, as a JSON fragment.</param>
+    public static DesiredResource Connector(
+        string config = """{"file":"/tmp/letters","topic":"letters"}""",
+        string spec = """ "state":"running" """
+    ) =>
+        Desired(
+            $$"""
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaConnector","metadata":{"name":"letters","namespace":"streaming"},
+             "spec":{"connectRef":{"name":"shop"},"class":"FileStreamSource","config":{{config}}, {{spec}} } }
+            """
+        );
 
-    /// <summary>The objects that were made from stored workers of Connect.</summary>
+    /// <summary>Adds the objects that are rendered from a live KafkaConnect.</summary>
     public World HasWorkersOf(DesiredResource connect)
     {
         var value = (KafkaConnect)connect.Value;
-        foreach (var child in ConnectRenderer.Render(value, Uid(connect.Manifest.Key), ConnectSources.Of(value, Observed, out _)!))
+        foreach (
+            var child in ConnectRenderer.Render(
+                value,
+                Uid(connect.Manifest.Key),
+                ConnectReferences.Of(value, Observed, out _)!
+            )
+        )
             Store(child, null);
         return this;
     }
 
-    /// <summary>The workers told of their connectors; without any, that they have none.</summary>
+    /// <summary>
+    /// Sets the connectors that Kafka Connect reports. Without arguments, it reports that it has none.
+    /// </summary>
     public World HasConnectors(params ConnectorView[] views)
     {
-        _connectors[ResourceKey.Of(KafkaConnect.KindName, "streaming", "shop")] = views.ToImmutableSortedDictionary(view => view.Config["name"], view => view, StringComparer.Ordinal);
+        _connectors[ResourceKey.Of(KafkaConnect.KindName, "streaming", "shop")] = views.ToImmutableSortedDictionary(
+            view => view.Config["name"],
+            view => view,
+            StringComparer.Ordinal
+        );
         return this;
     }
 }

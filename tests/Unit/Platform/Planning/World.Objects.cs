@@ -7,12 +7,12 @@ namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 internal sealed partial class World
 {
     private readonly Dictionary<ObjectKey, KubeObject> _objects = [];
-    private readonly Dictionary<ObjectKey, Deletion> _deleted = [];
+    private readonly Dictionary<ObjectKey, ObservedDeletion> _deleted = [];
 
-    /// <summary>Changes every object that is asked for, as others would.</summary>
-    public World Edit(Func<ObjectKey, bool> isWanted, Action<JsonObject> edit)
+    /// <summary>Edits every matching object, as another client of the API server would.</summary>
+    public World Edit(Func<ObjectKey, bool> matches, Action<JsonObject> edit)
     {
-        foreach (var key in _objects.Keys.Where(isWanted).ToList())
+        foreach (var key in _objects.Keys.Where(matches).ToList())
         {
             var json = _objects[key].ToNode();
             edit(json);
@@ -22,19 +22,23 @@ internal sealed partial class World
         return this;
     }
 
-    public World HasNot(Func<ObjectKey, bool> isWanted)
+    public World RemoveWhere(Func<ObjectKey, bool> matches)
     {
-        foreach (var key in _objects.Keys.Where(isWanted).ToList())
+        foreach (var key in _objects.Keys.Where(matches).ToList())
             _objects.Remove(key);
         return this;
     }
 
-    /// <summary>A storage class that was looked at.</summary>
-    public World HasStorageClass(string name, bool allowsGrowth)
+    /// <summary>Adds an observed StorageClass.</summary>
+    public World HasStorageClass(string name, bool allowsExpansion)
     {
-        var json = new JsonObject { ["metadata"] = new JsonObject { ["name"] = name }, ["allowVolumeExpansion"] = allowsGrowth };
-        var found = KubeObject.Of(ResourceType.StorageClasses, json);
-        _objects[found.Key] = found;
+        var json = new JsonObject
+        {
+            ["metadata"] = new JsonObject { ["name"] = name },
+            ["allowVolumeExpansion"] = allowsExpansion,
+        };
+        var storageClass = KubeObject.Of(ResourceType.StorageClasses, json);
+        _objects[storageClass.Key] = storageClass;
         return this;
     }
 
@@ -47,13 +51,16 @@ internal sealed partial class World
         return this;
     }
 
-    /// <summary>An object is gone that was seen to be deleted, or was never seen.</summary>
-    public World Lacks(ResourceType type, string name, string? seenDeleted = null)
+    /// <summary>
+    /// Removes an object. With <paramref name="deletedUid"/>, its deletion was observed under that uid. Otherwise the
+    /// object was never observed.
+    /// </summary>
+    public World Lacks(ResourceType type, string name, string? deletedUid = null)
     {
         var key = _objects.Keys.Single(key => key.Type == type && key.Name == name);
-        _objects.Remove(key, out var gone);
-        if (seenDeleted is not null)
-            _deleted[key] = Deletion.Of(gone!) with { Uid = seenDeleted };
+        _objects.Remove(key, out var removed);
+        if (deletedUid is not null)
+            _deleted[key] = ObservedDeletion.Of(removed!) with { Uid = deletedUid };
         return this;
     }
 

@@ -7,7 +7,7 @@ namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 
 internal sealed partial class World
 {
-    /// <summary>The resource as it is after it was applied from Git and its worker is done.</summary>
+    /// <summary>Adds a live resource that was applied from Git and whose change is complete.</summary>
     public World Has(DesiredResource resource, Action<JsonObject>? edit = null)
     {
         var effect = (Effect.ApplyObject)Planner.PlanOne(resource, Commit, World.Empty)!.Effects[0];
@@ -15,36 +15,53 @@ internal sealed partial class World
         return this;
     }
 
-    /// <summary>The resource as kubectl applied it; no repository holds it.</summary>
-    public World HasStored(DesiredResource resource, Action<JsonObject>? edit = null)
+    /// <summary>Adds a live resource that was applied with kubectl and is not managed by Git.</summary>
+    public World HasUnmanaged(DesiredResource resource, Action<JsonObject>? edit = null)
     {
         Store(resource.Manifest, json =>
         {
             json["metadata"]!["annotations"] = new JsonObject();
-            json["metadata"]!["managedFields"] = JsonNode.Parse("""[{"manager":"kubectl-client-side-apply","operation":"Update","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{".":{}}}}]""");
+            json["metadata"]!["managedFields"] = JsonNode.Parse(
+                """[{"manager":"kubectl-client-side-apply","operation":"Update","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{".":{}}}}]"""
+            );
             edit?.Invoke(json);
         });
         return this;
     }
 
-    /// <summary>The marks of its change are written.</summary>
-    public World IsTakenOn(ResourceKey key)
+    /// <summary>
+    /// Writes the annotations and finalizers that a worker sets when it adopts an unmanaged resource.
+    /// </summary>
+    public World MarkAdopted(ResourceKey key)
     {
-        var live = Stored(key);
-        var mark = Planner.PlanOne(HandApplied.Desired(live)!, Commit, Observed)!.Effects.OfType<Effect.ApplyObject>().First().Desired;
-        return Edit(candidate => candidate == live.Key, json =>
-        {
-            json["metadata"]!["annotations"] = mark.ToNode()["metadata"]!["annotations"]!.DeepClone();
-            json["metadata"]!["finalizers"] = mark.ToNode()["metadata"]!["finalizers"]?.DeepClone();
-        });
+        var live = GetLive(key);
+        var adoption = Planner
+            .PlanOne(UnmanagedResources.DesiredOf(live)!, Commit, Observed)!
+            .Effects.OfType<Effect.ApplyObject>()
+            .First()
+            .Desired;
+        return Edit(
+            candidate => candidate == live.Key,
+            json =>
+            {
+                json["metadata"]!["annotations"] = adoption.ToNode()["metadata"]!["annotations"]!.DeepClone();
+                json["metadata"]!["finalizers"] = adoption.ToNode()["metadata"]!["finalizers"]?.DeepClone();
+            }
+        );
     }
 
-    /// <summary>A hand gives the stored resource the spec of another.</summary>
-    public World Respec(DesiredResource other) => Edit(key => key == other.Manifest.Key, json =>
-    {
-        json["spec"] = other.Manifest.ToNode()["spec"]!.DeepClone();
-        json["metadata"]!["generation"] = 2;
-    });
+    /// <summary>
+    /// Replaces the spec of the live resource with that of <paramref name="other"/>, as a kubectl edit would.
+    /// </summary>
+    public World ReplaceSpec(DesiredResource other) =>
+        Edit(
+            key => key == other.Manifest.Key,
+            json =>
+            {
+                json["spec"] = other.Manifest.ToNode()["spec"]!.DeepClone();
+                json["metadata"]!["generation"] = 2;
+            }
+        );
 
-    public KubeObject Stored(ResourceKey key) => _objects[ResourceKinds.ObjectOf(key)];
+    public KubeObject GetLive(ResourceKey key) => _objects[ResourceKinds.ObjectOf(key)];
 }

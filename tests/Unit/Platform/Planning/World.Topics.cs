@@ -11,22 +11,45 @@ internal sealed partial class World
 
     public static ResourceKey OrdersTopic { get; } = ResourceKey.Of("KafkaTopic", "streaming", "orders.v1");
 
-    public static DesiredResource Topic(string name = "orders.v1", int partitions = 6, string config = "{}", bool isProtected = false, int replicas = 3) => Desired($$"""
-        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaTopic","metadata":{"name":"{{name}}","namespace":"streaming"},
-         "spec":{"clusterRef":{"name":"orders"},"partitions":{{partitions}},"replicationFactor":{{replicas}},"config":{{config}},"deletionProtection":{{(isProtected ? "true" : "false")}} } }
-        """);
+    public static DesiredResource Topic(
+        string name = "orders.v1",
+        int partitions = 6,
+        string config = "{}",
+        bool isProtected = false,
+        int replicas = 3
+    ) =>
+        Desired(
+            $$"""
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaTopic","metadata":{"name":"{{name}}","namespace":"streaming"},
+             "spec":{"clusterRef":{"name":"orders"},"partitions":{{partitions}},"replicationFactor":{{replicas}},"config":{{config}},"deletionProtection":{{(
+                isProtected ? "true" : "false"
+            )}} } }
+            """
+        );
 
-    /// <summary>A topic that leaves its partition count and replication factor to the cluster.</summary>
-    public static DesiredResource TopicWithDefaults() => Desired("""
-        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaTopic",
-         "metadata":{"name":"orders.v1","namespace":"streaming"},"spec":{"clusterRef":{"name":"orders"}}}
-        """);
+    /// <summary>Returns a topic that leaves its partition count and replication factor to the cluster.</summary>
+    public static DesiredResource TopicWithDefaults() =>
+        Desired(
+            """
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaTopic",
+             "metadata":{"name":"orders.v1","namespace":"streaming"},"spec":{"clusterRef":{"name":"orders"}}}
+            """
+        );
 
     public World HasTopic(string name, int partitions, params (string Key, string Value)[] config)
     {
-        var views = Enumerable.Range(0, partitions).Select(id => new PartitionView(id, id % 3, [0, 1, 2], [0, 1, 2])).ToImmutableArray();
-        var topics = _topics.GetValueOrDefault(OrdersCluster, ImmutableSortedDictionary.Create<string, TopicView>(StringComparer.Ordinal));
-        _topics[OrdersCluster] = topics.SetItem(name, new TopicView(name, views, config.ToImmutableSortedDictionary(pair => pair.Key, pair => pair.Value)));
+        var views = Enumerable
+            .Range(0, partitions)
+            .Select(id => new PartitionView(id, id % 3, [0, 1, 2], [0, 1, 2]))
+            .ToImmutableArray();
+        var topics = _topics.GetValueOrDefault(
+            OrdersCluster,
+            ImmutableSortedDictionary.Create<string, TopicView>(StringComparer.Ordinal)
+        );
+        _topics[OrdersCluster] = topics.SetItem(
+            name,
+            new TopicView(name, views, config.ToImmutableSortedDictionary(pair => pair.Key, pair => pair.Value))
+        );
         return this;
     }
 

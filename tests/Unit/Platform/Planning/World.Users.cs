@@ -9,16 +9,27 @@ internal sealed partial class World
 {
     private readonly Dictionary<ResourceKey, ImmutableSortedDictionary<string, UserView>> _users = [];
 
-    /// <summary>User checkout of the cluster.</summary>
-    /// <param name="spec">More of its spec.</param>
-    public static DesiredResource User(string spec = """ "authentication":{"type":"scram-sha-512"} """, string annotations = "{}") => Desired($$"""
-        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaUser","metadata":{"name":"checkout","namespace":"streaming","annotations":{{annotations}} },
-         "spec":{"clusterRef":{"name":"orders"}, {{spec}} } }
-        """);
+    /// <summary>Returns the KafkaUser <c>checkout</c> of the cluster <c>orders</c>.</summary>
+    /// <param name="spec">Additional spec fields, as a JSON fragment.</param>
+    public static DesiredResource User(
+        string spec = """ "authentication":{"type":"scram-sha-512"} """,
+        string annotations = "{}"
+    ) =>
+        Desired(
+            $$"""
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaUser","metadata":{"name":"checkout","namespace":"streaming","annotations":{{annotations}} },
+             "spec":{"clusterRef":{"name":"orders"}, {{spec}} } }
+            """
+        );
 
     public World HasUser(string name, UserView view)
     {
-        _users[OrdersCluster] = _users.GetValueOrDefault(OrdersCluster, ImmutableSortedDictionary.Create<string, UserView>(StringComparer.Ordinal)).SetItem(name, view);
+        _users[OrdersCluster] = _users
+            .GetValueOrDefault(
+                OrdersCluster,
+                ImmutableSortedDictionary.Create<string, UserView>(StringComparer.Ordinal)
+            )
+            .SetItem(name, view);
         return this;
     }
 

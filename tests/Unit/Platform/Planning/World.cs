@@ -1,38 +1,49 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 
-/// <summary>A small platform to plan against: what Git wants and what the cluster has.</summary>
-/// <remarks>What there is of each kind is in a file of its own, such as World.Topics.cs.</remarks>
+/// <summary>Builds a small platform to plan against: the desired state in Git and the live state.</summary>
+/// <remarks>The members for each kind are in a separate file, such as World.Topics.cs.</remarks>
 internal sealed partial class World
 {
     private readonly SortedDictionary<ResourceKey, DesiredResource> _desired = [];
 
-    public static Commit Commit { get; } = new(
-        ResourceKey.Of("GitSource", "gitopskafka", "platform"), "https://git.example.com/platform.git", "main", new string('a', 40),
-        "Ada <ada@example.com>", "Ada <ada@example.com>", "Change the platform", DateTimeOffset.UnixEpoch, 7);
+    public static Commit Commit { get; } =
+        new(
+            ResourceKey.Of("GitSource", "gitopskafka", "platform"),
+            "https://git.example.com/platform.git",
+            "main",
+            new string('a', 40),
+            "Ada <ada@example.com>",
+            "Ada <ada@example.com>",
+            "Change the platform",
+            DateTimeOffset.UnixEpoch,
+            7
+        );
 
     public static DesiredResource Desired(string json)
     {
         var element = JsonDocument.Parse(json).RootElement;
-        return DesiredResource.FromManifest(KubeObject.Of(ResourceKinds.Get(element.GetProperty("kind").GetString()!).Type, element));
+        return DesiredResource.FromManifest(
+            KubeObject.Of(ResourceKinds.Get(element.GetProperty("kind").GetString()!).Type, element)
+        );
     }
 
-    public World Wants(params DesiredResource[] desired)
+    public World HasInGit(params DesiredResource[] desired)
     {
         foreach (var resource in desired)
             _desired[resource.Key] = resource;
         return this;
     }
 
-    /// <summary>Git holds it no longer.</summary>
-    public World Drops(ResourceKey key)
+    /// <summary>Removes a resource from the desired state.</summary>
+    public World RemoveFromGit(ResourceKey key)
     {
         _desired.Remove(key);
         return this;
@@ -40,21 +51,32 @@ internal sealed partial class World
 
     public Revision Revision => new(Commit, _desired.ToImmutableSortedDictionary(), [], []);
 
-    public ObservedState Observed => new(
-        Types.ToImmutableDictionary(type => type, type => _objects.Values.Where(found => found.Key.Type == type).ToImmutableDictionary(found => found.Key)),
-        _topics.ToImmutableDictionary())
-    {
-        Users = _users.ToImmutableDictionary(),
-        Registries = _registry is null ? ImmutableDictionary<ResourceKey, RegistryView>.Empty : ImmutableDictionary<ResourceKey, RegistryView>.Empty.Add(Registry().Key, _registry),
-        Connectors = _connectors.ToImmutableDictionary(),
-        Deleted = _deleted.ToImmutableDictionary(),
-        Placements = _placement is null ? ImmutableDictionary<ResourceKey, KafkaPlacementView>.Empty : ImmutableDictionary<ResourceKey, KafkaPlacementView>.Empty.Add(OrdersCluster, _placement),
-        Settings = _settings is null ? ImmutableDictionary<ResourceKey, ClusterSettingsView>.Empty : ImmutableDictionary<ResourceKey, ClusterSettingsView>.Empty.Add(OrdersCluster, _settings),
-    };
+    public ObservedState Observed =>
+        new(
+            Types.ToImmutableDictionary(
+                type => type,
+                type => _objects.Values.Where(live => live.Key.Type == type).ToImmutableDictionary(live => live.Key)
+            ),
+            _topics.ToImmutableDictionary()
+        )
+        {
+            Users = _users.ToImmutableDictionary(),
+            Registries = _registry is null
+                ? ImmutableDictionary<ResourceKey, RegistryView>.Empty
+                : ImmutableDictionary<ResourceKey, RegistryView>.Empty.Add(Registry().Key, _registry),
+            Connectors = _connectors.ToImmutableDictionary(),
+            Deleted = _deleted.ToImmutableDictionary(),
+            Placements = _placement is null
+                ? ImmutableDictionary<ResourceKey, KafkaPlacementView>.Empty
+                : ImmutableDictionary<ResourceKey, KafkaPlacementView>.Empty.Add(OrdersCluster, _placement),
+            Settings = _settings is null
+                ? ImmutableDictionary<ResourceKey, ClusterSettingsView>.Empty
+                : ImmutableDictionary<ResourceKey, ClusterSettingsView>.Empty.Add(OrdersCluster, _settings),
+        };
 
     public Plan Plan(PlanPolicy? policy = null) => Planner.Plan(Revision, Observed, policy ?? PlanPolicy.Default);
 
-    /// <summary>What must change for one resource.</summary>
+    /// <summary>Plans the change for one resource.</summary>
     public Change PlanOf(DesiredResource desired) => Planner.PlanOne(desired, Commit, Observed)!;
 
     private static ObservedState Empty => new World().Observed;

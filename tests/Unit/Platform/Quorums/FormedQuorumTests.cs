@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Quorums;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
@@ -11,16 +12,16 @@ public sealed class FormedQuorumTests
     private const string Volumes = """{"volumes":[{"id":0,"size":"1Gi"}]}""";
 
     [Fact]
-    public void Quorum_that_has_formed_is_noted_once()
+    public void Formed_quorum_is_marked_once()
     {
-        var world = Stored(Volumes, "[1000,1001,1002]");
+        var world = WithLiveCluster(Volumes, "[1000,1001,1002]");
 
-        var note = Note(world)!;
+        var marker = CreateMarker(world)!;
 
-        Assert.Equal("ConfigMap/streaming/orders-controllers-config", $"{note}");
-        var file = Assert.Single(note.ToNode()["data"]!.AsObject());
-        Assert.Equal(FormedQuorum.FileOf(world.Stored(World.OrdersCluster).Uid), file.Key);
-        Assert.Null(Note(world.Edit(key => key == note.Key, json => json["data"]![file.Key] = "")));
+        Assert.Equal("ConfigMap/streaming/orders-controllers-config", $"{marker}");
+        var file = Assert.Single(marker.ToNode()["data"]!.AsObject());
+        Assert.Equal(FormedQuorum.FileOf(world.GetLive(World.OrdersCluster).Uid), file.Key);
+        Assert.Null(CreateMarker(world.Edit(key => key == marker.Key, json => json["data"]![file.Key] = "")));
     }
 
     [Theory]
@@ -28,30 +29,47 @@ public sealed class FormedQuorumTests
     [InlineData(Volumes, "[1000,1001]", 1)]
     [InlineData(Volumes, "[1000,1001,1002]", 0)]
     [InlineData("null", "[1000,1001,1002]", 1)]
-    public void Quorum_is_not_noted_before_all_vote_nor_where_votes_or_volumes_do_not_last(string storage, string voters, int quorumVersion) =>
-        Assert.Null(Note(Stored(storage, voters, quorumVersion)));
+    public void Quorum_is_not_marked_with_missing_voters_a_static_quorum_or_ephemeral_storage(
+        string storage,
+        string voters,
+        int quorumVersion
+    ) => Assert.Null(CreateMarker(WithLiveCluster(storage, voters, quorumVersion)));
 
-    /// <summary>It would format its volume as a follower, and the quorum begin with one voter less.</summary>
+    /// <summary>
+    /// That voter would format its volume as an observer, and the quorum would start with one voter fewer.
+    /// </summary>
     [Fact]
-    public void Quorum_is_not_noted_while_a_first_voter_has_yet_to_start() => Assert.Null(Note(Stored(Volumes, "[1000,1001,1002]")
-        .Edit(key => key.Type == ResourceType.Pods && key.Name == "orders-controllers-2", json => json["status"]!["conditions"]![0]!["status"] = "False")));
+    public void Quorum_is_not_marked_before_all_initial_voters_have_started() =>
+        Assert.Null(
+            CreateMarker(
+                WithLiveCluster(Volumes, "[1000,1001,1002]")
+                    .Edit(
+                        key => key.Type == ResourceType.Pods && key.Name == "orders-controllers-2",
+                        json => json["status"]!["conditions"]![0]!["status"] = "False"
+                    )
+            )
+        );
 
-    private static KubeObject? Note(World world)
+    private static KubeObject? CreateMarker(World world)
     {
-        var live = world.Stored(World.OrdersCluster);
-        return FormedQuorum.Note(ResourceJson.Read<KafkaCluster>(live.Json), live, world.Observed);
+        var live = world.GetLive(World.OrdersCluster);
+        return FormedQuorum.CreateMarker(ResourceJson.Read<KafkaCluster>(live.Json), live, world.Observed);
     }
 
-    private static World Stored(string storage, string voters, int quorumVersion = 1)
+    private static World WithLiveCluster(string storage, string voters, int quorumVersion = 1)
     {
-        var cluster = World.Desired($$"""
+        var cluster = World.Desired(
+            $$"""
             {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
              "spec":{"version":"4.2.1","controllers":{"replicas":3,"storage":{{storage}} },"brokers":{"replicas":3} } }
-            """);
-        return new World().HasNodesOf(cluster).Has(cluster, json =>
-        {
-            json["status"]!["quorumVersion"] = quorumVersion;
-            json["status"]!["voters"] = JsonNode.Parse(voters);
-        });
+            """
+        );
+        return new World()
+            .HasNodesOf(cluster)
+            .Has(cluster, json =>
+            {
+                json["status"]!["quorumVersion"] = quorumVersion;
+                json["status"]!["voters"] = JsonNode.Parse(voters);
+            });
     }
 }

@@ -1,66 +1,128 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 
-/// <summary>Connect workers as teams ask for them, and what is rendered from them.</summary>
+/// <summary>Provides typical KafkaConnects and access to the objects that are rendered from them.</summary>
 internal static class Connects
 {
     public const string Uid = "uid-1";
 
-    /// <summary>Workers of cluster orders, where nobody asks who they are.</summary>
-    public static KafkaConnect Shop { get; } = new()
-    {
-        Kind = KafkaConnect.KindName,
-        Metadata = new ResourceMetadata { Name = "shop", Namespace = "streaming" },
-        Spec = new KafkaConnectSpec { ClusterRef = new ClusterRef { Name = "orders" }, Replicas = 2 },
-    };
-
-    /// <summary>With all that a worker can have, as a user with a password.</summary>
-    public static KafkaConnect Full { get; } = Shop with
-    {
-        Spec = Shop.Spec with
+    /// <summary>Two workers that connect to the cluster <c>orders</c> without authentication.</summary>
+    public static KafkaConnect Shop { get; } =
+        new()
         {
-            UserRef = new ObjectRef { Name = "connect" },
-            Plugins = [new FetchedPlugin { Name = "jdbc", Artifacts = [new PluginArtifact { Type = ArtifactType.Zip, Url = "https://repo.example.com/jdbc.zip" }] }],
-            Secrets = [new ObjectRef { Name = "shop-database" }],
-            Config = new Dictionary<string, ConfigValue> { ["key.converter"] = new("org.apache.kafka.connect.storage.StringConverter"), ["config.providers"] = new("env") },
-            Jvm = new JvmOptions { Heap = Quantity.Parse("1Gi") },
-            Metrics = new Metrics { JmxExporter = true },
-        },
-    };
+            Kind = KafkaConnect.KindName,
+            Metadata = new ResourceMetadata { Name = "shop", Namespace = "streaming" },
+            Spec = new KafkaConnectSpec
+            {
+                ClusterRef = new ClusterRef { Name = "orders" },
+                Replicas = 2,
+            },
+        };
 
-    /// <summary>Workers of a cluster that is no KafkaCluster, with a password.</summary>
-    public static KafkaConnect Abroad { get; } = Shop with
-    {
-        Spec = new KafkaConnectSpec
+    /// <summary>Workers that use every optional feature and authenticate as a KafkaUser with a password.</summary>
+    public static KafkaConnect Full { get; } =
+        Shop with
         {
-            BootstrapServers = "kafka.example.com:9093",
-            TrustedCertificates = Secret("kafka", "ca"),
-            Authentication = new ClientAuthentication { Type = ClientAuthenticationType.ScramSha512, Username = "shop", Password = Secret("kafka", "pass") },
-        },
-    };
+            Spec = Shop.Spec with
+            {
+                UserRef = new ObjectRef { Name = "connect" },
+                Plugins =
+                [
+                    new FetchedPlugin
+                    {
+                        Name = "jdbc",
+                        Artifacts =
+                        [
+                            new PluginArtifact { Type = ArtifactType.Zip, Url = "https://repo.example.com/jdbc.zip" },
+                        ],
+                    },
+                ],
+                Secrets = [new ObjectRef { Name = "shop-database" }],
+                Config = new Dictionary<string, ConfigValue>
+                {
+                    ["key.converter"] = new("org.apache.kafka.connect.storage.StringConverter"),
+                    ["config.providers"] = new("env"),
+                },
+                Jvm = new JvmOptions { Heap = Quantity.Parse("1Gi") },
+                Metrics = new Metrics { JmxExporter = true },
+            },
+        };
 
-    public static ConnectParts Parts { get; } = new(Clusters.Orders(), null, null);
-
-    public static ConnectParts WithUser { get; } = new(
-        Clusters.Orders() with { Spec = Clusters.Orders().Spec with { Listeners = [new Listener { Name = "login", Port = 9093, Authentication = new ListenerAuthentication { Type = ListenerAuthenticationType.ScramSha512 } }] } },
-        new KafkaUser
+    /// <summary>
+    /// Workers that authenticate with a password to a Kafka cluster that GitOpsKafka does not manage.
+    /// </summary>
+    public static KafkaConnect ExternalKafka { get; } =
+        Shop with
         {
-            Metadata = new ResourceMetadata { Name = "connect", Namespace = "streaming" },
-            Spec = new KafkaUserSpec { Authentication = new UserAuthentication { Type = ListenerAuthenticationType.ScramSha512 } },
-            Status = new KafkaUserStatus { Secret = "connect" },
-        },
-        "http://schemas.streaming.svc:8081");
+            Spec = new KafkaConnectSpec
+            {
+                BootstrapServers = "kafka.example.com:9093",
+                TrustedCertificates = Secret("kafka", "ca"),
+                Authentication = new ClientAuthentication
+                {
+                    Type = ClientAuthenticationType.ScramSha512,
+                    Username = "shop",
+                    Password = Secret("kafka", "pass"),
+                },
+            },
+        };
 
-    public static ConnectParts Nobody { get; } = new(null, null, null);
+    public static ConnectDependencies WithCluster { get; } = new(Clusters.Orders(), null, null);
 
-    public static Dictionary<string, string> Files(KafkaConnect connect, ConnectParts parts) => ConnectFiles.Of(new ConnectIdentity(connect, Uid, parts));
+    public static ConnectDependencies WithUser { get; } =
+        new(
+            Clusters.Orders() with
+            {
+                Spec = Clusters.Orders().Spec with
+                {
+                    Listeners =
+                    [
+                        new Listener
+                        {
+                            Name = "login",
+                            Port = 9093,
+                            Authentication = new ListenerAuthentication
+                            {
+                                Type = ListenerAuthenticationType.ScramSha512,
+                            },
+                        },
+                    ],
+                },
+            },
+            new KafkaUser
+            {
+                Metadata = new ResourceMetadata { Name = "connect", Namespace = "streaming" },
+                Spec = new KafkaUserSpec
+                {
+                    Authentication = new UserAuthentication { Type = ListenerAuthenticationType.ScramSha512 },
+                },
+                Status = new KafkaUserStatus { Secret = "connect" },
+            },
+            "http://schemas.streaming.svc:8081"
+        );
 
-    public static JsonNode StatefulSet(KafkaConnect connect, ConnectParts parts) =>
-        ConnectRenderer.Render(connect, Uid, parts).Single(rendered => rendered.Key.Type == ResourceType.StatefulSets).ToNode();
+    public static ConnectDependencies NoDependencies { get; } = new(null, null, null);
 
-    private static SecretValue Secret(string name, string key) => new() { SecretKeyRef = new SecretKeyRef { Name = name, Key = key } };
+    public static Dictionary<string, string> Files(KafkaConnect connect, ConnectDependencies dependencies) =>
+        ConnectFiles.Render(new ConnectIdentity(connect, Uid, dependencies));
+
+    public static JsonNode StatefulSet(KafkaConnect connect, ConnectDependencies dependencies) =>
+        ConnectRenderer
+            .Render(connect, Uid, dependencies)
+            .Single(rendered => rendered.Key.Type == ResourceType.StatefulSets)
+            .ToNode();
+
+    private static SecretValue Secret(string name, string key) =>
+        new()
+        {
+            SecretKeyRef = new SecretKeyRef { Name = name, Key = key },
+        };
 }

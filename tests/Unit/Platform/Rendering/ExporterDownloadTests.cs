@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
@@ -15,33 +16,33 @@ public sealed class ExporterDownloadTests
 {
     private const string Mirror = "https://maven.example.com/exporter.jar";
 
-    private const string Kept = "/var/lib/kafka/data-0/facts/jmx-exporter.jar";
+    private const string CachedJar = "/var/lib/kafka/data-0/facts/jmx-exporter.jar";
 
-    private const string Serves = "printf exporter > \"$3\"";
+    private const string SuccessfulDownload = "printf exporter > \"$3\"";
 
     private static readonly string Checksum = Convert.ToHexStringLower(SHA256.HashData("exporter"u8));
 
     [Fact]
     public async Task Node_downloads_the_exporter_once_and_loads_it()
     {
-        using var node = NodeWith(Serves);
+        using var node = NodeWith(SuccessfulDownload);
 
         Assert.Equal(0, await node.RunAsync());
         Assert.Equal(0, await node.RunAsync());
 
-        Assert.Contains($" -javaagent:{Kept}=9404:", node.ServerOptions, StringComparison.Ordinal);
-        Assert.Equal([$"wget -q -O {Kept} {Mirror}"], Downloads(node));
+        Assert.Contains($" -javaagent:{CachedJar}=9404:", node.ServerOptions, StringComparison.Ordinal);
+        Assert.Equal([$"wget -q -O {CachedJar} {Mirror}"], Downloads(node));
     }
 
     [Fact]
     public async Task Damaged_copy_on_the_volume_is_replaced()
     {
-        using var node = NodeWith(Serves);
-        node.Write(Kept, "expo");
+        using var node = NodeWith(SuccessfulDownload);
+        node.Write(CachedJar, "expo");
 
         Assert.Equal(0, await node.RunAsync());
 
-        Assert.Equal("exporter", node.Read(Kept));
+        Assert.Equal("exporter", node.Read(CachedJar));
         Assert.Contains("-javaagent:", node.ServerOptions, StringComparison.Ordinal);
     }
 
@@ -56,13 +57,13 @@ public sealed class ExporterDownloadTests
         Assert.Equal(0, await node.RunAsync());
 
         Assert.DoesNotContain("-javaagent:", node.ServerOptions, StringComparison.Ordinal);
-        Assert.False(node.Has(Kept));
+        Assert.False(node.Exists(CachedJar));
     }
 
     [Fact]
     public async Task Jar_in_the_image_needs_no_download()
     {
-        using var node = NodeWith(Serves);
+        using var node = NodeWith(SuccessfulDownload);
         node.Write("/opt/kafka/libs/jmx_prometheus_javaagent-1.1.0.jar");
 
         Assert.Equal(0, await node.RunAsync());
@@ -74,28 +75,36 @@ public sealed class ExporterDownloadTests
     [Fact]
     public async Task Default_source_is_verified_against_the_default_checksum()
     {
-        using var node = NodeWith(Serves);
+        using var node = NodeWith(SuccessfulDownload);
         node.Variables.Clear();
 
         Assert.Equal(0, await node.RunAsync());
 
-        Assert.Equal([$"wget -q -O {Kept} {ExporterDownload.DefaultUrl}"], Downloads(node));
+        Assert.Equal([$"wget -q -O {CachedJar} {ExporterDownload.DefaultUrl}"], Downloads(node));
         Assert.DoesNotContain("-javaagent:", node.ServerOptions, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Live_cluster_without_the_download_is_left_alone() =>
-        Assert.True(Live(Cluster()).Wants(Cluster()).Plan().IsEmpty);
+        Assert.True(Live(Cluster()).HasInGit(Cluster()).Plan().IsEmpty);
 
     [Fact]
     public void Cluster_with_the_download_keeps_it()
     {
-        var world = Live(Cluster()).Wants(Cluster()).Edit(key => key.Type == ResourceType.ConfigMaps, json =>
-        {
-            var script = json["data"]!["start.sh"]!.GetValue<string>();
-            json["data"]!["start.sh"] =
-                script.Replace(JmxExporter.Script, JmxExporter.ScriptWithDownload, StringComparison.Ordinal);
-        });
+        var world = Live(Cluster())
+            .HasInGit(Cluster())
+            .Edit(
+                key => key.Type == ResourceType.ConfigMaps,
+                json =>
+                {
+                    var script = json["data"]!["start.sh"]!.GetValue<string>();
+                    json["data"]!["start.sh"] = script.Replace(
+                        JmxExporter.Script,
+                        JmxExporter.ScriptWithDownload,
+                        StringComparison.Ordinal
+                    );
+                }
+            );
 
         Assert.True(world.Plan().IsEmpty);
     }
@@ -108,7 +117,7 @@ public sealed class ExporterDownloadTests
         var change = Live(Cluster()).PlanOf(Cluster(version, metrics));
 
         Assert.Equal([true, true], Applied(change, ResourceType.ConfigMaps).Select(HasDownload));
-        Assert.Equal(6, Assert.Single(change.Effects.OfType<Effect.RestartNodes>()).Pods.Length);
+        Assert.Equal(6, Assert.Single(change.Effects.OfType<ClusterEffect.RestartNodes>()).Pods.Length);
     }
 
     [Fact]
@@ -122,26 +131,34 @@ public sealed class ExporterDownloadTests
     [Fact]
     public void New_Connect_workers_get_the_download_and_live_ones_are_left_alone()
     {
-        var connect = World.Desired("""
+        var connect = World.Desired(
+            """
             {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaConnect","metadata":{"name":"shop","namespace":"streaming"},
              "spec":{"bootstrapServers":"kafka.example.com:9092","metrics":{"jmxExporter":true} } }
-            """);
+            """
+        );
 
         Assert.True(HasDownload(Assert.Single(Applied(new World().PlanOf(connect), ResourceType.ConfigMaps))));
-        Assert.True(new World().Wants(connect).Has(connect).HasWorkersOf(connect).Plan().IsEmpty);
+        Assert.True(new World().HasInGit(connect).Has(connect).HasWorkersOf(connect).Plan().IsEmpty);
     }
 
     /// <summary>
-    /// A broker of a new cluster that uses a mirror, with the script and variables that the planner gives it.
+    /// Returns a broker of a new cluster that uses a mirror, with the script and variables that the planner gives it.
     /// </summary>
-    private static Node NodeWith(string wget)
+    private static StubContainer NodeWith(string wget)
     {
-        var change = new World().PlanOf(Cluster(metrics: $$""","jmxExporterDownload":{"url":"{{Mirror}}","sha256":"{{Checksum}}"}"""));
-        var files = Applied(change, ResourceType.ConfigMaps).Last().At("data")!.Value
-            .Deserialize<Dictionary<string, string>>()!;
-        var container =
-            Applied(change, ResourceType.StatefulSets).Last().At("spec", "template", "spec", "containers")!.Value[0];
-        var node = new Node("orders-brokers-0", files);
+        var change = new World().PlanOf(
+            Cluster(metrics: $$""","jmxExporterDownload":{"url":"{{Mirror}}","sha256":"{{Checksum}}"}""")
+        );
+        var files = Applied(change, ResourceType.ConfigMaps)
+            .Last()
+            .At("data")!
+            .Value.Deserialize<Dictionary<string, string>>()!;
+        var container = Applied(change, ResourceType.StatefulSets)
+            .Last()
+            .At("spec", "template", "spec", "containers")!
+            .Value[0];
+        var node = new StubContainer("orders-brokers-0", files);
         foreach (var variable in container.GetProperty("env").EnumerateArray())
         {
             var name = variable.GetProperty("name").GetString()!;
@@ -153,16 +170,20 @@ public sealed class ExporterDownloadTests
         return node;
     }
 
-    private static DesiredResource Cluster(string version = "4.2.1", string metrics = "") => World.Desired($$"""
-        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-         "spec":{"version":"{{version}}","controllers":{"replicas":3},"brokers":{"replicas":3},"metrics":{"jmxExporter":true {{metrics}} } } }
-        """);
+    private static DesiredResource Cluster(string version = "4.2.1", string metrics = "") =>
+        World.Desired(
+            $$"""
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
+             "spec":{"version":"{{version}}","controllers":{"replicas":3},"brokers":{"replicas":3},"metrics":{"jmxExporter":true {{metrics}} } } }
+            """
+        );
 
     /// <summary>The objects come from the renderer alone, so their scripts have no download.</summary>
     private static World Live(DesiredResource cluster) => new World().Has(cluster).HasNodesOf(cluster);
 
     private static IEnumerable<KubeObject> Applied(Change change, ResourceType type) =>
-        change.Effects.OfType<Effect.ApplyObject>()
+        change
+            .Effects.OfType<Effect.ApplyObject>()
             .Select(effect => effect.Desired)
             .Where(applied => applied.Key.Type == type);
 
@@ -171,6 +192,6 @@ public sealed class ExporterDownloadTests
     private static bool HasDownload(KubeObject configMap) =>
         Script(configMap).Contains("wget", StringComparison.Ordinal);
 
-    private static IEnumerable<string> Downloads(Node node) =>
+    private static IEnumerable<string> Downloads(StubContainer node) =>
         node.Calls.Where(call => call.StartsWith("wget", StringComparison.Ordinal));
 }

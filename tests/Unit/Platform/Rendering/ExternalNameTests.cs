@@ -1,14 +1,13 @@
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Status;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 
-/// <summary>DNS names that the user chooses for an external listener.</summary>
+/// <summary>Tests the DNS names that the user chooses for an external listener.</summary>
 public sealed class ExternalNameTests
 {
     private const string Hostname = "external-dns.alpha.kubernetes.io/hostname";
@@ -34,7 +33,8 @@ public sealed class ExternalNameTests
 
         Assert.Equal(
             [null, "b0.example.com", "b1.example.com", "b2.example.com"],
-            objects.Select(rendered => rendered.Annotation(Hostname)));
+            objects.Select(rendered => rendered.Annotation(Hostname))
+        );
         Assert.All(objects, rendered => Assert.Equal("edge", rendered.Annotation("example.com/pool")));
     }
 
@@ -49,7 +49,8 @@ public sealed class ExternalNameTests
 
         Assert.Equal(
             ["kafka.example.com", "b0.example.com", "b1.example.com", "b2.example.com"],
-            objects.Select(rendered => rendered.Annotation(Hostname)));
+            objects.Select(rendered => rendered.Annotation(Hostname))
+        );
     }
 
     [Fact]
@@ -72,15 +73,25 @@ public sealed class ExternalNameTests
         var annotated = type == ListenerType.Ingress ? ResourceType.Ingresses : ResourceType.Services;
         return
         [
-            .. Clusters.Render(Cluster(type, external)).Where(rendered =>
-                rendered.Key.Type == annotated
-                && rendered.Key.Name.StartsWith("orders-edge", StringComparison.Ordinal)),
+            .. Clusters
+                .Render(Cluster(type, external))
+                .Where(rendered =>
+                    rendered.Key.Type == annotated
+                    && rendered.Key.Name.StartsWith("orders-edge", StringComparison.Ordinal)
+                ),
         ];
     }
 
     private static KafkaCluster Cluster(ListenerType type, ExternalAccess external)
     {
-        var listener = new Listener { Name = "edge", Port = 9094, Type = type, Tls = true, External = external };
+        var listener = new Listener
+        {
+            Name = "edge",
+            Port = 9094,
+            Type = type,
+            Tls = true,
+            External = external,
+        };
         return Clusters.Orders() with { Spec = Clusters.Orders().Spec with { Listeners = [listener] } };
     }
 }

@@ -1,11 +1,12 @@
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Rendering.Karapace;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Tests.Unit.Platform.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 
-/// <summary>Text from a manifest is not interpreted by the kubelet or by a script.</summary>
+/// <summary>Checks that neither the kubelet nor a script interprets text from a manifest.</summary>
 public sealed class LiteralTextTests
 {
     [Theory]
@@ -14,13 +15,14 @@ public sealed class LiteralTextTests
     [InlineData("^orders$ costs $5", "^orders$ costs $5")]
     public void Karapace_value_is_escaped_only_if_the_kubelet_would_change_it(string value, string rendered)
     {
-        var registry = Registries.Shop.With(spec => spec with { Config = Samples.Config(("log_format", value)) });
+        var registry = RegistrySamples.Shop.With(spec => spec with { Config = Samples.Config(("log_format", value)) });
         var identity = KarapaceIdentity.Of(registry)!;
-        var related = new KarapaceNeighbours(Clusters.Orders());
+        var related = new KarapaceRelatedResources(Clusters.Orders());
 
         var statefulSet = KarapacePods.StatefulSet(identity, related, related.ListenerFor(identity)!).ToNode();
 
-        var variables = statefulSet["spec"]!["template"]!["spec"]!["containers"]![0]!["env"]!.AsArray()
+        var variables = statefulSet["spec"]!["template"]!["spec"]!["containers"]![0]!["env"]!
+            .AsArray()
             .ToDictionary(variable => (string)variable!["name"]!, variable => (string?)variable!["value"]);
         Assert.Equal(rendered, variables["KARAPACE_LOG_FORMAT"]);
         Assert.Equal("$(POD_NAME)", variables["KARAPACE_CLIENT_ID"]);
@@ -35,7 +37,8 @@ public sealed class LiteralTextTests
 
         Assert.Equal(
             "a jar - https://example.com/a.jar%0Ab%09jar%09-%09http://example.com/b.jar\n",
-            Connects.Files(connect, Connects.Parts)[ConnectScript.PluginsFile]);
+            Connects.Files(connect, Connects.WithCluster)[ConnectScript.PluginsFile]
+        );
     }
 
     [Fact]
@@ -45,7 +48,7 @@ public sealed class LiteralTextTests
         var cluster = orders with { Spec = orders.Spec with { Config = Samples.Config(("audit.tag", "@POD@")) } };
         var brokers = new ClusterIdentity(cluster, Clusters.Uid).Brokers;
 
-        Assert.Contains("\naudit.tag=\\u0040POD\\u0040\n", ServerProperties.Of(brokers), StringComparison.Ordinal);
-        Assert.Contains("\naudit.tag=@POD@\n", ServerProperties.ReadAtStart(brokers), StringComparison.Ordinal);
+        Assert.Contains("\naudit.tag=\\u0040POD\\u0040\n", ServerProperties.Render(brokers), StringComparison.Ordinal);
+        Assert.Contains("\naudit.tag=@POD@\n", ServerProperties.ForConfigHash(brokers), StringComparison.Ordinal);
     }
 }

@@ -1,15 +1,19 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Rendering.Karapace;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 
-/// <summary>The pod settings of a template reach the pods of every kind.</summary>
+/// <summary>Checks that the pod settings of a template reach the pods of every kind.</summary>
 public sealed class PodSettingTests
 {
     public static TheoryData<string> Kinds =>
@@ -19,9 +23,12 @@ public sealed class PodSettingTests
     [MemberData(nameof(Kinds))]
     public void Pull_secrets_service_account_and_grace_period_are_set(string kind)
     {
-        var pod = Pod(kind, """
+        var pod = Pod(
+            kind,
+            """
             {"imagePullSecrets":[{"name":"registry"}],"serviceAccountName":"storage","terminationGracePeriodSeconds":90}
-            """);
+            """
+        );
 
         AssertJson("""[{"name":"registry"}]""", pod["imagePullSecrets"]);
         AssertJson("\"storage\"", pod["serviceAccountName"]);
@@ -39,7 +46,8 @@ public sealed class PodSettingTests
             """
             {"runAsNonRoot":true,"fsGroupChangePolicy":"OnRootMismatch","seccompProfile":{"type":"RuntimeDefault"}}
             """,
-            pod["securityContext"]);
+            pod["securityContext"]
+        );
         Assert.DoesNotContain("runAsUser", pod.ToJsonString(), StringComparison.Ordinal);
     }
 
@@ -47,21 +55,25 @@ public sealed class PodSettingTests
     [MemberData(nameof(Kinds))]
     public void Security_contexts_are_merged_into_the_defaults(string kind)
     {
-        var pod = Pod(kind, """
+        var pod = Pod(
+            kind,
+            """
             {"securityContext":{"fsGroup":2000,"runAsUser":null},
              "containerSecurityContext":{"readOnlyRootFilesystem":false,"capabilities":{"add":["CHOWN"]}},
              "sidecars":[{"name":"exporter","image":"example.com/exporter:1.0"}]}
-            """);
+            """
+        );
 
         AssertJson("2000", pod["securityContext"]!["fsGroup"]);
         AssertJson("1000", pod["securityContext"]!["runAsUser"]);
-        JsonNode?[] ours = [pod["containers"]![0], .. pod["initContainers"]?.AsArray() ?? []];
-        Assert.All(ours, container => AssertJson(
-            """
-            {"allowPrivilegeEscalation":false,"readOnlyRootFilesystem":false,
-             "capabilities":{"drop":["ALL"],"add":["CHOWN"]}}
-            """,
-            container!["securityContext"]));
+        JsonNode?[] generatedContainers = [pod["containers"]![0], .. pod["initContainers"]?.AsArray() ?? []];
+        Assert.All(generatedContainers, container => AssertJson(
+                """
+                {"allowPrivilegeEscalation":false,"readOnlyRootFilesystem":false,
+                 "capabilities":{"drop":["ALL"],"add":["CHOWN"]}}
+                """,
+                container!["securityContext"]
+            ));
         Assert.Null(pod["containers"]![1]!["securityContext"]);
     }
 
@@ -69,10 +81,13 @@ public sealed class PodSettingTests
     [MemberData(nameof(Kinds))]
     public void Spread_constraint_selects_the_pods_and_replaces_the_default_for_its_key(string kind)
     {
-        var statefulSet = StatefulSet(kind, """
+        var statefulSet = StatefulSet(
+            kind,
+            """
             {"topologySpreadConstraints":
               [{"maxSkew":2,"topologyKey":"topology.kubernetes.io/zone","whenUnsatisfiable":"DoNotSchedule"}]}
-            """);
+            """
+        );
 
         var constraint = Assert.Single(statefulSet["template"]!["spec"]!["topologySpreadConstraints"]!.AsArray())!;
         AssertJson("2", constraint["maxSkew"]);
@@ -99,16 +114,18 @@ public sealed class PodSettingTests
         {
             KafkaCluster.KindName => Clusters.Render(cluster with { Spec = cluster.Spec with { Brokers = brokers } }),
             KafkaConnect.KindName => ConnectRenderer.Render(connect, Connects.Uid, Connects.WithUser),
-            SchemaRegistry.KindName => Servers(Registries.Shop.With(spec => spec with { Template = template })),
-            _ => Servers(Registries.Partners.With(spec => spec with { Template = template })),
+            SchemaRegistry.KindName => RenderKarapace(
+                RegistrySamples.Shop.With(spec => spec with { Template = template })
+            ),
+            _ => RenderKarapace(RegistrySamples.Partners.With(spec => spec with { Template = template })),
         };
         return objects.Last(rendered => rendered.Key.Type == ResourceType.StatefulSets).ToNode()["spec"]!;
     }
 
-    private static ImmutableArray<KubeObject> Servers(Resource resource)
+    private static ImmutableArray<KubeObject> RenderKarapace(Resource resource)
     {
         var identity = KarapaceIdentity.Of(resource)!;
-        var related = new KarapaceNeighbours(Clusters.Orders());
+        var related = new KarapaceRelatedResources(Clusters.Orders());
         return KarapaceRenderer.Render(identity, related, related.ListenerFor(identity)!);
     }
 }

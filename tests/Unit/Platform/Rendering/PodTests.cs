@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -9,7 +10,7 @@ public sealed class PodTests
     [InlineData("3.9.2", "log4j.properties", "-Dlog4j.configuration=file:/etc/kafka-config/log4j.properties")]
     [InlineData("4.3.1", "log4j2.yaml", "-Dlog4j2.configurationFile=/etc/kafka-config/log4j2.yaml")]
     [InlineData("10.0.0", "log4j2.yaml", "-Dlog4j2.configurationFile=/etc/kafka-config/log4j2.yaml")]
-    public void Node_logs_as_its_version_of_Kafka_can(string version, string file, string option)
+    public void Logging_configuration_matches_the_Kafka_version(string version, string file, string option)
     {
         var cluster = Clusters.Orders(version);
 
@@ -17,23 +18,33 @@ public sealed class PodTests
         Assert.Equal(option, Variable("LOGGING_OPTIONS", Clusters.Container(cluster, "orders-brokers").Env));
     }
 
-    /// <summary>They would go for every tool that is run in the container, too.</summary>
+    /// <summary>Such variables would also apply to every tool that is run in the container.</summary>
     [Fact]
-    public void Container_has_no_options_of_Java() =>
-        Assert.DoesNotContain(Clusters.Container(Clusters.Orders(), "orders-brokers").Env, variable => variable.Name.StartsWith("KAFKA_", StringComparison.Ordinal));
+    public void Container_sets_no_JVM_options_in_Kafka_environment_variables() =>
+        Assert.DoesNotContain(Clusters.Container(Clusters.Orders(), "orders-brokers").Env, variable =>
+            variable.Name.StartsWith("KAFKA_", StringComparison.Ordinal)
+        );
 
-    /// <summary>Peers come back under new addresses, and are not there at first.</summary>
+    /// <summary>Peers do not resolve at first, and they come back with new IP addresses after a restart.</summary>
     [Fact]
-    public void Node_does_not_remember_that_a_peer_was_not_found() =>
-        Assert.Contains("networkaddress.cache.negative.ttl=0\n", Clusters.Config(Clusters.Orders(), "orders-brokers-config")["java.security"]);
+    public void Node_does_not_cache_failed_DNS_lookups() =>
+        Assert.Contains(
+            "networkaddress.cache.negative.ttl=0\n",
+            Clusters.Config(Clusters.Orders(), "orders-brokers-config")["java.security"]
+        );
 
-    /// <summary>A volume with many segments would hold up each start for minutes.</summary>
+    /// <summary>Changing the group of a volume with many segments would delay each start by minutes.</summary>
     [Fact]
-    public void Files_change_their_group_only_on_a_volume_that_is_new() =>
-        Assert.All(["orders-brokers", "orders-controllers"], role => Assert.Equal("OnRootMismatch", Clusters.StatefulSet(Clusters.Orders(), role).Spec.Template.Spec.SecurityContext.FsGroupChangePolicy));
+    public void File_ownership_is_changed_only_on_a_new_volume() =>
+        Assert.All(["orders-brokers", "orders-controllers"], role =>
+            Assert.Equal(
+                "OnRootMismatch",
+                Clusters.StatefulSet(Clusters.Orders(), role).Spec.Template.Spec.SecurityContext.FsGroupChangePolicy
+            )
+        );
 
     [Fact]
-    public void Node_is_found_ready_within_a_second()
+    public void Readiness_probe_runs_every_second()
     {
         var probe = Clusters.Container(Clusters.Orders(), "orders-brokers").ReadinessProbe;
 
@@ -41,9 +52,11 @@ public sealed class PodTests
         Assert.Null(probe.InitialDelaySeconds);
     }
 
-    /// <summary>Until the startup probe succeeds there is no readiness: it must be as quick to see that the node serves.</summary>
+    /// <summary>
+    /// The readiness probe does not run until the startup probe succeeds, so the startup probe must run just as often.
+    /// </summary>
     [Fact]
-    public void Node_has_an_hour_to_recover_its_logs_and_is_still_found_ready_at_once()
+    public void Startup_probe_runs_every_second_and_allows_an_hour_for_log_recovery()
     {
         var probe = Clusters.Container(Clusters.Orders(), "orders-brokers").StartupProbe;
 
@@ -53,7 +66,7 @@ public sealed class PodTests
     }
 
     [Fact]
-    public void Node_is_given_minutes_before_it_counts_as_dead()
+    public void Liveness_probe_tolerates_five_minutes_of_failures()
     {
         var probe = Clusters.Container(Clusters.Orders(), "orders-brokers").LivenessProbe;
 
@@ -61,31 +74,42 @@ public sealed class PodTests
         Assert.Equal("9091", probe.TcpSocket.Port.Value);
     }
 
-    /// <summary>Kafka waits 5 minutes for its leaders to move away, then closes its logs.</summary>
+    /// <summary>Kafka waits up to 5 minutes for its leaders to move to other brokers, then closes its logs.</summary>
     [Fact]
-    public void Node_is_not_killed_while_it_stops() => Assert.InRange(Pod(Clusters.Orders()).TerminationGracePeriodSeconds!.Value, 301, int.MaxValue);
+    public void Grace_period_exceeds_the_controlled_shutdown_timeout() =>
+        Assert.InRange(Pod(Clusters.Orders()).TerminationGracePeriodSeconds!.Value, 301, int.MaxValue);
 
     [Fact]
-    public void Nodes_are_spread_over_racks_but_start_where_they_can()
+    public void Spread_across_racks_is_preferred_but_not_required()
     {
         Assert.Null(Pod(Clusters.Orders()).TopologySpreadConstraints);
 
         var constraint = Assert.Single(Pod(Clusters.External()).TopologySpreadConstraints);
 
-        Assert.Equal(("topology.kubernetes.io/zone", "ScheduleAnyway", 1), (constraint.TopologyKey, constraint.WhenUnsatisfiable, constraint.MaxSkew));
-        Assert.Equal("broker", constraint.LabelSelector.MatchLabels[Marks.Role]);
+        Assert.Equal(
+            ("topology.kubernetes.io/zone", "ScheduleAnyway", 1),
+            (constraint.TopologyKey, constraint.WhenUnsatisfiable, constraint.MaxSkew)
+        );
+        Assert.Equal("broker", constraint.LabelSelector.MatchLabels[MetadataKeys.Role]);
     }
 
     [Fact]
-    public void Node_runs_as_an_account_without_a_token()
+    public void Node_uses_a_service_account_without_a_token()
     {
-        var account = Assert.Single(Clusters.Render(Clusters.Orders()), rendered => rendered.Key.Type == ResourceType.ServiceAccounts);
+        var account = Assert.Single(Clusters.Render(Clusters.Orders()), rendered =>
+            rendered.Key.Type == ResourceType.ServiceAccounts
+        );
 
         Assert.False(account.At("automountServiceAccountToken")!.Value.GetBoolean());
-        Assert.Equal((account.Key.Name, false), (Pod(Clusters.Orders()).ServiceAccountName, Pod(Clusters.Orders()).AutomountServiceAccountToken));
+        Assert.Equal(
+            (account.Key.Name, false),
+            (Pod(Clusters.Orders()).ServiceAccountName, Pod(Clusters.Orders()).AutomountServiceAccountToken)
+        );
     }
 
-    private static k8s.Models.V1PodSpec Pod(KafkaCluster cluster) => Clusters.StatefulSet(cluster, "orders-brokers").Spec.Template.Spec;
+    private static k8s.Models.V1PodSpec Pod(KafkaCluster cluster) =>
+        Clusters.StatefulSet(cluster, "orders-brokers").Spec.Template.Spec;
 
-    private static string Variable(string name, IEnumerable<k8s.Models.V1EnvVar> environment) => environment.Single(variable => variable.Name == name).Value;
+    private static string Variable(string name, IEnumerable<k8s.Models.V1EnvVar> environment) =>
+        environment.Single(variable => variable.Name == name).Value;
 }

@@ -1,9 +1,12 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 
-/// <summary>What Kafka makes of the subjects of certificates. A real broker tries the same in the integration tests.</summary>
+/// <summary>
+/// Tests how Kafka maps certificate subjects to principals. The integration tests check the same mapping with a real
+/// broker.
+/// </summary>
 public sealed partial class PrincipalsTests
 {
     [Theory]
@@ -12,7 +15,8 @@ public sealed partial class PrincipalsTests
     [InlineData("CN=gitopskafka-node-exporter", "gitopskafka-node-exporter")]
     [InlineData("CN=my-gitopskafka-node", "my-gitopskafka-node")]
     [InlineData("O=Example,CN=billing", "O=Example,CN=billing")]
-    public void Client_is_its_common_name(string subject, string principal) => Assert.Equal(principal, Client(subject));
+    public void Client_principal_is_the_common_name(string subject, string principal) =>
+        Assert.Equal(principal, PrincipalOf(subject));
 
     [Theory]
     [InlineData("CN=gitopskafka-node")]
@@ -23,24 +27,27 @@ public sealed partial class PrincipalsTests
     [InlineData("O=Example,CN=gitopskafka-operator")]
     [InlineData("CN=gitopskafka-operator\n")]
     [InlineData("CN=gitopskafka-operator,O=a\nb")]
-    public void Client_never_has_one_of_our_names(string subject)
+    public void Client_never_gets_a_reserved_principal(string subject)
     {
-        var principal = Client(subject);
+        var principal = PrincipalOf(subject);
 
         Assert.NotEqual(Principals.Node, principal);
         Assert.NotEqual(Principals.Operator, principal);
         Assert.Contains("gitopskafka-", principal);
     }
 
-    /// <summary>As Kafka's SslPrincipalMapper does: the first rule whose pattern matches the whole subject, else the subject.</summary>
-    private static string Client(string subject)
+    /// <summary>
+    /// Maps a subject as Kafka's SslPrincipalMapper does: it applies the first rule whose pattern matches the whole
+    /// subject, or else returns the subject.
+    /// </summary>
+    private static string PrincipalOf(string subject)
     {
-        var rule = RuleShape().Match(Principals.MappingOfClients);
+        var rule = MappingRulePattern().Match(Principals.ClientMappingRules);
         Assert.True(rule.Success);
         var match = Regex.Match(subject, $@"\A(?:{rule.Groups["pattern"].Value})\z");
         return match.Success ? match.Result(rule.Groups["replacement"].Value) : subject;
     }
 
     [GeneratedRegex("^RULE:(?<pattern>[^/]+)/(?<replacement>[^/]+)/,DEFAULT$")]
-    private static partial Regex RuleShape();
+    private static partial Regex MappingRulePattern();
 }

@@ -1,28 +1,51 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 
 public sealed class ServerPropertiesTests
 {
-    /// <summary>Java reads such files as ISO 8859-1: in plain letters this super user would be "JÃ¼rgen", whom nobody knows.</summary>
+    /// <summary>
+    /// Java reads properties files as ISO 8859-1. Without escaping, this super user would become "JÃ¼rgen", which
+    /// matches no principal.
+    /// </summary>
     [Fact]
-    public void Super_user_has_the_letters_that_were_written()
+    public void Non_ASCII_characters_in_a_super_user_are_escaped()
     {
-        var cluster = Clusters.Orders() with { Spec = Clusters.Orders().Spec with { Authorization = new Authorization { SuperUsers = ["Jürgen"] } } };
+        var cluster = Clusters.Orders() with
+        {
+            Spec = Clusters.Orders().Spec with { Authorization = new Authorization { SuperUsers = ["Jürgen"] } },
+        };
 
-        Assert.Contains(";User:J\\u00fcrgen\n", Clusters.Config(cluster, "orders-brokers-config")["server.properties"], StringComparison.Ordinal);
+        Assert.Contains(
+            ";User:J\\u00fcrgen\n",
+            Clusters.Config(cluster, "orders-brokers-config")["server.properties"],
+            StringComparison.Ordinal
+        );
     }
 
-    /// <summary>The last line of a name counts, and Java would take each of these for <c>log.dirs</c>.</summary>
+    /// <summary>
+    /// The last entry for a key wins, and without escaping Java would read each of these keys as <c>log.dirs</c>.
+    /// </summary>
     [Theory]
     [InlineData("log.dirs ", "log.dirs\\ ")]
     [InlineData("log.dirs:x", "log.dirs\\:x")]
     [InlineData("log.dirs=x", "log.dirs\\=x")]
     [InlineData("x\nlog.dirs", "x\\nlog.dirs")]
-    public void Name_of_a_setting_is_no_other_name(string name, string written)
+    public void Key_is_escaped_so_that_it_cannot_override_another_setting(string name, string written)
     {
-        var cluster = Clusters.Orders() with { Spec = Clusters.Orders().Spec with { Config = new Dictionary<string, ConfigValue> { [name] = new("/tmp") } } };
+        var cluster = Clusters.Orders() with
+        {
+            Spec = Clusters.Orders().Spec with
+            {
+                Config = new Dictionary<string, ConfigValue> { [name] = new("/tmp") },
+            },
+        };
 
-        Assert.Contains($"\n{written}=/tmp\n", Clusters.Config(cluster, "orders-brokers-config")["server.properties"], StringComparison.Ordinal);
+        Assert.Contains(
+            $"\n{written}=/tmp\n",
+            Clusters.Config(cluster, "orders-brokers-config")["server.properties"],
+            StringComparison.Ordinal
+        );
     }
 }

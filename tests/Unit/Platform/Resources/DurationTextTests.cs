@@ -8,13 +8,16 @@ public sealed class DurationTextTests
     [InlineData("45s", 45)]
     [InlineData("1h30m", 5400)]
     [InlineData("90m", 5400)]
-    public void Duration_is_the_sum_of_its_parts(string text, int seconds) => Assert.Equal(TimeSpan.FromSeconds(seconds), DurationText.TryParse(text));
+    public void Duration_is_the_sum_of_its_parts(string text, int seconds) =>
+        Assert.Equal(TimeSpan.FromSeconds(seconds), DurationText.TryParse(text));
 
-    /// <summary>Rules ask for them, also where the schema refuses them: the last is a three as Arabic writes it.</summary>
+    /// <summary>
+    /// The rules also parse values that the schema rejects. The last case is the Arabic-Indic digit three.
+    /// </summary>
     [Theory]
     [InlineData("")]
     [InlineData("10")]
     [InlineData("1m1h")]
     [InlineData("\u0663m")]
-    public void Text_that_is_no_duration_has_none(string text) => Assert.Null(DurationText.TryParse(text));
+    public void Invalid_duration_parses_as_null(string text) => Assert.Null(DurationText.TryParse(text));
 }

@@ -11,7 +11,8 @@ public sealed class QuantityTests
     [InlineData("0.5", "500m")]
     [InlineData("2.5Gi", "2560Mi")]
     [InlineData("5E", "5000P")]
-    public void Quantities_are_equal_when_the_amounts_are(string left, string right) => Assert.Equal(Quantity.Parse(left), Quantity.Parse(right));
+    public void Quantities_with_the_same_value_are_equal(string left, string right) =>
+        Assert.Equal(Quantity.Parse(left), Quantity.Parse(right));
 
     [Theory]
     [InlineData("")]
@@ -21,8 +22,8 @@ public sealed class QuantityTests
     [InlineData("0x10")]
     [InlineData("1e99")]
     [InlineData("99999999999999999999E")]
-    public void Text_that_is_no_quantity_is_refused(string text) => Assert.False(Quantity.TryParse(text, out _));
+    public void Invalid_quantity_is_rejected(string text) => Assert.False(Quantity.TryParse(text, out _));
 
     [Fact]
-    public void Quantity_keeps_its_text() => Assert.Equal("1024Mi", Quantity.Parse("1024Mi").ToString());
+    public void Quantity_keeps_its_original_text() => Assert.Equal("1024Mi", Quantity.Parse("1024Mi").ToString());
 }

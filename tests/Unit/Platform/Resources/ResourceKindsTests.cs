@@ -6,18 +6,35 @@ namespace GitOpsKafka.Tests.Unit.Platform.Resources;
 
 public sealed class ResourceKindsTests
 {
-    /// <summary>Names that kubectl knows where Strimzi is installed, too.</summary>
-    private static readonly string[] Strimzi = ["k", "kt", "ku", "kc", "kctr", "kb", "kmm2", "kr", "knp", "sps"];
+    /// <summary>The short names that kubectl also resolves on a cluster where Strimzi is installed.</summary>
+    private static readonly string[] StrimziShortNames =
+    [
+        "k",
+        "kt",
+        "ku",
+        "kc",
+        "kctr",
+        "kb",
+        "kmm2",
+        "kr",
+        "knp",
+        "sps",
+    ];
 
     [Fact]
-    public void No_name_stands_for_two_kinds()
+    public void Kind_names_are_unique_and_do_not_conflict_with_Strimzi()
     {
-        var names = ResourceKinds.All.SelectMany(kind => kind.ShortNames.Add(kind.Singular).Add(kind.Type.Plural)).Concat(Strimzi).ToList();
+        var names = ResourceKinds
+            .All.SelectMany(kind => kind.ShortNames.Add(kind.Singular).Add(kind.Type.Plural))
+            .Concat(StrimziShortNames)
+            .ToList();
 
         Assert.Equal(names.Distinct(), names);
     }
 
     [Fact]
-    public void Definitions_are_small_enough_to_be_applied() =>
-        Assert.All(ResourceKinds.All, kind => Assert.InRange(Encoding.UTF8.GetByteCount(CrdWriter.Write(kind)), 1_000, 200_000));
+    public void CRDs_are_small_enough_for_kubectl_apply() =>
+        Assert.All(ResourceKinds.All, kind =>
+            Assert.InRange(Encoding.UTF8.GetByteCount(CrdWriter.Write(kind)), 1_000, 200_000)
+        );
 }

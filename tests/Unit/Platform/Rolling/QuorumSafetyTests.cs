@@ -7,37 +7,63 @@ public sealed class QuorumSafetyTests
     [Fact]
     public void Controllers_restart_before_brokers_and_their_leader_last()
     {
-        var state = Rolls.Separate;
+        var state = RollingRestartSamples.SeparateRoles;
 
-        Assert.Equal("orders-controllers-1", Rolls.Restarted(state));
-        Assert.Equal("orders-controllers-2", Rolls.Restarted(state.Current("orders-controllers-1")));
-        Assert.Equal("orders-controllers-0", Rolls.Restarted(state.Current("orders-controllers-1").Current("orders-controllers-2")));
-        Assert.Equal("orders-brokers-0", Rolls.Restarted(Rolls.Brokers));
+        Assert.Equal("orders-controllers-1", RollingRestartSamples.NextPod(state));
+        Assert.Equal(
+            "orders-controllers-2",
+            RollingRestartSamples.NextPod(state.WithUpdatedPod("orders-controllers-1"))
+        );
+        Assert.Equal(
+            "orders-controllers-0",
+            RollingRestartSamples.NextPod(
+                state.WithUpdatedPod("orders-controllers-1").WithUpdatedPod("orders-controllers-2")
+            )
+        );
+        Assert.Equal("orders-brokers-0", RollingRestartSamples.NextPod(RollingRestartSamples.BrokersOnly));
     }
 
     [Fact]
-    public void Nodes_that_are_brokers_as_well_restart_with_the_leader_last()
+    public void Combined_nodes_restart_with_the_leader_last()
     {
-        Assert.Equal("orders-brokers-1", Rolls.Restarted(Rolls.Combined));
-        Assert.Equal("orders-brokers-0", Rolls.Restarted(Rolls.Combined with { Order = ["orders-brokers-0"] }));
+        Assert.Equal("orders-brokers-1", RollingRestartSamples.NextPod(RollingRestartSamples.CombinedRoles));
+        Assert.Equal(
+            "orders-brokers-0",
+            RollingRestartSamples.NextPod(RollingRestartSamples.CombinedRoles with { Order = ["orders-brokers-0"] })
+        );
     }
 
     [Theory]
     [InlineData(1.5, null)]
-    [InlineData(2.5, "orders-controllers-1 to catch up with the quorum, which needs a majority without orders-controllers-2")]
-    [InlineData(null, "orders-controllers-1 to catch up with the quorum, which needs a majority without orders-controllers-2")]
-    public void A_controller_restarts_only_while_a_majority_has_caught_up_without_it(double? seconds, string? waitsFor)
+    [InlineData(
+        2.5,
+        "orders-controllers-1 to catch up with the quorum, which needs a majority without orders-controllers-2"
+    )]
+    [InlineData(
+        null,
+        "orders-controllers-1 to catch up with the quorum, which needs a majority without orders-controllers-2"
+    )]
+    public void Controller_restarts_only_while_a_majority_without_it_has_caught_up(
+        double? lagSeconds,
+        string? waitReason
+    )
     {
-        var state = Rolls.Separate.Current("orders-controllers-1").Behind(1001, seconds);
+        var state = RollingRestartSamples
+            .SeparateRoles.WithUpdatedPod("orders-controllers-1")
+            .WithVoterLag(1001, lagSeconds);
 
-        if (waitsFor is null)
-            Assert.Equal("orders-controllers-2", Rolls.Restarted(state));
+        if (waitReason is null)
+            Assert.Equal("orders-controllers-2", RollingRestartSamples.NextPod(state));
         else
-            Assert.Equal(waitsFor, Rolls.Waits(state));
+            Assert.Equal(waitReason, RollingRestartSamples.WaitReason(state));
     }
 
     [Fact]
-    public void The_voter_that_lags_restarts_first_and_the_leader_waits_for_it() => Assert.Equal("orders-controllers-1", Rolls.Restarted(Rolls.Separate.Behind(1001, null)));
+    public void Lagging_voter_restarts_first() =>
+        Assert.Equal(
+            "orders-controllers-1",
+            RollingRestartSamples.NextPod(RollingRestartSamples.SeparateRoles.WithVoterLag(1001, null))
+        );
 
     [Theory]
     [InlineData(1, 0, true)]
@@ -47,55 +73,106 @@ public sealed class QuorumSafetyTests
     [InlineData(4, 1, false)]
     [InlineData(5, 1, true)]
     [InlineData(5, 2, false)]
-    public void Of_any_number_of_voters_so_many_may_lag(int voters, int late, bool mayRestart)
+    public void Number_of_voters_that_may_lag_depends_on_the_quorum_size(int voters, int lagging, bool mayRestart)
     {
         int[] ids = [.. Enumerable.Range(1000, voters)];
-        var state = (Rolls.Separate with { Nodes = [.. Enumerable.Range(0, voters).Select(Rolls.Controller)], Order = ["orders-controllers-0"] }).With(Rolls.Quorum(1000, ids));
-        state = ids.Skip(1).Take(late).Aggregate(state, (before, id) => before.Behind(id, 60));
+        var state = (
+            RollingRestartSamples.SeparateRoles with
+            {
+                Nodes = [.. Enumerable.Range(0, voters).Select(RollingRestartSamples.Controller)],
+                Order = ["orders-controllers-0"],
+            }
+        ).With(RollingRestartSamples.Quorum(1000, ids));
+        state = ids.Skip(1).Take(lagging).Aggregate(state, (current, id) => current.WithVoterLag(id, 60));
 
         if (mayRestart)
-            Assert.Equal("orders-controllers-0", Rolls.Restarted(state));
+            Assert.Equal("orders-controllers-0", RollingRestartSamples.NextPod(state));
         else
-            Assert.Contains("to catch up with the quorum", Rolls.Waits(state), StringComparison.Ordinal);
+            Assert.Contains(
+                "to catch up with the quorum",
+                RollingRestartSamples.WaitReason(state),
+                StringComparison.Ordinal
+            );
     }
 
     [Fact]
-    public void Two_voters_that_are_left_wait_for_the_third_to_vote_again()
+    public void Two_remaining_voters_wait_for_the_third_to_rejoin_the_quorum()
     {
-        var state = Rolls.Separate.With(Rolls.Quorum(1000, 1000, 1002));
+        var state = RollingRestartSamples.SeparateRoles.With(RollingRestartSamples.Quorum(1000, 1000, 1002));
 
-        Assert.Equal("orders-controllers-1", Rolls.Restarted(state));
-        Assert.Equal("orders-controllers-1 to vote, without which the quorum cannot spare orders-controllers-2", Rolls.Waits(state.Current("orders-controllers-1")));
+        Assert.Equal("orders-controllers-1", RollingRestartSamples.NextPod(state));
+        Assert.Equal(
+            "orders-controllers-1 to join the voters so that orders-controllers-2 can restart safely",
+            RollingRestartSamples.WaitReason(state.WithUpdatedPod("orders-controllers-1"))
+        );
     }
 
     [Fact]
-    public void Nobody_waits_for_votes_that_nobody_gives() =>
-        Assert.Equal("orders-brokers-2", Rolls.Restarted(Rolls.Combined.With(Rolls.Quorum(0, 0, 2)).Current("orders-brokers-1")));
+    public void Combined_nodes_do_not_wait_for_a_missing_voter() =>
+        Assert.Equal(
+            "orders-brokers-2",
+            RollingRestartSamples.NextPod(
+                RollingRestartSamples
+                    .CombinedRoles.With(RollingRestartSamples.Quorum(0, 0, 2))
+                    .WithUpdatedPod("orders-brokers-1")
+            )
+        );
 
     [Fact]
-    public void Controllers_wait_while_nobody_knows_the_quorum()
+    public void Controllers_wait_while_the_quorum_is_unknown_or_has_no_leader()
     {
-        Assert.Equal("the quorum to tell how it is (no leader answered)", Rolls.Waits(Rolls.Separate.With(new Told<QuorumView>.Unknown("no leader answered"))));
-        Assert.Equal("the quorum to have a leader", Rolls.Waits(Rolls.Separate.With(Rolls.Quorum(null, 1000, 1001, 1002))));
+        Assert.Equal(
+            "the quorum to report its state (no leader answered)",
+            RollingRestartSamples.WaitReason(
+                RollingRestartSamples.SeparateRoles.With(new Observed<QuorumView>.Unknown("no leader answered"))
+            )
+        );
+        Assert.Equal(
+            "the quorum to have a leader",
+            RollingRestartSamples.WaitReason(
+                RollingRestartSamples.SeparateRoles.With(RollingRestartSamples.Quorum(null, 1000, 1001, 1002))
+            )
+        );
     }
 
     [Fact]
-    public void Brokers_wait_while_the_quorum_has_no_leader()
+    public void Brokers_wait_while_the_quorum_is_unknown_or_has_no_leader()
     {
-        Assert.Equal("the quorum to tell how it is (no leader answered)", Rolls.Waits(Rolls.Brokers.With(new Told<QuorumView>.Unknown("no leader answered"))));
-        Assert.Equal("the quorum to have a leader", Rolls.Waits(Rolls.Brokers.With(Rolls.Quorum(null, 1000, 1001, 1002))));
+        Assert.Equal(
+            "the quorum to report its state (no leader answered)",
+            RollingRestartSamples.WaitReason(
+                RollingRestartSamples.BrokersOnly.With(new Observed<QuorumView>.Unknown("no leader answered"))
+            )
+        );
+        Assert.Equal(
+            "the quorum to have a leader",
+            RollingRestartSamples.WaitReason(
+                RollingRestartSamples.BrokersOnly.With(RollingRestartSamples.Quorum(null, 1000, 1001, 1002))
+            )
+        );
     }
 
     [Fact]
-    public void Brokers_that_do_not_vote_wait_for_no_voter() =>
-        Assert.Equal("orders-brokers-0", Rolls.Restarted(Rolls.Brokers.Behind(1001, 60).Behind(1002, null)));
+    public void Dedicated_brokers_do_not_wait_for_lagging_voters() =>
+        Assert.Equal(
+            "orders-brokers-0",
+            RollingRestartSamples.NextPod(
+                RollingRestartSamples.BrokersOnly.WithVoterLag(1001, 60).WithVoterLag(1002, null)
+            )
+        );
 
     [Fact]
-    public void A_controller_that_is_not_among_the_voters_counts_as_any_of_them()
+    public void Controller_that_is_not_listed_as_a_voter_is_treated_as_one()
     {
-        var state = Rolls.Separate.With(Rolls.Quorum(1000, 1000, 1001, 1003)) with { Order = ["orders-controllers-2"] };
+        var state = RollingRestartSamples.SeparateRoles.With(RollingRestartSamples.Quorum(1000, 1000, 1001, 1003)) with
+        {
+            Order = ["orders-controllers-2"],
+        };
 
-        Assert.Equal("orders-controllers-2", Rolls.Restarted(state));
-        Assert.Equal("controller 1003 to catch up with the quorum, which needs a majority without orders-controllers-2", Rolls.Waits(state.Behind(1003, 60)));
+        Assert.Equal("orders-controllers-2", RollingRestartSamples.NextPod(state));
+        Assert.Equal(
+            "controller 1003 to catch up with the quorum, which needs a majority without orders-controllers-2",
+            RollingRestartSamples.WaitReason(state.WithVoterLag(1003, 60))
+        );
     }
 }

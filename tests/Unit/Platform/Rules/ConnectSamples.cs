@@ -1,32 +1,75 @@
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 
-/// <summary>Connect workers that break no rule, and small changes to them.</summary>
+/// <summary>Provides a valid KafkaConnect and methods that make small changes to it.</summary>
 internal static class ConnectSamples
 {
-    /// <summary>Workers of the cluster prod.</summary>
-    public static KafkaConnect Etl { get; } = new()
-    {
-        Kind = KafkaConnect.KindName,
-        Metadata = new ResourceMetadata { Name = "etl", Namespace = "streaming" },
-        Spec = new KafkaConnectSpec { ClusterRef = new ClusterRef { Name = "prod" }, Secrets = [new ObjectRef { Name = "shop" }] },
-    };
+    /// <summary>A KafkaConnect that uses the KafkaCluster <c>prod</c>.</summary>
+    public static KafkaConnect Etl { get; } =
+        new()
+        {
+            Kind = KafkaConnect.KindName,
+            Metadata = new ResourceMetadata { Name = "etl", Namespace = "streaming" },
+            Spec = new KafkaConnectSpec
+            {
+                ClusterRef = new ClusterRef { Name = "prod" },
+                Secrets = [new ObjectRef { Name = "shop" }],
+            },
+        };
 
-    public static KafkaConnect Named(this KafkaConnect connect, string name) => connect with { Metadata = connect.Metadata with { Name = name } };
+    public static KafkaConnect Named(this KafkaConnect connect, string name) =>
+        connect with
+        {
+            Metadata = connect.Metadata with { Name = name },
+        };
 
-    public static KafkaConnect In(this KafkaConnect connect, string cluster) => connect with { Spec = connect.Spec with { ClusterRef = new ClusterRef { Name = cluster } } };
+    public static KafkaConnect InCluster(this KafkaConnect connect, string cluster) =>
+        connect with
+        {
+            Spec = connect.Spec with { ClusterRef = new ClusterRef { Name = cluster } },
+        };
 
-    /// <summary>Workers of a cluster that is no KafkaCluster.</summary>
-    public static KafkaConnect At(this KafkaConnect connect, string servers) => connect with { Spec = connect.Spec with { ClusterRef = null, BootstrapServers = servers } };
+    /// <summary>Points the KafkaConnect at an external Kafka cluster instead of a KafkaCluster.</summary>
+    public static KafkaConnect WithBootstrapServers(this KafkaConnect connect, string servers) =>
+        connect with
+        {
+            Spec = connect.Spec with { ClusterRef = null, BootstrapServers = servers },
+        };
 
-    public static KafkaConnect Group(this KafkaConnect connect, string group) => connect with { Spec = connect.Spec with { GroupId = group } };
+    public static KafkaConnect WithGroupId(this KafkaConnect connect, string group) =>
+        connect with
+        {
+            Spec = connect.Spec with { GroupId = group },
+        };
 
-    public static KafkaConnect Set(this KafkaConnect connect, params (string Name, string Value)[] settings) => connect with { Spec = connect.Spec with { Config = Config(settings) } };
+    public static KafkaConnect Set(this KafkaConnect connect, params (string Name, string Value)[] settings) =>
+        connect with
+        {
+            Spec = connect.Spec with { Config = Config(settings) },
+        };
 
-    public static KafkaConnect Fetches(this KafkaConnect connect, params FetchedPlugin[] plugins) => connect with { Spec = connect.Spec with { Plugins = plugins } };
+    public static KafkaConnect WithPlugins(this KafkaConnect connect, params FetchedPlugin[] plugins) =>
+        connect with
+        {
+            Spec = connect.Spec with { Plugins = plugins },
+        };
 
-    public static KafkaConnect Has(this KafkaConnect connect, params (string Class, string Type)[] plugins) =>
-        connect with { Status = new KafkaConnectStatus { ConnectorPlugins = [.. plugins.Select(plugin => new ConnectorPlugin { Class = plugin.Class, Type = plugin.Type })] } };
+    public static KafkaConnect WithInstalledPlugins(
+        this KafkaConnect connect,
+        params (string Class, string Type)[] plugins
+    ) =>
+        connect with
+        {
+            Status = new KafkaConnectStatus
+            {
+                ConnectorPlugins =
+                [
+                    .. plugins.Select(plugin => new ConnectorPlugin { Class = plugin.Class, Type = plugin.Type }),
+                ],
+            },
+        };
 }

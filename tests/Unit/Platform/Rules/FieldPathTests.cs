@@ -9,7 +9,7 @@ public sealed class FieldPathTests
     private static readonly FieldPath Size = Volumes.Index(0).Field("size");
 
     [Fact]
-    public void Path_is_written_as_API_servers_write_it()
+    public void Path_is_formatted_as_the_API_server_formats_it()
     {
         Assert.Equal("spec.storage.volumes[0].size", $"{Size}");
         Assert.Equal("spec.config[log.dirs]", $"{FieldPath.Spec.Field("config").Key("log.dirs")}");
@@ -17,7 +17,7 @@ public sealed class FieldPathTests
     }
 
     [Fact]
-    public void Paths_are_equal_when_all_steps_are()
+    public void Paths_are_equal_when_all_segments_are_equal()
     {
         var same = FieldPath.Root.Field("spec").Field("storage").Field("volumes").Index(0).Field("size");
 
@@ -29,9 +29,11 @@ public sealed class FieldPathTests
     }
 
     [Fact]
-    public void Path_is_within_itself_and_what_is_above_it()
+    public void Path_is_within_itself_and_its_ancestors()
     {
-        Assert.All([Size, Volumes, FieldPath.Spec, FieldPath.Root], above => Assert.True(Size.IsWithin(above)));
-        Assert.All([Volumes.Index(1), Size.Field("value"), FieldPath.Metadata], other => Assert.False(Size.IsWithin(other)));
+        Assert.All([Size, Volumes, FieldPath.Spec, FieldPath.Root], ancestor => Assert.True(Size.IsWithin(ancestor)));
+        Assert.All([Volumes.Index(1), Size.Field("value"), FieldPath.Metadata], other =>
+            Assert.False(Size.IsWithin(other))
+        );
     }
 }

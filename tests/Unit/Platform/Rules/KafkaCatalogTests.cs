@@ -1,12 +1,12 @@
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rules;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
-using GitOpsKafka.Platform.Rules.Users;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 
-/// <summary>Which releases are accepted, and which catalog validates their configuration.</summary>
+/// <summary>Tests which Kafka releases are accepted, and which catalog validates their configuration.</summary>
 public sealed class KafkaCatalogTests
 {
     [Theory]
@@ -22,7 +22,7 @@ public sealed class KafkaCatalogTests
         var found = KafkaVersions.Find(version)!;
 
         Assert.Equal((version, metadataVersion, true), (found.Text, found.MetadataVersion, found.IsKnown));
-        Assert.Empty(RuleSet.Judge(Create(Prod.Version(version))).Violations);
+        Assert.Empty(RuleSet.Validate(Create(Prod.Version(version))).Violations);
     }
 
     [Theory]
@@ -31,7 +31,7 @@ public sealed class KafkaCatalogTests
     [InlineData("5.0.0")]
     public void Newer_release_is_accepted_with_one_warning(string version)
     {
-        var violation = Assert.Single(RuleSet.Judge(Create(Prod.Version(version))).Violations);
+        var violation = Assert.Single(RuleSet.Validate(Create(Prod.Version(version))).Violations);
 
         Assert.Equal(("KC-121", Severity.Warn), (violation.RuleId, violation.Severity));
     }
@@ -58,16 +58,20 @@ public sealed class KafkaCatalogTests
     [InlineData("4.2.0", "group.coordinator.background.threads", "2", "KC-052")]
     [InlineData("4.4.0", "num.io.threads", "0", "KC-053")]
     public void Broker_configuration_is_validated_against_the_catalog(
-        string version, string name, string value, string? rule)
+        string version,
+        string name,
+        string value,
+        string? rule
+    )
     {
-        var violations = RuleSet.Judge(Create(Prod.Version(version).Set((name, value)))).Violations;
+        var violations = RuleSet.Validate(Create(Prod.Version(version).Set((name, value)))).Violations;
 
         Assert.Equal(rule, violations.SingleOrDefault(violation => violation.Path.Equals(Settings.Path(name)))?.RuleId);
     }
 
     [Fact]
     public void Broker_configuration_that_may_be_new_is_not_denied() =>
-        Assert.True(RuleSet.Judge(Create(Prod.Version("4.4.0").Set(("log.future.enable", "true")))).IsAllowed);
+        Assert.True(RuleSet.Validate(Create(Prod.Version("4.4.0").Set(("log.future.enable", "true")))).IsAllowed);
 
     [Theory]
     [InlineData("4.0.1", "segment.bytes", null)]
@@ -78,10 +82,12 @@ public sealed class KafkaCatalogTests
     [InlineData("4.4.0", "leader.replication.throttled.replicas", Severity.Deny)]
     public void Topic_configuration_is_validated_against_the_catalog(string version, string name, Severity? severity)
     {
-        var violations = RuleSet.Judge(Create(Orders.Set((name, "1000")), Prod.Version(version))).Violations;
+        var violations = RuleSet.Validate(Create(Orders.Set((name, "1000")), Prod.Version(version))).Violations;
 
         Assert.Equal(
-            severity, violations.SingleOrDefault(violation => violation.RuleId is "KT-17" or "KT-21")?.Severity);
+            severity,
+            violations.SingleOrDefault(violation => violation.RuleId is "KT-17" or "KT-21")?.Severity
+        );
     }
 
     [Theory]
@@ -90,15 +96,20 @@ public sealed class KafkaCatalogTests
     [InlineData("4.4.0", true)]
     public void Two_phase_commit_is_an_ACL_operation_from_4_1_on(string version, bool exists)
     {
-        var operations = AclOperations.Of(AclResourceType.TransactionalId, KafkaVersions.Find(version)!);
+        var operations = AclOperations.SupportedBy(AclResourceType.TransactionalId, KafkaVersions.Find(version)!);
 
         Assert.Equal(exists, operations.Contains(AclOperation.TwoPhaseCommit));
     }
 
     [Theory]
     [InlineData("4.0.0", "group.version=1 metadata.version=25 transaction.version=2")]
-    [InlineData("4.1.0", "eligible.leader.replicas.version=1 group.version=1 metadata.version=27 transaction.version=2")]
+    [InlineData(
+        "4.1.0",
+        "eligible.leader.replicas.version=1 group.version=1 metadata.version=27 transaction.version=2"
+    )]
     public void Release_finalizes_the_features_that_Kafka_enables_by_default(string version, string features) =>
-        Assert.Equal(features, string.Join(
-            ' ', KafkaVersions.Find(version)!.Features.Select(level => $"{level.Key}={level.Value}")));
+        Assert.Equal(
+            features,
+            string.Join(' ', KafkaVersions.Find(version)!.Features.Select(level => $"{level.Key}={level.Value}"))
+        );
 }

@@ -39,7 +39,9 @@ public sealed class LiteralSecretTests
         var result = Validate(name, value);
 
         Assert.Contains(result.Denials, violation => violation.RuleId == "CT-04");
-        Assert.DoesNotContain(result.Violations, violation => violation.ToString().Contains("hunter2", StringComparison.Ordinal));
+        Assert.DoesNotContain(result.Violations, violation =>
+            violation.ToString().Contains("hunter2", StringComparison.Ordinal)
+        );
     }
 
     [Theory]
@@ -55,7 +57,10 @@ public sealed class LiteralSecretTests
     [InlineData("auth.token", "Bearer ${secrets:shop:token}")]
     [InlineData("http.headers", "Authorization: Bearer ${secrets:shop:token}")]
     [InlineData("connection.url", "jdbc:oracle:thin:@//db:1521/orders")]
-    [InlineData("connection.url", "jdbc:sqlserver://db:${secrets:shop:port};user=etl@shop;password={${secrets:shop:password}}")]
+    [InlineData(
+        "connection.url",
+        "jdbc:sqlserver://db:${secrets:shop:port};user=etl@shop;password={${secrets:shop:password}}"
+    )]
     [InlineData("connection.string", "host=db password=${secrets:shop:password} user=shop")]
     [InlineData("java.options", "-Xss1m -Dhttp.proxyPassword=${secrets:shop:password} -Xmx1g")]
     [InlineData("query", "select id from accounts where user='shop' and password='expired'")]
@@ -66,10 +71,14 @@ public sealed class LiteralSecretTests
     [Fact]
     public void Broker_setting_with_a_password_beside_a_reference_is_denied()
     {
-        var cluster = Prod.Set(("rlmm.config.remote.log.metadata.common.client.sasl.jaas.config",
-            Scram + """ username="${env:USER}" password="hunter2";"""));
+        var cluster = Prod.Set(
+            (
+                "rlmm.config.remote.log.metadata.common.client.sasl.jaas.config",
+                Scram + """ username="${env:USER}" password="hunter2";"""
+            )
+        );
 
-        Assert.False(RuleSet.Judge(Create(cluster)).IsAllowed);
+        Assert.False(RuleSet.Validate(Create(cluster)).IsAllowed);
     }
 
     [Theory]
@@ -77,13 +86,13 @@ public sealed class LiteralSecretTests
     [InlineData("rsm.config.gcs.credentials.json")]
     public void Likely_secret_of_a_broker_plugin_gets_a_warning_and_is_redacted(string name)
     {
-        var result = RuleSet.Judge(Create(Prod.Set((name, "hunter2"))));
+        var result = RuleSet.Validate(Create(Prod.Set((name, "hunter2"))));
 
         Assert.True(result.IsAllowed);
         Assert.Contains(result.Violations, violation => violation.RuleId == "KC-132");
         Assert.True(SecretSettings.IsSecret(name));
     }
 
-    private static Verdict Validate(string name, string value) =>
-        RuleSet.Judge(Create(ConnectorSamples.OrdersIn.Set((name, value)), ConnectSamples.Etl, Prod));
+    private static ValidationResult Validate(string name, string value) =>
+        RuleSet.Validate(Create(ConnectorSamples.OrdersIn.Set((name, value)), ConnectSamples.Etl, Prod));
 }

@@ -6,38 +6,55 @@ using GitOpsKafka.Tests.Unit.Platform.Schemas;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 
-/// <summary>Rules are asked although the schema is broken, so that an author sees everything at once: what can be read must be judged.</summary>
+/// <summary>
+/// The rules also run on manifests that violate the schema, so that the author sees all problems together. They must
+/// therefore handle every resource that can be deserialized.
+/// </summary>
 public sealed class PartialInputTests
 {
-    private static readonly string[] Values = ["null", "[]", "[null]", "{}", "\"\"", "0", "-1", "true"];
+    private static readonly string[] ReplacementValues = ["null", "[]", "[null]", "{}", "\"\"", "0", "-1", "true"];
 
-    public static TheoryData<string> Kinds => EveryKind.Names;
+    public static TheoryData<string> Kinds => AllKinds.Names;
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void Rules_judge_whatever_can_be_read(string name)
+    public void Rules_validate_any_resource_that_can_be_deserialized(string name)
     {
-        var (kind, sound, others) = (ResourceKinds.Get(name), Examples.Of(name), Examples.All(isComplete: true));
+        var (kind, valid, related) = (ResourceKinds.Get(name), Examples.Of(name), Examples.All(isComplete: true));
 
-        foreach (var partial in Broken(Examples.Json(name)).Select(json => ResourceJson.TryRead(kind, json, out _)).OfType<Resource>())
+        foreach (
+            var partial in InvalidVariants(Examples.Json(name))
+                .Select(json => ResourceJson.TryRead(kind, json, out _))
+                .OfType<Resource>()
+        )
         {
-            RuleInput[] writes = [new(null, partial, others), new(sound, partial, others), new(partial, sound, others), new(partial, null, others)];
-            Assert.All(writes.SelectMany(write => RuleSet.Judge(write).Violations), violation => Assert.NotEmpty(violation.ToString()));
+            RuleInput[] inputs =
+            [
+                new(null, partial, related),
+                new(valid, partial, related),
+                new(partial, valid, related),
+                new(partial, null, related),
+            ];
+            Assert.All(inputs.SelectMany(input => RuleSet.Validate(input).Violations), violation =>
+                Assert.NotEmpty(violation.ToString())
+            );
         }
     }
 
-    /// <summary>The manifest without each of its fields in turn, and with something else there.</summary>
-    private static IEnumerable<JsonElement> Broken(JsonElement manifest)
+    /// <summary>
+    /// Returns variants of the manifest in which each spec field in turn is removed or replaced with another value.
+    /// </summary>
+    private static IEnumerable<JsonElement> InvalidVariants(JsonElement manifest)
     {
         var root = JsonNode.Parse(manifest.GetRawText())!;
-        foreach (var (parent, name) in Places(root["spec"]).ToList())
+        foreach (var (parent, name) in Fields(root["spec"]).ToList())
         {
             var value = parent[name];
             parent.Remove(name);
             yield return JsonSerializer.SerializeToElement(root);
-            foreach (var other in Values)
+            foreach (var replacement in ReplacementValues)
             {
-                parent[name] = JsonNode.Parse(other);
+                parent[name] = JsonNode.Parse(replacement);
                 yield return JsonSerializer.SerializeToElement(root);
             }
 
@@ -45,11 +62,12 @@ public sealed class PartialInputTests
         }
     }
 
-    /// <summary>Each field, however deep, by the object that has it.</summary>
-    internal static IEnumerable<(JsonObject Parent, string Name)> Places(JsonNode? node) => node switch
-    {
-        JsonObject map => map.SelectMany(entry => Places(entry.Value).Prepend((map, entry.Key))),
-        JsonArray list => list.SelectMany(Places),
-        _ => [],
-    };
+    /// <summary>Returns every field at any depth, together with the object that contains it.</summary>
+    internal static IEnumerable<(JsonObject Parent, string Name)> Fields(JsonNode? node) =>
+        node switch
+        {
+            JsonObject map => map.SelectMany(entry => Fields(entry.Value).Prepend((map, entry.Key))),
+            JsonArray list => list.SelectMany(Fields),
+            _ => [],
+        };
 }

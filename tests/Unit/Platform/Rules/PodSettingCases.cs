@@ -1,5 +1,7 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Resources;
-using static GitOpsKafka.Tests.Unit.Platform.Rules.Registries;
+using static GitOpsKafka.Tests.Unit.Platform.Rules.RegistrySamples;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.RuleCase;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
 
@@ -8,72 +10,119 @@ namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 /// <summary>Cases for the pod settings of templates and for drift ignore rules.</summary>
 internal static class PodSettingCases
 {
-    private const string Beyond = "is beyond the baseline pod security standard; leave it out";
+    private const string ViolatesBaseline = "violates the baseline Pod Security Standard; remove it";
 
     private const string IgnorePath = "spec.driftDetection.ignore[0].paths[0]";
 
-    private const string Resources = "spec.template.spec.containers[name=kafka].resources";
+    private const string ResourcesPath = "spec.template.spec.containers[name=kafka].resources";
 
-    private const string Zones = """{"maxSkew":1,"topologyKey":"zone","whenUnsatisfiable":"DoNotSchedule"}""";
+    private const string ZoneConstraint = """{"maxSkew":1,"topologyKey":"zone","whenUnsatisfiable":"DoNotSchedule"}""";
 
     public static IEnumerable<RuleCase> All { get; } =
     [
-        Warns("GEN-130", Create(Brokers(new() { Affinity = Json("""{"nodeAfinity":{}}""") })),
+        Warns(
+            "GEN-130",
+            Create(Brokers(new() { Affinity = Json("""{"nodeAfinity":{}}""") })),
             "spec.brokers.template.affinity.nodeAfinity: unknown field of Affinity; did you mean \"nodeAffinity\"?",
-            Create(Brokers(new() { Affinity = Json("""{"nodeAffinity":{}}""") }))),
-        Warns("GEN-130", Create(Proxy(Sidecar(""" "ports":[{"containerport":80}] """))),
+            Create(Brokers(new() { Affinity = Json("""{"nodeAffinity":{}}""") }))
+        ),
+        Warns(
+            "GEN-130",
+            Create(Proxy(Sidecar(""" "ports":[{"containerport":80}] """))),
             "spec.template.sidecars[0].ports[0].containerport: unknown field of ContainerPort; "
-            + "did you mean \"containerPort\"?",
-            Create(Proxy(Sidecar(""" "ports":[{"containerPort":80}],"resources":{"limits":{"cpu":1}} """)))),
-        Warns("GEN-130", Create(Proxy(Sidecar(""" "args":"--verbose" """))),
+                + "did you mean \"containerPort\"?",
+            Create(Proxy(Sidecar(""" "ports":[{"containerPort":80}],"resources":{"limits":{"cpu":1}} """)))
+        ),
+        Warns(
+            "GEN-130",
+            Create(Proxy(Sidecar(""" "args":"--verbose" """))),
             "spec.template.sidecars[0].args: must be a list; the API server rejects other values",
-            Create(Proxy(Sidecar(""" "args":["--verbose"] """)))),
-        Warns("GEN-130", Create(Proxy(new() { SecurityContext = Json("""{"privileged":false}""") })),
+            Create(Proxy(Sidecar(""" "args":["--verbose"] """)))
+        ),
+        Warns(
+            "GEN-130",
+            Create(Proxy(new() { SecurityContext = Json("""{"privileged":false}""") })),
             "spec.template.securityContext.privileged: unknown field of PodSecurityContext; "
-            + "remove it unless your Kubernetes version supports it",
-            Create(Proxy(new() { ContainerSecurityContext = Json("""{"privileged":false}""") }))),
-        Warns("GEN-130", Create(Proxy(ValueFrom("secretKeyRefs"))),
+                + "remove it unless your Kubernetes version supports it",
+            Create(Proxy(new() { ContainerSecurityContext = Json("""{"privileged":false}""") }))
+        ),
+        Warns(
+            "GEN-130",
+            Create(Proxy(ValueFrom("secretKeyRefs"))),
             "spec.template.extraEnv[0].valueFrom.secretKeyRefs: unknown field of EnvVarSource; "
-            + "did you mean \"secretKeyRef\"?",
-            Create(Proxy(ValueFrom("secretKeyRef")))),
-        Denies("GEN-101", Create(Proxy(new() { ContainerSecurityContext = Json("""{"privileged":true}""") })),
-            $"spec.template.containerSecurityContext.privileged: Forbidden: true {Beyond}",
-            Create(Proxy(new() { ContainerSecurityContext = Json("""{"runAsUser":2000}""") }))),
-        Denies("GEN-101", Create(Brokers(Sysctl("kernel.msgmax"))),
-            $"spec.brokers.template.securityContext.sysctls[0].name: Forbidden: \"kernel.msgmax\" {Beyond}",
-            Create(Brokers(Sysctl("net.ipv4.tcp_keepalive_time")))),
-        Denies("GEN-131", Create(Brokers(new() { ServiceAccountName = "gitopskafka-worker" })),
+                + "did you mean \"secretKeyRef\"?",
+            Create(Proxy(ValueFrom("secretKeyRef")))
+        ),
+        Denies(
+            "GEN-101",
+            Create(Proxy(new() { ContainerSecurityContext = Json("""{"privileged":true}""") })),
+            $"spec.template.containerSecurityContext.privileged: Forbidden: true {ViolatesBaseline}",
+            Create(Proxy(new() { ContainerSecurityContext = Json("""{"runAsUser":2000}""") }))
+        ),
+        Denies(
+            "GEN-101",
+            Create(Brokers(Sysctl("kernel.msgmax"))),
+            $"spec.brokers.template.securityContext.sysctls[0].name: Forbidden: \"kernel.msgmax\" {ViolatesBaseline}",
+            Create(Brokers(Sysctl("net.ipv4.tcp_keepalive_time")))
+        ),
+        Denies(
+            "GEN-131",
+            Create(Brokers(new() { ServiceAccountName = "gitopskafka-worker" })),
             "spec.brokers.template.serviceAccountName: Forbidden: \"gitopskafka-worker\" is a service account of "
-            + "GitOpsKafka; create a separate one for the pods",
-            Create(Brokers(new() { ServiceAccountName = "tiered-storage" }))),
-        Denies("GEN-131", Create(Proxy(new() { SecurityContext = Json("""{"runAsUser":0}""") })),
+                + "GitOpsKafka; create a separate one for the pods",
+            Create(Brokers(new() { ServiceAccountName = "tiered-storage" }))
+        ),
+        Denies(
+            "GEN-131",
+            Create(Proxy(new() { SecurityContext = Json("""{"runAsUser":0}""") })),
             "spec.template.securityContext.runAsUser: Invalid value: 0: "
-            + "the pods must not run as root; use another ID or set runAsNonRoot: false",
-            Create(Proxy(new() { SecurityContext = Json("""{"runAsUser":0,"runAsNonRoot":false}""") }))),
-        Denies("GEN-131", Create(Brokers(Spread("""{"maxSkew":1,"topologyKey":"zone"}"""))),
+                + "the pods must not run as root; use another ID or set runAsNonRoot: false",
+            Create(Proxy(new() { SecurityContext = Json("""{"runAsUser":0,"runAsNonRoot":false}""") }))
+        ),
+        Denies(
+            "GEN-131",
+            Create(Brokers(Spread("""{"maxSkew":1,"topologyKey":"zone"}"""))),
             "spec.brokers.template.topologySpreadConstraints[0].whenUnsatisfiable: Required value",
-            Create(Brokers(Spread(Zones)))),
-        Denies("GEN-131", Create(Brokers(Spread(Zones, Zones))),
+            Create(Brokers(Spread(ZoneConstraint)))
+        ),
+        Denies(
+            "GEN-131",
+            Create(Brokers(Spread(ZoneConstraint, ZoneConstraint))),
             "spec.brokers.template.topologySpreadConstraints[1].topologyKey: Duplicate value: \"zone\"",
-            Create(Brokers(Spread(Zones)))),
-        Denies("GEN-132", Create(Ignoring("/spec/type")),
-            $"{IgnorePath}: Invalid value: \"/spec/type\": must be a field path such as {Resources}",
-            Create(Ignoring("spec.type"))),
-        Denies("GEN-132", Create(Ignoring("spec.ports[0].port")),
-            $"{IgnorePath}: Invalid value: \"spec.ports[0].port\": must select list entries by key, as in {Resources}",
-            Create(Ignoring("spec.ports[*].nodePort"))),
+            Create(Brokers(Spread(ZoneConstraint)))
+        ),
+        Denies(
+            "GEN-132",
+            Create(WithIgnoredPath("/spec/type")),
+            $"{IgnorePath}: Invalid value: \"/spec/type\": must be a field path such as {ResourcesPath}",
+            Create(WithIgnoredPath("spec.type"))
+        ),
+        Denies(
+            "GEN-132",
+            Create(WithIgnoredPath("spec.ports[0].port")),
+            $"{IgnorePath}: Invalid value: \"spec.ports[0].port\": "
+                + $"must select list entries by key, as in {ResourcesPath}",
+            Create(WithIgnoredPath("spec.ports[*].nodePort"))
+        ),
         .. ((string[])["spec.replicas", "spec", "data[server.properties]"]).Select(path =>
-            Denies("GEN-132", Create(Ignoring(path)),
+            Denies(
+                "GEN-132",
+                Create(WithIgnoredPath(path)),
                 $"{IgnorePath}: Invalid value: \"{path}\": cannot be ignored; name a label, an annotation or a field "
-                + "below spec that GitOpsKafka does not need for scaling and restarts",
-                Create(Ignoring("metadata.annotations")))),
-        Warns("GEN-132", Create(Ignoring("spec.template.spec.containers[*].image")),
+                    + "below spec that GitOpsKafka does not need for scaling and restarts",
+                Create(WithIgnoredPath("metadata.annotations"))
+            )
+        ),
+        Warns(
+            "GEN-132",
+            Create(WithIgnoredPath("spec.template.spec.containers[*].image")),
             $"{IgnorePath}: covers the container image, so changes of spec.version and spec.image do not reach the "
-            + "pods; an image that an admission policy rewrites needs no ignore rule",
-            Create(Ignoring(Resources))),
+                + "pods; an image that an admission policy rewrites needs no ignore rule",
+            Create(WithIgnoredPath(ResourcesPath))
+        ),
     ];
 
-    private static FreeObject Json(string text) => FreeObject.Parse(text);
+    private static FreeFormObject Json(string text) => FreeFormObject.Parse(text);
 
     private static KafkaCluster Brokers(PodTemplate template) =>
         Prod.Brokers(Prod.Spec.Brokers with { Template = template });
@@ -83,10 +132,11 @@ internal static class PodSettingCases
     private static PodTemplate Sidecar(string fields) =>
         new() { Sidecars = [Json($$"""{"name":"exporter","image":"example.com/exporter:1.0",{{fields}} }""")] };
 
-    private static PodTemplate ValueFrom(string source) => new()
-    {
-        ExtraEnv = [new() { Name = "TZ", ValueFrom = Json($$"""{"{{source}}":{"name":"site","key":"zone"} }""") }],
-    };
+    private static PodTemplate ValueFrom(string source) =>
+        new()
+        {
+            ExtraEnv = [new() { Name = "TZ", ValueFrom = Json($$"""{"{{source}}":{"name":"site","key":"zone"} }""") }],
+        };
 
     private static PodTemplate Sysctl(string name) =>
         new() { SecurityContext = Json($$"""{"sysctls":[{"name":"{{name}}","value":"600"}]}""") };
@@ -94,6 +144,9 @@ internal static class PodSettingCases
     private static PodTemplate Spread(params string[] constraints) =>
         new() { TopologySpreadConstraints = [.. constraints.Select(Json)] };
 
-    private static KafkaCluster Ignoring(string path) =>
-        Prod with { Spec = Prod.Spec with { DriftDetection = new() { Ignore = [new() { Paths = [path] }] } } };
+    private static KafkaCluster WithIgnoredPath(string path) =>
+        Prod with
+        {
+            Spec = Prod.Spec with { DriftDetection = new() { Ignore = [new() { Paths = [path] }] } },
+        };
 }

@@ -1,13 +1,31 @@
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 
-/// <summary>What breaks each rule, and what keeps it. Integration tests try the same on real API servers.</summary>
+/// <summary>
+/// Lists violating and valid examples for every rule. The integration tests run the same cases against real API
+/// servers.
+/// </summary>
 internal static class RuleCases
 {
     public static RuleCase[] All { get; } =
     [
-        .. GeneralCases.All, .. SourceCases.All, .. ClusterCases.All, .. VersionCases.All, .. ListenerCases.All, .. RackCases.All, .. TemplateCases.All, .. ZooKeeperCases.All, .. TopicCases.All, .. InheritedCases.All, .. UserCases.All,
-        .. EveryKindCases.All, .. SchemaRegistryCases.All, .. ConnectCases.All, .. ConnectorCases.All, .. RestProxyCases.All,
-        .. PodSettingCases.All, .. KarapaceConfigCases.All,
+        .. GeneralCases.All,
+        .. SourceCases.All,
+        .. ClusterCases.All,
+        .. VersionCases.All,
+        .. ListenerCases.All,
+        .. RackCases.All,
+        .. TemplateCases.All,
+        .. ZooKeeperCases.All,
+        .. TopicCases.All,
+        .. InheritedRetentionCases.All,
+        .. UserCases.All,
+        .. CommonRuleCases.All,
+        .. SchemaRegistryCases.All,
+        .. ConnectCases.All,
+        .. ConnectorCases.All,
+        .. RestProxyCases.All,
+        .. PodSettingCases.All,
+        .. KarapaceConfigCases.All,
         .. AccessCases.All,
         .. StartupCases.All,
     ];

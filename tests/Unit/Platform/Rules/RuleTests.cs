@@ -6,76 +6,105 @@ public sealed class RuleTests
 {
     private static readonly RuleCase[] Cases = RuleCases.All;
 
-    public static TheoryData<int, string> Numbers
+    public static TheoryData<int, string> IndexedMessages
     {
         get
         {
-            var numbers = new TheoryData<int, string>();
-            foreach (var (index, known) in Cases.Index())
-                numbers.Add(index, known.Message);
-            return numbers;
+            var data = new TheoryData<int, string>();
+            foreach (var (index, ruleCase) in Cases.Index())
+                data.Add(index, ruleCase.Message);
+            return data;
         }
     }
 
     [Theory]
-    [MemberData(nameof(Numbers))]
-    public void Rule_names_field_value_and_remedy(int number, string message)
+    [MemberData(nameof(IndexedMessages))]
+    public void Violation_names_the_field_the_value_and_the_remedy(int index, string message)
     {
-        var known = Cases[number];
+        var ruleCase = Cases[index];
 
-        var found = RuleSet.Judge(known.Bad).Violations.Where(violation => violation.RuleId == known.Id).ToArray();
+        var violations = RuleSet
+            .Validate(ruleCase.Bad)
+            .Violations.Where(violation => violation.RuleId == ruleCase.Id)
+            .ToArray();
 
-        Assert.Contains(found, violation => violation.ToString() == message && violation.Severity == known.Severity);
+        Assert.Contains(violations, violation =>
+            violation.ToString() == message && violation.Severity == ruleCase.Severity
+        );
     }
 
-    /// <summary>Whatever the words: a rule that is wrong by one names the last good value, and not the bad one.</summary>
+    /// <summary>
+    /// Compares fields and not messages, because a rule with an off-by-one error would quote the last valid value
+    /// instead of the invalid one.
+    /// </summary>
     [Theory]
-    [MemberData(nameof(Numbers))]
-    public void Rule_is_silent_where_it_holds(int number, string message)
+    [MemberData(nameof(IndexedMessages))]
+    public void Rule_reports_nothing_for_its_valid_example(int index, string message)
     {
-        var known = Cases[number];
-        var field = RuleSet.Judge(known.Bad).Violations.First(violation => violation.ToString() == message).Path;
+        var ruleCase = Cases[index];
+        var field = RuleSet.Validate(ruleCase.Bad).Violations.First(violation => violation.ToString() == message).Path;
 
-        Assert.DoesNotContain(RuleSet.Judge(known.Good).Violations, violation => violation.RuleId == known.Id && violation.Severity == known.Severity && violation.Path.Equals(field));
+        Assert.DoesNotContain(RuleSet.Validate(ruleCase.Good).Violations, violation =>
+            violation.RuleId == ruleCase.Id && violation.Severity == ruleCase.Severity && violation.Path.Equals(field)
+        );
     }
 
     [Fact]
     public void Every_rule_has_a_case()
     {
-        Assert.Empty(RuleSet.All.Select(info => info.Id).Except(Cases.Select(known => known.Id)));
+        Assert.Empty(RuleSet.All.Select(info => info.Id).Except(Cases.Select(ruleCase => ruleCase.Id)));
     }
 
-    /// <summary>So that the integration tests have one to show.</summary>
+    /// <summary>The integration tests need a valid example of each rule that the API server accepts.</summary>
     [Fact]
-    public void Every_rule_has_a_good_example_that_no_other_refuses()
+    public void Every_rule_has_a_valid_example_that_no_other_rule_denies()
     {
-        var passing = Cases.Where(known => RuleSet.Judge(known.Good).IsAllowed).Select(known => known.Id);
+        var passing = Cases
+            .Where(ruleCase => RuleSet.Validate(ruleCase.Good).IsAllowed)
+            .Select(ruleCase => ruleCase.Id);
 
-        Assert.Empty(Cases.Select(known => known.Id).Except(passing));
+        Assert.Empty(Cases.Select(ruleCase => ruleCase.Id).Except(passing));
     }
 
     [Fact]
-    public void Sound_resources_break_no_rule()
+    public void Valid_resources_have_no_violations()
     {
-        Assert.Empty(RuleSet.Judge(Samples.Create(Samples.Prod, Samples.Orders)).Violations);
-        Assert.Empty(RuleSet.Judge(Samples.Create(Samples.Orders, Samples.Prod)).Violations);
-        Assert.Empty(RuleSet.Judge(Samples.Update(Samples.Prod, Samples.Prod.Version("4.3.1"), Samples.Orders)).Violations);
-        Assert.Empty(RuleSet.Judge(Samples.Create(UserCases.Checkout, UserCases.Guarded)).Violations);
+        Assert.Empty(RuleSet.Validate(Samples.Create(Samples.Prod, Samples.Orders)).Violations);
+        Assert.Empty(RuleSet.Validate(Samples.Create(Samples.Orders, Samples.Prod)).Violations);
+        Assert.Empty(
+            RuleSet.Validate(Samples.Update(Samples.Prod, Samples.Prod.Version("4.3.1"), Samples.Orders)).Violations
+        );
+        Assert.Empty(RuleSet.Validate(Samples.Create(UserCases.Checkout, UserCases.SecuredCluster)).Violations);
     }
 
     [Fact]
     public void Violations_are_sorted_by_path_and_rule()
     {
-        var verdict = RuleSet.Judge(Samples.Create(Samples.Orders.Partitions(0).Replicated(0).Called("a/b_c.d").Set(("retention.ms", "x"))));
+        var result = RuleSet.Validate(
+            Samples.Create(
+                Samples
+                    .Orders.Partitions(0)
+                    .WithReplicationFactor(0)
+                    .WithTopicName("a/b_c.d")
+                    .Set(("retention.ms", "x"))
+            )
+        );
 
         Assert.Equal(
-            ["spec.config[retention.ms] KT-17", "spec.partitions KT-07", "spec.replicationFactor KT-12", "spec.topicName KT-01", "spec.topicName KT-03"],
-            verdict.Violations.Select(violation => $"{violation.Path} {violation.RuleId}"));
-        Assert.False(verdict.IsAllowed);
+            [
+                "spec.config[retention.ms] KT-17",
+                "spec.partitions KT-07",
+                "spec.replicationFactor KT-12",
+                "spec.topicName KT-01",
+                "spec.topicName KT-03",
+            ],
+            result.Violations.Select(violation => $"{violation.Path} {violation.RuleId}")
+        );
+        Assert.False(result.IsAllowed);
     }
 
     [Fact]
-    public void Infos_are_complete_and_sorted()
+    public void Rule_descriptions_are_complete_and_sorted_by_id()
     {
         Assert.All(RuleSet.All, info =>
         {
@@ -83,16 +112,27 @@ public sealed class RuleTests
             Assert.NotEmpty(info.Why);
             Assert.DoesNotContain('\n', info.Why);
         });
-        Assert.Equal(RuleSet.All.Select(info => info.Id).Order(StringComparer.Ordinal), RuleSet.All.Select(info => info.Id));
+        Assert.Equal(
+            RuleSet.All.Select(info => info.Id).Order(StringComparer.Ordinal),
+            RuleSet.All.Select(info => info.Id)
+        );
     }
 
     [Fact]
     public void Secrets_are_never_printed()
     {
-        var verdict = RuleSet.Judge(Samples.Create(Samples.Prod.Set(
-            ("sasl.jaas.config", "hunter2"), ("audit.password", "hunter2"), ("ssl.key.password", "hunter2\nx"), ("zookeeper.ssl.keystore.password", "hunter2"))));
+        var result = RuleSet.Validate(
+            Samples.Create(
+                Samples.Prod.Set(
+                    ("sasl.jaas.config", "hunter2"),
+                    ("audit.password", "hunter2"),
+                    ("ssl.key.password", "hunter2\nx"),
+                    ("zookeeper.ssl.keystore.password", "hunter2")
+                )
+            )
+        );
 
-        Assert.NotEmpty(verdict.Violations);
-        Assert.DoesNotContain(verdict.Violations, violation => violation.ToString().Contains("hunter2"));
+        Assert.NotEmpty(result.Violations);
+        Assert.DoesNotContain(result.Violations, violation => violation.ToString().Contains("hunter2"));
     }
 }

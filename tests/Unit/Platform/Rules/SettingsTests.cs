@@ -5,6 +5,8 @@ namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 public sealed class SettingsTests
 {
     [Fact]
-    public void Control_characters_are_those_of_Unicode() =>
-        Assert.DoesNotContain(Enumerable.Range(0, char.MaxValue + 1).Select(code => (char)code), character => Settings.HasControl($"a{character}b") != char.IsControl(character));
+    public void Control_character_detection_matches_Unicode() =>
+        Assert.DoesNotContain(Enumerable.Range(0, char.MaxValue + 1).Select(code => (char)code), character =>
+            Settings.HasControlCharacter($"a{character}b") != char.IsControl(character)
+        );
 }

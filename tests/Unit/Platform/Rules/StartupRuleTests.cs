@@ -1,10 +1,10 @@
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Rules;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 
-/// <summary>The startup rules in releases and images that the differential test cannot run.</summary>
+/// <summary>Tests the startup rules for releases and images that the differential test cannot run.</summary>
 public sealed class StartupRuleTests
 {
     [Theory]
@@ -16,8 +16,11 @@ public sealed class StartupRuleTests
     [InlineData("5.1.0", true)]
     public void Heartbeat_must_be_shorter_than_the_session_from_Kafka_4(string version, bool isDenied)
     {
-        var cluster = Prod.Version(version).Set(
-            ("group.consumer.heartbeat.interval.ms", "45000"), ("group.consumer.max.heartbeat.interval.ms", "45000"));
+        var cluster = Prod.Version(version)
+            .Set(
+                ("group.consumer.heartbeat.interval.ms", "45000"),
+                ("group.consumer.max.heartbeat.interval.ms", "45000")
+            );
 
         Assert.Equal(isDenied, Denials(cluster).Contains("KC-117"));
     }
@@ -46,7 +49,9 @@ public sealed class StartupRuleTests
     public void Value_of_the_wrong_type_is_reported_once()
     {
         var cluster = Prod.Set(
-            ("log.cleaner.min.compaction.lag.ms", "1000"), ("log.cleaner.max.compaction.lag.ms", "0"));
+            ("log.cleaner.min.compaction.lag.ms", "1000"),
+            ("log.cleaner.max.compaction.lag.ms", "0")
+        );
 
         Assert.Equal(["KC-053"], Denials(cluster));
     }
@@ -56,10 +61,10 @@ public sealed class StartupRuleTests
     {
         var live = Prod.Set(("log.cleaner.min.compaction.lag.ms", "1000"), ("log.cleaner.max.compaction.lag.ms", "10"));
 
-        Assert.True(RuleSet.Judge(Update(live, live.Set(("num.io.threads", "16")))).IsAllowed);
-        Assert.False(RuleSet.Judge(Update(live, live.Set(("log.cleaner.max.compaction.lag.ms", "20")))).IsAllowed);
+        Assert.True(RuleSet.Validate(Update(live, live.Set(("num.io.threads", "16")))).IsAllowed);
+        Assert.False(RuleSet.Validate(Update(live, live.Set(("log.cleaner.max.compaction.lag.ms", "20")))).IsAllowed);
     }
 
     private static string[] Denials(KafkaCluster cluster) =>
-        [.. RuleSet.Judge(Create(cluster)).Denials.Select(violation => violation.RuleId)];
+        [.. RuleSet.Validate(Create(cluster)).Denials.Select(violation => violation.RuleId)];
 }

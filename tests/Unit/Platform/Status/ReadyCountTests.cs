@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
@@ -8,20 +9,24 @@ namespace GitOpsKafka.Tests.Unit.Platform.Status;
 public sealed class ReadyCountTests
 {
     [Fact]
-    public void Each_kind_is_counted_by_status_also_where_there_is_none()
+    public void Every_kind_is_counted_by_ready_status_including_zero_counts()
     {
         var world = new World()
-            .HasStored(World.Topic("orders.v1"), Ready("True"))
-            .HasStored(World.Topic("returns.v1"), Ready("False"))
-            .HasStored(World.Topic("sales.v1"), Ready("Unknown"))
-            .HasStored(World.Topic("stock.v1"));
+            .HasUnmanaged(World.Topic("orders.v1"), Ready("True"))
+            .HasUnmanaged(World.Topic("returns.v1"), Ready("False"))
+            .HasUnmanaged(World.Topic("sales.v1"), Ready("Unknown"))
+            .HasUnmanaged(World.Topic("stock.v1"));
 
         var counts = ReadyCount.Of(world.Observed);
 
-        Assert.Equal(["true 1", "false 1", "unknown 2"], counts.Where(count => count.Kind == KafkaTopic.KindName).Select(count => $"{count.Ready} {count.Count}"));
+        Assert.Equal(
+            ["true 1", "false 1", "unknown 2"],
+            counts.Where(count => count.Kind == KafkaTopic.KindName).Select(count => $"{count.Ready} {count.Count}")
+        );
         Assert.Equal(3 * ResourceKinds.All.Length, counts.Length);
     }
 
     private static Action<JsonObject> Ready(string status) =>
-        json => json["status"]!["conditions"] = new JsonArray(new JsonObject { ["type"] = "Ready", ["status"] = status });
+        json =>
+            json["status"]!["conditions"] = new JsonArray(new JsonObject { ["type"] = "Ready", ["status"] = status });
 }

@@ -1,6 +1,5 @@
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Status;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Status;
@@ -20,7 +19,11 @@ public sealed class RunningVersionTests
     [InlineData("4.4.0", "team/kafka:build-7", "31", "4.4.0")]
     [InlineData("4.4.0", "team/kafka:build-7", "4.2-IV1", "4.2")]
     public void Status_reports_the_version_that_the_brokers_confirm(
-        string declared, string image, string? level, string running)
+        string declared,
+        string image,
+        string? level,
+        string running
+    )
     {
         var status = StatusOf(declared, image, level is null ? [] : [Release(declared, image, level)]);
 
@@ -29,38 +32,58 @@ public sealed class RunningVersionTests
     }
 
     [Fact]
-    public void Ready_message_reports_an_image_with_another_version() => Assert.Equal(
-        "6 nodes are ready, but the image has Kafka 3.7.0 and spec.version is 4.3.1",
-        StatusOf("4.3.1", "apache/kafka:3.7.0@sha256:ab", []).Conditions[0].Message);
+    public void Ready_message_reports_an_image_with_another_version() =>
+        Assert.Equal(
+            "6 nodes are ready, but the image has Kafka 3.7.0 and spec.version is 4.3.1",
+            StatusOf("4.3.1", "apache/kafka:3.7.0@sha256:ab", []).Conditions[0].Message
+        );
 
     [Fact]
     public void Unused_entries_are_dropped_except_one_for_each_line_without_a_catalog()
     {
         var (earlier, current) = (Release("4.4.0", "kafka:a", "31"), Release("4.5.1", "kafka:d", "32"));
         ObservedRelease[] reported =
-            [Release("4.3.1", "kafka:b", "4.3-IV0"), earlier, Release("4.5.0", "kafka:c", "32"), current];
+        [
+            Release("4.3.1", "kafka:b", "4.3-IV0"),
+            earlier,
+            Release("4.5.0", "kafka:c", "32"),
+            current,
+        ];
 
         Assert.Equal([earlier, current], StatusOf("4.5.1", "kafka:d", reported).Releases);
     }
 
     [Fact]
-    public void Lowest_version_is_ordered_by_number() =>
+    public void Versions_are_ordered_numerically() =>
         Assert.Equal(
             ["4.3", "4.3.1", ">4.3", "4.10.0"],
-            new[] { "4.10.0", ">4.3", "4.3.1", "4.3" }.Order(VersionOrder.Instance));
+            new[] { "4.10.0", ">4.3", "4.3.1", "4.3" }.Order(KafkaVersionComparer.Instance)
+        );
 
     private static ObservedRelease Release(string version, string image, string level) =>
-        new() { Version = version, Image = image, MaxMetadataVersion = level };
+        new()
+        {
+            Version = version,
+            Image = image,
+            MaxMetadataVersion = level,
+        };
 
     private static KafkaClusterStatus StatusOf(string version, string image, ObservedRelease[] reported)
     {
-        var cluster = World.Desired($$"""
+        var cluster = World.Desired(
+            $$"""
             {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
              "spec":{"version":"{{version}}","image":"{{image}}","controllers":{"replicas":3},"brokers":{"replicas":3} } }
-            """);
+            """
+        );
         var observed = new World().Has(cluster).HasNodesOf(cluster).Observed;
-        var facts = new MetadataFacts(null, null, null) { Releases = [.. reported] };
+        var facts = new ObservedMetadata(null, null, null) { Releases = [.. reported] };
         return ClusterStatus.Of(
-            observed.Find(cluster.Manifest.Key)!, observed, null, DateTimeOffset.UnixEpoch, metadata: facts);
+            observed.Find(cluster.Manifest.Key)!,
+            observed,
+            null,
+            DateTimeOffset.UnixEpoch,
+            metadata: facts
+        );
     }
 }

@@ -17,7 +17,8 @@ public sealed class FileDiscoveryTests : IDisposable
     public async Task Json_manifests_are_read_and_other_json_files_are_not()
     {
         _repository.Options.MaxFileBytes = 1_000;
-        _repository.Write("kafka/refunds.JSON", [.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(JsonTopic)])
+        _repository
+            .Write("kafka/refunds.JSON", [.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(JsonTopic)])
             .Write("tsconfig.json", "// A comment\n{\"kind\": \"library\",}")
             .Write("empty.json", "")
             .Write("dashboard.json", $"{{\"title\": \"{new string('x', 2_000)}\"}}");
@@ -39,9 +40,13 @@ public sealed class FileDiscoveryTests : IDisposable
     [Fact]
     public async Task Links_that_cannot_lead_to_manifests_are_ignored()
     {
-        _repository.Write("README.md", "Kafka").Write("renovate.json", "{}")
-            .Link("kafka/index.md", "../README.md").Link("kafka/README", "../README.md")
-            .Link("kafka/renovate.json", "../renovate.json").Link("notes.txt", "missing.txt");
+        _repository
+            .Write("README.md", "Kafka")
+            .Write("renovate.json", "{}")
+            .Link("kafka/index.md", "../README.md")
+            .Link("kafka/README", "../README.md")
+            .Link("kafka/renovate.json", "../renovate.json")
+            .Link("notes.txt", "missing.txt");
 
         Assert.Equal(["streaming/orders"], await _repository.AcceptedAsync());
     }
@@ -60,7 +65,7 @@ public sealed class FileDiscoveryTests : IDisposable
     }
 
     [Fact]
-    public async Task Default_namespace_applies_only_to_manifests_without_one()
+    public async Task Default_namespace_applies_only_to_manifests_without_a_namespace()
     {
         _repository.Options.DefaultNamespace = "shop";
         _repository.Write("carts.yaml", Topic("carts", @namespace: null));
@@ -72,7 +77,8 @@ public sealed class FileDiscoveryTests : IDisposable
     public async Task Folder_with_a_bare_Kustomization_file_keeps_all_its_plain_manifests()
     {
         _repository.Options.Path = "kafka";
-        _repository.Write("kafka/unlisted.yaml", Topic("unlisted"))
+        _repository
+            .Write("kafka/unlisted.yaml", Topic("unlisted"))
             .Write("kafka/Kustomization", "namePrefix: prod-\nresources: [orders.yaml]\n");
 
         Assert.Equal(["streaming/orders", "streaming/unlisted"], await _repository.AcceptedAsync());
@@ -84,7 +90,9 @@ public sealed class FileDiscoveryTests : IDisposable
     [InlineData("apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: kafka}\n")]
     public async Task File_that_only_has_the_name_of_a_kustomization_starts_no_render(string content) =>
         Assert.Equal(
-            ["streaming/orders"], await _repository.Write("kafka/kustomization.yaml", content).AcceptedAsync());
+            ["streaming/orders"],
+            await _repository.Write("kafka/kustomization.yaml", content).AcceptedAsync()
+        );
 
     [Theory]
     [InlineData("drafts/", "kafka/drafts/a.yaml", true)]
@@ -117,9 +125,13 @@ public sealed class FileDiscoveryTests : IDisposable
     public async Task Nested_sourceignore_applies_to_its_folder_and_overrides_its_parents()
     {
         _repository.Options.Path = "kafka";
-        _repository.Write(".sourceignore", "*.yml").Write("kafka/eu/.sourceignore", "/b.yaml\n!a.yml")
-            .Write("kafka/a.yml", Topic("a")).Write("kafka/b.yaml", Topic("b"))
-            .Write("kafka/eu/a.yml", Topic("eu-a")).Write("kafka/eu/b.yaml", Topic("eu-b"));
+        _repository
+            .Write(".sourceignore", "*.yml")
+            .Write("kafka/eu/.sourceignore", "/b.yaml\n!a.yml")
+            .Write("kafka/a.yml", Topic("a"))
+            .Write("kafka/b.yaml", Topic("b"))
+            .Write("kafka/eu/a.yml", Topic("eu-a"))
+            .Write("kafka/eu/b.yaml", Topic("eu-b"));
 
         Assert.Equal(["streaming/b", "streaming/eu-a", "streaming/orders"], await _repository.AcceptedAsync());
     }
@@ -127,8 +139,11 @@ public sealed class FileDiscoveryTests : IDisposable
     [Fact]
     public async Task Ignored_charts_overlays_and_links_are_not_inspected()
     {
-        _repository.Chart("charts/web", "{{ broken").Write("dev/kustomization.yaml", "resources: [missing]")
-            .Link("result", "../outside").Write(".sourceignore", "Chart.yaml\ndev/\nresult");
+        _repository
+            .Chart("charts/web", "{{ broken")
+            .Write("dev/kustomization.yaml", "resources: [missing]")
+            .Link("result", "../outside")
+            .Write(".sourceignore", "Chart.yaml\ndev/\nresult");
 
         Assert.Equal(["streaming/orders"], await _repository.AcceptedAsync());
     }
@@ -136,11 +151,20 @@ public sealed class FileDiscoveryTests : IDisposable
     [Fact]
     public async Task Pre_commit_check_skips_the_files_that_the_reconciler_ignores()
     {
-        _repository.Write(".sourceignore", "drafts/").Write("drafts/a.yaml", Topic("a", partitions: 0))
-            .Chart("drafts/web", "{{ broken").Write("tsconfig.json", "{,}");
+        _repository
+            .Write(".sourceignore", "drafts/")
+            .Write("drafts/a.yaml", Topic("a", partitions: 0))
+            .Chart("drafts/web", "{{ broken")
+            .Write("tsconfig.json", "{,}");
 
         var result = await _repository.ValidateAsync(
-            "drafts/a.yaml", "drafts/web/templates/topics.yaml", "tsconfig.json", "kafka/orders.yaml", "--among", ".");
+            "drafts/a.yaml",
+            "drafts/web/templates/topics.yaml",
+            "tsconfig.json",
+            "kafka/orders.yaml",
+            "--among",
+            "."
+        );
 
         Assert.Equal((0, "1 file, 1 resource, 0 errors, 0 warnings\n"), result);
     }

@@ -7,7 +7,8 @@ public sealed class IgnoredFilesTests : IDisposable
 {
     private const string Hidden = "hidden/eu/carts.yaml";
 
-    private readonly SampleRepository _repository = new SampleRepository().Write("kafka/orders.yaml", Topic("orders"))
+    private readonly SampleRepository _repository = new SampleRepository()
+        .Write("kafka/orders.yaml", Topic("orders"))
         .Write(".sourceignore", "hidden/");
 
     [Theory]
@@ -33,7 +34,12 @@ public sealed class IgnoredFilesTests : IDisposable
     [InlineData("spec:", "spec: [", "KafkaTopic", null, null)]
     [InlineData("KafkaTopic", "{{ .kind", null, null, null)]
     public async Task Invalid_file_matches_every_resource_that_it_may_describe(
-        string text, string replacement, string? kind, string? @namespace, string? name)
+        string text,
+        string replacement,
+        string? kind,
+        string? @namespace,
+        string? name
+    )
     {
         _repository.Write(Hidden, Topic("carts").Replace(text, replacement, StringComparison.Ordinal));
 
@@ -44,7 +50,9 @@ public sealed class IgnoredFilesTests : IDisposable
     public async Task Broken_and_large_files_of_other_tools_match_nothing()
     {
         _repository.Options.MaxFileBytes = 1_000;
-        _repository.Chart("hidden/web", "{{ broken").Write("hidden/data.yaml", new string('[', 2_000))
+        _repository
+            .Chart("hidden/web", "{{ broken")
+            .Write("hidden/data.yaml", new string('[', 2_000))
             .Write("hidden/app/kustomization.yaml", "resources: [missing]");
 
         Assert.Empty(await IgnoredAsync());
@@ -79,7 +87,9 @@ public sealed class IgnoredFilesTests : IDisposable
     public async Task Hidden_kustomization_matches_the_resources_of_its_base(string setting, string? name)
     {
         _repository.Options.Path = "kafka";
-        _repository.Write("base/kustomization.yaml", "resources: [carts.yaml]").Write("base/carts.yaml", Topic("carts"))
+        _repository
+            .Write("base/kustomization.yaml", "resources: [carts.yaml]")
+            .Write("base/carts.yaml", Topic("carts"))
             .Write("kafka/hidden/kustomization.yaml", $"resources: [../../base]\n{setting}\n");
 
         Assert.Equal([new("kafka/hidden/kustomization.yaml", "KafkaTopic", null, name)], await IgnoredAsync());

@@ -24,7 +24,12 @@ internal sealed class SampleRepository : IDisposable
     {
         Root = _folder.Folder("platform");
         Repository.Init(Root);
-        Options = new GitSourceOptions { Url = Root, CacheDirectory = _folder.Folder("cache"), ToolPath = toolPath };
+        Options = new GitSourceOptions
+        {
+            Url = Root,
+            CacheDirectory = _folder.Folder("cache"),
+            ToolPath = toolPath,
+        };
     }
 
     public string Root { get; }
@@ -35,16 +40,17 @@ internal sealed class SampleRepository : IDisposable
     /// <summary>The reconciler's options. Change them before the first read.</summary>
     public GitSourceOptions Options { get; }
 
-    public static string Topic(string name, int partitions = 3, string? @namespace = "streaming") => $$"""
-        apiVersion: gitopskafka.io/v1alpha1
-        kind: KafkaTopic
-        metadata: {name: {{name}}{{(@namespace is null ? "" : $", namespace: {@namespace}")}}}
-        spec:
-          clusterRef: {name: main}
-          partitions: {{partitions}}
-          replicationFactor: 3
+    public static string Topic(string name, int partitions = 3, string? @namespace = "streaming") =>
+        $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaTopic
+            metadata: {name: {{name}}{{(@namespace is null ? "" : $", namespace: {@namespace}")}}}
+            spec:
+              clusterRef: {name: main}
+              partitions: {{partitions}}
+              replicationFactor: 3
 
-        """;
+            """;
 
     /// <summary>Returns the keys of a revision that must be usable, without their kinds.</summary>
     public static string[] Names(Revision revision)
@@ -57,18 +63,21 @@ internal sealed class SampleRepository : IDisposable
 
     public SampleRepository Write(string path, byte[] content)
     {
-        File.WriteAllBytes(Prepare(path), content);
+        File.WriteAllBytes(CreateParentFolder(path), content);
         return this;
     }
 
     public SampleRepository Link(string path, string target)
     {
-        File.CreateSymbolicLink(Prepare(path), target);
+        File.CreateSymbolicLink(CreateParentFolder(path), target);
         return this;
     }
 
-    public SampleRepository Chart(string folder, string template, string more = "") =>
-        Write($"{folder}/Chart.yaml", $"apiVersion: v2\nname: {Path.GetFileName(folder)}\nversion: 1.0.0\n{more}")
+    public SampleRepository Chart(string folder, string template, string extraFields = "") =>
+        Write(
+                $"{folder}/Chart.yaml",
+                $"apiVersion: v2\nname: {Path.GetFileName(folder)}\nversion: 1.0.0\n{extraFields}"
+            )
             .Write($"{folder}/values.yaml", "{}")
             .Write($"{folder}/templates/topics.yaml", template);
 
@@ -90,14 +99,17 @@ internal sealed class SampleRepository : IDisposable
     {
         _source ??= new GitDesiredSource<ManifestFile>(
             Microsoft.Extensions.Options.Options.Create(Options),
-            ReconcilerServices.Reading(),
+            ReconcilerServices.CreateReading(),
             new RevisionSequence(),
             TimeProvider.System,
-            NullLogger<GitDesiredSource<ManifestFile>>.Instance);
+            NullLogger<GitDesiredSource<ManifestFile>>.Instance
+        );
         return _source.ReadAsync(CancellationToken.None);
     }
 
-    /// <summary>Runs <c>validate</c> at the root. The text has the problems, then the summary.</summary>
+    /// <summary>
+    /// Runs <c>validate</c> at the repository root. The returned text lists the problems, then the summary.
+    /// </summary>
     public async Task<(int Code, string Text)> ValidateAsync(params string[] arguments)
     {
         using var text = new StringWriter { NewLine = "\n" };
@@ -107,7 +119,7 @@ internal sealed class SampleRepository : IDisposable
             WorkingDirectory = Root,
             Environment = name => name == "PATH" ? Options.ToolPath : null,
         };
-        var code = await CommandRun.InvokeAsync(["validate", .. arguments], services, CancellationToken.None);
+        var code = await CommandRunner.InvokeAsync(["validate", .. arguments], services, CancellationToken.None);
         return (code, text.ToString());
     }
 
@@ -124,7 +136,7 @@ internal sealed class SampleRepository : IDisposable
     }
 
     /// <summary>
-    /// Asserts that the reconciler and <c>validate</c> accept the same number of resources, and names them.
+    /// Asserts that the reconciler and <c>validate</c> accept the same number of resources, and returns their names.
     /// </summary>
     public async Task<string[]> AcceptedAsync()
     {
@@ -141,10 +153,10 @@ internal sealed class SampleRepository : IDisposable
         _folder.Dispose();
     }
 
-    private string Prepare(string path)
+    private string CreateParentFolder(string path)
     {
-        var full = Path.Combine(Root, path);
-        Directory.CreateDirectory(Path.GetDirectoryName(full)!);
-        return full;
+        var fullPath = Path.Combine(Root, path);
+        Directory.CreateDirectory(Path.GetDirectoryName(fullPath)!);
+        return fullPath;
     }
 }

@@ -1,6 +1,6 @@
 using System.Text;
+using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Files;
 
@@ -19,23 +19,24 @@ public sealed class SchemaFileTests : IDisposable
         _repository.Options.Path = "kafka";
         _repository.Link("kafka/link.avsc", "../avro/order.avsc");
         _repository.Write("kafka/schema.yaml", Manifest($"schema: {System.Text.Json.JsonSerializer.Serialize(Avro)}"));
-        var inline = Only(await _repository.CommitAndReadAsync());
+        var inline = SingleResource(await _repository.CommitAndReadAsync());
 
-        var fromFile =
-            Only(await _repository.Write("kafka/schema.yaml", Manifest($"schemaFile: {path}")).CommitAndReadAsync());
+        var fromFile = SingleResource(
+            await _repository.Write("kafka/schema.yaml", Manifest($"schemaFile: {path}")).CommitAndReadAsync()
+        );
 
         Assert.Equal(inline.Hash, fromFile.Hash);
         Assert.Equal(0, (await _repository.ValidateAsync("kafka/schema.yaml")).Code);
     }
 
     [Fact]
-    public async Task Change_of_the_file_alone_changes_the_resource()
+    public async Task Changing_only_the_schema_file_changes_the_resource()
     {
         _repository.Write("schema.yaml", Manifest("schemaFile: avro/order.avsc"));
-        var before = Only(await _repository.CommitAndReadAsync());
-        var unrelated = Only(await _repository.Write("README.md", "Schemas").CommitAndReadAsync());
+        var before = SingleResource(await _repository.CommitAndReadAsync());
+        var unrelated = SingleResource(await _repository.Write("README.md", "Schemas").CommitAndReadAsync());
 
-        var after = Only(await _repository.Write("avro/order.avsc", "\"string\"").CommitAndReadAsync());
+        var after = SingleResource(await _repository.Write("avro/order.avsc", "\"string\"").CommitAndReadAsync());
 
         Assert.Same(before, unrelated);
         Assert.Equal("\"string\"", ((Schema)after.Value).Spec.Schema);
@@ -47,11 +48,11 @@ public sealed class SchemaFileTests : IDisposable
     public async Task Byte_order_mark_and_CRLF_do_not_change_the_schema(string name)
     {
         var encoding = Encoding.GetEncoding(name);
-        _repository.Write(
-            "avro/order.avsc", [.. encoding.Preamble, .. encoding.GetBytes(Avro.ReplaceLineEndings("\r\n"))])
+        _repository
+            .Write("avro/order.avsc", [.. encoding.Preamble, .. encoding.GetBytes(Avro.ReplaceLineEndings("\r\n"))])
             .Write("schema.yaml", Manifest("schemaFile: avro/order.avsc"));
 
-        Assert.Equal(Avro, ((Schema)Only(await _repository.CommitAndReadAsync()).Value).Spec.Schema);
+        Assert.Equal(Avro, ((Schema)SingleResource(await _repository.CommitAndReadAsync()).Value).Spec.Schema);
     }
 
     [Theory]
@@ -65,8 +66,11 @@ public sealed class SchemaFileTests : IDisposable
     public async Task Unusable_file_is_reported_at_the_field(string field, string message)
     {
         await File.WriteAllTextAsync(Path.Combine(_repository.Outside, "order.avsc"), Avro);
-        _repository.Write("empty.proto", "\n").Write("latin1.avsc", [0x22, 0xE9, 0x22])
-            .Link("escape.avsc", "../outside/order.avsc").Write("schema.yaml", Manifest(field));
+        _repository
+            .Write("empty.proto", "\n")
+            .Write("latin1.avsc", [0x22, 0xE9, 0x22])
+            .Link("escape.avsc", "../outside/order.avsc")
+            .Write("schema.yaml", Manifest(field));
 
         var error = await _repository.RejectedAsync();
 
@@ -77,7 +81,8 @@ public sealed class SchemaFileTests : IDisposable
     [Fact]
     public async Task Content_of_the_file_is_validated()
     {
-        _repository.Write("avro/order.avsc", "{\"type\": \"recor\"}")
+        _repository
+            .Write("avro/order.avsc", "{\"type\": \"recor\"}")
             .Write("schema.yaml", Manifest("schemaFile: avro/order.avsc"));
 
         var error = await _repository.RejectedAsync();
@@ -87,17 +92,18 @@ public sealed class SchemaFileTests : IDisposable
 
     public void Dispose() => _repository.Dispose();
 
-    private static string Manifest(string field) => $$"""
-        apiVersion: gitopskafka.io/v1alpha1
-        kind: Schema
-        metadata: {name: orders-value, namespace: streaming}
-        spec:
-          schemaRegistryRef: {name: main}
-          {{field}}
+    private static string Manifest(string field) =>
+        $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: Schema
+            metadata: {name: orders-value, namespace: streaming}
+            spec:
+              schemaRegistryRef: {name: main}
+              {{field}}
 
-        """;
+            """;
 
-    private static DesiredResource Only(Revision revision)
+    private static DesiredResource SingleResource(Revision revision)
     {
         Assert.Empty(revision.Errors);
         return Assert.Single(revision.Resources).Value;

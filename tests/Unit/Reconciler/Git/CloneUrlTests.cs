@@ -1,5 +1,6 @@
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Kinds.Sources.Rules;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.Sources;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Sources;
 
@@ -24,7 +25,7 @@ public sealed class CloneUrlTests
     public void Clone_url_is_accepted(string url)
     {
         Assert.Matches(RepositoryUrls.Any, url);
-        Assert.False(UrlUser.NeedsCredentials(url) || UrlUser.IsToken(url));
+        Assert.False(UrlUserName.NeedsCredentials(url) || UrlUserName.IsToken(url));
         Assert.True(IsValidSource(url));
         Assert.Equal("platform", GitUrl.Parse(url).Name);
     }
@@ -58,8 +59,14 @@ public sealed class CloneUrlTests
         {
             Kind = GitSource.KindName,
             Metadata = new ResourceMetadata { Name = "platform", Namespace = "streaming" },
-            Spec = new GitSourceSpec { Url = url, Credentials = new ObjectRef { Name = "platform-git" } },
+            Spec = new GitSourceSpec
+            {
+                Url = url,
+                Credentials = new ObjectRef { Name = "platform-git" },
+            },
         };
-        return new GitSourceOptionsCheck().Validate(null, SourceSettings.Git(source, new GitSourceOptions())).Succeeded;
+        return new GitSourceConsistencyValidator()
+            .Validate(null, SourceSettings.ToGitOptions(source, new GitSourceOptions()))
+            .Succeeded;
     }
 }

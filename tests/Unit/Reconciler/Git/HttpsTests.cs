@@ -6,7 +6,7 @@ public sealed class HttpsTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
     private readonly OriginRepository _origin;
-    private readonly TestAuthority _authority = new();
+    private readonly GitServerCa _ca = new();
 
     public HttpsTests()
     {
@@ -14,76 +14,76 @@ public sealed class HttpsTests : IDisposable
         _origin.Commit("main", ("orders.yaml", "orders"));
     }
 
-    private string CaFile => _folder.File("ca.pem", _authority.Pem);
+    private string CaFile => _folder.File("ca.pem", _ca.Pem);
 
     [Fact]
-    public async Task Source_follows_a_repository_over_https_with_its_own_authority_and_a_login()
+    public async Task Source_tracks_a_repository_over_https_with_a_private_ca_and_a_password()
     {
-        using var server = await GitServer.StartAsync(_folder.Path, _authority.Issue("localhost"), "reader:s3cret");
-        using var follower = new Follower(server.Url("platform.git"), options =>
+        using var server = await GitServer.StartAsync(_folder.Path, _ca.Issue("localhost"), "reader:s3cret");
+        using var fixture = new GitSourceFixture(server.Url("platform.git"), options =>
         {
             options.CaFile = CaFile;
             options.Username = "reader";
             options.PasswordFile = _folder.File("password", "s3cret\n");
         });
-        await follower.ReadAsync();
+        await fixture.ReadAsync();
         _origin.Commit("main", ("orders.yaml", "more orders"));
 
-        var revision = await follower.ReadAsync();
+        var revision = await fixture.ReadAsync();
 
-        Assert.Equal(["orders.yaml=more orders"], follower.Files);
+        Assert.Equal(["orders.yaml=more orders"], fixture.Files);
         Assert.Equal(2, revision.Commit.Sequence);
-        Assert.DoesNotContain(follower.Log.Lines, line => line.Contains("s3cret", StringComparison.Ordinal));
+        Assert.DoesNotContain(fixture.Log.Lines, line => line.Contains("s3cret", StringComparison.Ordinal));
     }
 
     [Fact]
-    public async Task Unchanged_branch_costs_one_request()
+    public async Task Unchanged_branch_takes_one_request()
     {
         using var server = await GitServer.StartAsync(_folder.Path);
-        using var follower = new Follower(server.Url("platform.git"));
-        var first = await follower.ReadAsync();
-        var before = server.Requests;
+        using var fixture = new GitSourceFixture(server.Url("platform.git"));
+        var first = await fixture.ReadAsync();
+        var before = server.RequestCount;
 
-        Assert.Same(first, await follower.ReadAsync());
-        Assert.Equal(before + 1, server.Requests);
+        Assert.Same(first, await fixture.ReadAsync());
+        Assert.Equal(before + 1, server.RequestCount);
     }
 
     [Fact]
-    public async Task New_commit_costs_two_requests()
+    public async Task New_commit_takes_two_requests()
     {
-        CommitOften();
+        AddManyCommits();
         using var server = await GitServer.StartAsync(_folder.Path);
-        using var follower = new Follower(server.Url("platform.git"));
-        await follower.ReadAsync();
+        using var fixture = new GitSourceFixture(server.Url("platform.git"));
+        await fixture.ReadAsync();
         _origin.Commit("main", ("orders.yaml", "more orders"));
-        var before = server.Requests;
+        var before = server.RequestCount;
 
-        await follower.ReadAsync();
+        await fixture.ReadAsync();
 
-        Assert.Equal(before + 2, server.Requests);
-        Assert.Equal(["orders.yaml=more orders"], follower.Files);
+        Assert.Equal(before + 2, server.RequestCount);
+        Assert.Equal(["orders.yaml=more orders"], fixture.Files);
     }
 
-    /// <summary>It has none of the commits that the local copy has.</summary>
+    /// <summary>The recreated repository shares no commits with the local clone.</summary>
     [Fact]
-    public async Task Repository_that_was_made_anew_is_followed()
+    public async Task Source_tracks_a_recreated_repository_with_the_existing_clone()
     {
-        CommitOften();
+        AddManyCommits();
         using var server = await GitServer.StartAsync(_folder.Path);
-        using var follower = new Follower(server.Url("platform.git"));
-        await follower.ReadAsync();
+        using var fixture = new GitSourceFixture(server.Url("platform.git"));
+        await fixture.ReadAsync();
         Directory.Delete(_origin.Path, recursive: true);
-        using var anew = new OriginRepository(_origin.Path);
-        anew.Commit("main", ("orders.yaml", "orders anew"));
+        using var recreated = new OriginRepository(_origin.Path);
+        recreated.Commit("main", ("orders.yaml", "orders anew"));
 
-        await follower.ReadAsync();
+        await fixture.ReadAsync();
 
-        Assert.Equal(["orders.yaml=orders anew"], follower.Files);
-        Assert.DoesNotContain(follower.Log.Lines, line => line.Contains("made anew", StringComparison.Ordinal));
+        Assert.Equal(["orders.yaml=orders anew"], fixture.Files);
+        Assert.DoesNotContain(fixture.Log.Lines, line => line.Contains("was recreated", StringComparison.Ordinal));
     }
 
     [Fact]
-    public async Task Fetch_that_breaks_is_told_and_the_next_look_goes_on()
+    public async Task Interrupted_fetch_is_reported_and_the_next_poll_succeeds()
     {
         using var server = await GitServer.StartAsync(_folder.Path);
         server.OnFetch = async context =>
@@ -93,27 +93,27 @@ public sealed class HttpsTests : IDisposable
             await context.Response.Body.FlushAsync();
             context.Abort();
         };
-        using var follower = new Follower(server.Url("platform.git"));
+        using var fixture = new GitSourceFixture(server.Url("platform.git"));
 
-        var failure = await follower.FailAsync();
+        var failure = await fixture.AssertReadFailsAsync();
         server.OnFetch = null;
 
         Assert.Equal("Unreachable", failure.Reason);
-        Assert.True((await follower.ReadAsync()).IsUsable);
+        Assert.True((await fixture.ReadAsync()).IsValid);
     }
 
     [Fact]
-    public async Task Fetch_that_is_refused_is_told()
+    public async Task Forbidden_fetch_is_reported_as_an_authentication_failure()
     {
         using var server = await GitServer.StartAsync(_folder.Path);
         server.OnFetch = context => Task.FromResult(context.Response.StatusCode = 403);
-        using var follower = new Follower(server.Url("platform.git"));
+        using var fixture = new GitSourceFixture(server.Url("platform.git"));
 
-        Assert.Equal("AuthenticationFailed", (await follower.FailAsync()).Reason);
+        Assert.Equal("AuthenticationFailed", (await fixture.AssertReadFailsAsync()).Reason);
     }
 
     [Fact]
-    public async Task Fetch_that_stalls_is_given_up_in_time()
+    public async Task Stalled_fetch_times_out()
     {
         using var server = await GitServer.StartAsync(_folder.Path);
         server.OnFetch = async context =>
@@ -123,11 +123,13 @@ public sealed class HttpsTests : IDisposable
             await context.Response.Body.FlushAsync();
             await Task.Delay(Timeout.Infinite, context.RequestAborted).ContinueWith(_ => { }, TaskScheduler.Default);
         };
-        using var follower = new Follower(server.Url("platform.git"), options => options.Timeout = TimeSpan.FromSeconds(1));
+        using var fixture = new GitSourceFixture(server.Url("platform.git"), options =>
+            options.Timeout = TimeSpan.FromSeconds(1)
+        );
 
-        Assert.Equal("Timeout", (await follower.FailAsync()).Reason);
+        Assert.Equal("Timeout", (await fixture.AssertReadFailsAsync()).Reason);
         server.OnFetch = null;
-        Assert.True((await follower.ReadAsync()).IsUsable);
+        Assert.True((await fixture.ReadAsync()).IsValid);
     }
 
     [Fact]
@@ -135,15 +137,17 @@ public sealed class HttpsTests : IDisposable
     {
         using var server = await GitServer.StartAsync(_folder.Path);
         server.FetchPause = TimeSpan.FromSeconds(0.6);
-        using var follower = new Follower(server.Url("platform.git"), options => options.Timeout = TimeSpan.FromSeconds(4));
+        using var fixture = new GitSourceFixture(server.Url("platform.git"), options =>
+            options.Timeout = TimeSpan.FromSeconds(4)
+        );
 
-        Assert.True((await follower.ReadAsync()).IsUsable);
+        Assert.True((await fixture.ReadAsync()).IsValid);
     }
 
     [Theory]
     [InlineData("0016ERR out of memory\n")]
     [InlineData("0008NAK\n0013\u0003out of memory\n")]
-    public async Task Error_during_the_fetch_is_reported_with_the_text_of_the_server(string response)
+    public async Task Fetch_error_includes_the_message_from_the_server(string response)
     {
         using var server = await GitServer.StartAsync(_folder.Path);
         server.OnFetch = context =>
@@ -151,9 +155,9 @@ public sealed class HttpsTests : IDisposable
             context.Response.ContentType = "application/x-git-upload-pack-result";
             return context.Response.WriteAsync(response);
         };
-        using var follower = new Follower(server.Url("platform.git"));
+        using var fixture = new GitSourceFixture(server.Url("platform.git"));
 
-        Assert.Contains("the server reported \"out of memory\"", (await follower.FailAsync()).Message);
+        Assert.Contains("the server reported \"out of memory\"", (await fixture.AssertReadFailsAsync()).Message);
     }
 
     [Theory]
@@ -161,25 +165,25 @@ public sealed class HttpsTests : IDisposable
     [InlineData("reader", "reader")]
     public async Task User_name_in_the_url_applies_unless_one_is_configured(string? configured, string expected)
     {
-        using var server = await GitServer.StartAsync(_folder.Path, _authority.Issue("localhost"), $"{expected}:s3cret");
+        using var server = await GitServer.StartAsync(_folder.Path, _ca.Issue("localhost"), $"{expected}:s3cret");
         var url = server.Url("platform.git");
-        using var follower = new Follower(url.Insert("https://".Length, "ada%40example.com@"), options =>
+        using var fixture = new GitSourceFixture(url.Insert("https://".Length, "ada%40example.com@"), options =>
         {
             options.CaFile = CaFile;
             options.Username = configured;
             options.PasswordFile = _folder.File("password", "s3cret");
         });
 
-        Assert.Equal(url, (await follower.ReadAsync()).Commit.Repository);
+        Assert.Equal(url, (await fixture.ReadAsync()).Commit.Repository);
     }
 
     [Fact]
-    public async Task Unknown_authority_is_refused()
+    public async Task Certificate_from_an_unknown_ca_is_rejected()
     {
-        using var server = await GitServer.StartAsync(_folder.Path, _authority.Issue("localhost"));
-        using var follower = new Follower(server.Url("platform.git"));
+        using var server = await GitServer.StartAsync(_folder.Path, _ca.Issue("localhost"));
+        using var fixture = new GitSourceFixture(server.Url("platform.git"));
 
-        var failure = await follower.FailAsync();
+        var failure = await fixture.AssertReadFailsAsync();
 
         Assert.Equal("CertificateInvalid", failure.Reason);
         Assert.Contains("CaFile", failure.Message);
@@ -188,34 +192,34 @@ public sealed class HttpsTests : IDisposable
     [Theory]
     [InlineData("elsewhere.example.com", 30)]
     [InlineData("localhost", -1)]
-    public async Task Certificate_for_another_host_or_past_its_time_is_refused(string host, int daysLeft)
+    public async Task Certificate_that_is_expired_or_for_another_host_is_rejected(string host, int daysLeft)
     {
-        using var server = await GitServer.StartAsync(_folder.Path, _authority.Issue(host, daysLeft));
-        using var follower = new Follower(server.Url("platform.git"), options => options.CaFile = CaFile);
+        using var server = await GitServer.StartAsync(_folder.Path, _ca.Issue(host, daysLeft));
+        using var fixture = new GitSourceFixture(server.Url("platform.git"), options => options.CaFile = CaFile);
 
-        Assert.Equal("CertificateInvalid", (await follower.FailAsync()).Reason);
+        Assert.Equal("CertificateInvalid", (await fixture.AssertReadFailsAsync()).Reason);
     }
 
     [Fact]
-    public async Task Certificate_of_another_authority_is_refused()
+    public async Task Certificate_from_a_ca_other_than_the_configured_one_is_rejected()
     {
-        using var server = await GitServer.StartAsync(_folder.Path, new TestAuthority().Issue("localhost"));
-        using var follower = new Follower(server.Url("platform.git"), options => options.CaFile = CaFile);
+        using var server = await GitServer.StartAsync(_folder.Path, new GitServerCa().Issue("localhost"));
+        using var fixture = new GitSourceFixture(server.Url("platform.git"), options => options.CaFile = CaFile);
 
-        Assert.Equal("CertificateInvalid", (await follower.FailAsync()).Reason);
+        Assert.Equal("CertificateInvalid", (await fixture.AssertReadFailsAsync()).Reason);
     }
 
     [Fact]
-    public async Task Refused_login_is_told_without_the_credentials()
+    public async Task Authentication_failure_does_not_reveal_the_credentials()
     {
-        using var server = await GitServer.StartAsync(_folder.Path, _authority.Issue("localhost"), "reader:right");
-        using var follower = new Follower(server.Url("platform.git"), options =>
+        using var server = await GitServer.StartAsync(_folder.Path, _ca.Issue("localhost"), "reader:right");
+        using var fixture = new GitSourceFixture(server.Url("platform.git"), options =>
         {
             options.CaFile = CaFile;
             options.TokenFile = _folder.File("token", "wr0ng-token");
         });
 
-        var failure = await follower.FailAsync();
+        var failure = await fixture.AssertReadFailsAsync();
 
         Assert.Equal("AuthenticationFailed", failure.Reason);
         Assert.DoesNotContain("wr0ng", failure.ToString());
@@ -223,61 +227,66 @@ public sealed class HttpsTests : IDisposable
     }
 
     [Fact]
-    public async Task Rotated_token_is_used_at_the_next_look()
+    public async Task Rotated_token_is_used_on_the_next_poll()
     {
-        using var server = await GitServer.StartAsync(_folder.Path, _authority.Issue("localhost"), "git:new");
-        using var follower = new Follower(server.Url("platform.git"), options =>
+        using var server = await GitServer.StartAsync(_folder.Path, _ca.Issue("localhost"), "git:new");
+        using var fixture = new GitSourceFixture(server.Url("platform.git"), options =>
         {
             options.CaFile = CaFile;
             options.TokenFile = _folder.File("token", "old");
         });
-        await follower.FailAsync();
+        await fixture.AssertReadFailsAsync();
         _folder.File("token", "new");
 
-        Assert.True((await follower.ReadAsync()).IsUsable);
+        Assert.True((await fixture.ReadAsync()).IsValid);
     }
 
     [Fact]
-    public async Task Missing_credentials_file_is_told()
+    public async Task Missing_credentials_file_is_reported()
     {
-        using var follower = new Follower("https://localhost/platform.git", options => options.TokenFile = Path.Combine(_folder.Path, "absent"));
+        using var fixture = new GitSourceFixture("https://localhost/platform.git", options =>
+            options.TokenFile = Path.Combine(_folder.Path, "absent")
+        );
 
-        Assert.Equal("AuthenticationFailed", (await follower.FailAsync()).Reason);
+        Assert.Equal("AuthenticationFailed", (await fixture.AssertReadFailsAsync()).Reason);
     }
 
     [Theory]
     [InlineData("nowhere.git", "RepositoryNotFound")]
     [InlineData("moved.git", "RepositoryMoved")]
-    public async Task Repository_that_is_not_there_is_told(string name, string reason)
+    public async Task Missing_or_moved_repository_is_reported(string name, string reason)
     {
         using var server = await GitServer.StartAsync(_folder.Path);
-        using var follower = new Follower(server.Url(name));
+        using var fixture = new GitSourceFixture(server.Url(name));
 
-        var failure = await follower.FailAsync();
+        var failure = await fixture.AssertReadFailsAsync();
 
         Assert.Equal(reason, failure.Reason);
         if (reason == "RepositoryMoved")
-            Assert.EndsWith("has moved to https://git.example.com/new.git: set Url to it", failure.Message);
+            Assert.EndsWith(
+                "has moved to https://git.example.com/new.git: set Url to the new location",
+                failure.Message
+            );
     }
 
     [Fact]
-    public async Task Empty_repository_over_http_is_a_failure()
+    public async Task Empty_repository_is_reported_over_http()
     {
         using var empty = new OriginRepository(_folder.Folder("empty.git"));
         using var server = await GitServer.StartAsync(_folder.Path);
-        using var follower = new Follower(server.Url("empty.git"));
+        using var fixture = new GitSourceFixture(server.Url("empty.git"));
 
-        Assert.Equal("RepositoryEmpty", (await follower.FailAsync()).Reason);
+        Assert.Equal("RepositoryEmpty", (await fixture.AssertReadFailsAsync()).Reason);
     }
 
     public void Dispose()
     {
         _origin.Dispose();
         _folder.Dispose();
-        _authority.Dispose();
+        _ca.Dispose();
     }
 
-    private void CommitOften()
+    private void AddManyCommits()
     {
         foreach (var change in Enumerable.Range(1, 30))
             _origin.Commit("main", ("orders.yaml", $"orders {change}"));

@@ -27,7 +27,10 @@ public sealed class ManifestLimitTests : IDisposable
     public async Task Skipped_documents_are_counted_in_the_log()
     {
         var commit = _origin.Commit(
-            "main", ("orders.yaml", ValidateCommandTests.Sound), ("values.yaml", "a: 1\n---\nb: 2\n"));
+            "main",
+            ("orders.yaml", ValidateCommandTests.ValidTopic),
+            ("values.yaml", "a: 1\n---\nb: 2\n")
+        );
 
         Assert.Single((await ReadAsync()).Resources);
         Assert.Contains(_log.Lines, line => line.Contains($"skipped 2 documents of other tools in commit {commit}"));
@@ -36,19 +39,21 @@ public sealed class ManifestLimitTests : IDisposable
     [Fact]
     public async Task Reading_stops_at_the_file_that_exceeds_the_alias_limit()
     {
-        var files = Enumerable.Range(100, 200).Select(number => ($"{number}.yaml", (string?)AliasLimitTests.Expanding));
+        var files = Enumerable
+            .Range(100, 200)
+            .Select(number => ($"{number}.yaml", (string?)AliasLimitTests.DocumentWithAliases));
         _origin.Commit("main", [.. files]);
 
         var error = Assert.Single((await ReadAsync()).Errors);
 
         Assert.Equal(("121.yaml", "YAML-17"), (error.File, error.RuleId));
-        Assert.Contains(_log.Lines, line => line.Contains(" 22 parsed"));
+        Assert.Contains(_log.Lines, line => line.Contains(" 22 not cached"));
     }
 
     [Fact]
     public async Task File_above_the_default_size_is_read_when_the_limits_are_raised()
     {
-        _origin.Commit("main", ("orders.yaml", ValidateCommandTests.Sound + "---\n#" + new string('x', 32 << 20)));
+        _origin.Commit("main", ("orders.yaml", ValidateCommandTests.ValidTopic + "---\n#" + new string('x', 32 << 20)));
 
         Assert.Single((await ReadAsync(maxBytes: 40 << 20)).Resources);
     }
@@ -63,7 +68,12 @@ public sealed class ManifestLimitTests : IDisposable
             MaxTotalBytes = maxBytes,
         };
         using var source = new GitDesiredSource<ManifestFile>(
-            Options.Create(options), ReconcilerServices.Reading(), new RevisionSequence(), TimeProvider.System, _log);
+            Options.Create(options),
+            ReconcilerServices.CreateReading(),
+            new RevisionSequence(),
+            TimeProvider.System,
+            _log
+        );
         return await source.ReadAsync(CancellationToken.None);
     }
 }

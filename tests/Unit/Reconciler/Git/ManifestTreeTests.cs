@@ -7,16 +7,19 @@ public sealed class ManifestTreeTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
 
-    /// <summary>Twelve folders on the disk are 8,000 to whoever looks into each. With sixty nobody would ever be done.</summary>
+    /// <summary>
+    /// Twelve stored trees expand to 8,000 folders when they are traversed. With sixty, the traversal would never
+    /// finish.
+    /// </summary>
     [Fact]
-    public void Folders_that_hold_each_other_twice_are_refused()
+    public void Tree_that_expands_exponentially_is_rejected()
     {
         using var origin = new OriginRepository(_folder.Folder("platform.git"));
         origin.Commit("main", ("README.md", "read me"));
         using var repository = new Repository(origin.Path);
-        var root = CommitEntry.Folder(repository, Doubled(repository, times: 12), "");
+        var root = CommitEntry.Folder(repository, CommitDoubledTree(repository, depth: 12), "");
 
-        var found = ManifestTree.Walk(root, new JsonFiles(), maxFiles: 10, maxOthers: 1000);
+        var found = ManifestTree.Walk(root, new JsonFiles(), maxFiles: 10, maxOtherEntries: 1000);
 
         var error = Assert.Single(found.Errors);
         Assert.Equal((".", "GIT-03"), (error.File, error.RuleId));
@@ -25,12 +28,19 @@ public sealed class ManifestTreeTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    private static Commit Doubled(Repository repository, int times)
+    private static Commit CommitDoubledTree(Repository repository, int depth)
     {
         var tip = repository.Branches["main"].Tip;
         var folder = tip.Tree;
-        for (var time = 0; time < times; time++)
+        for (var level = 0; level < depth; level++)
             folder = repository.ObjectDatabase.CreateTree(new TreeDefinition().Add("one", folder).Add("other", folder));
-        return repository.ObjectDatabase.CreateCommit(tip.Author, tip.Committer, "Double the folders", folder, [tip], prettifyMessage: false);
+        return repository.ObjectDatabase.CreateCommit(
+            tip.Author,
+            tip.Committer,
+            "Double the folders",
+            folder,
+            [tip],
+            prettifyMessage: false
+        );
     }
 }

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 
-/// <summary>Keeps the lines that were logged, with their exceptions.</summary>
+/// <summary>Records the logged lines, including their exceptions.</summary>
 internal sealed class MemoryLog<T> : ILogger<T>
 {
     public ConcurrentQueue<string> Lines { get; } = new();
@@ -13,6 +13,11 @@ internal sealed class MemoryLog<T> : ILogger<T>
 
     public bool IsEnabled(LogLevel logLevel) => true;
 
-    public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
-        Lines.Enqueue($"{logLevel} {eventId.Id} {formatter(state, exception)} {exception}");
+    public void Log<TState>(
+        LogLevel logLevel,
+        EventId eventId,
+        TState state,
+        Exception? exception,
+        Func<TState, Exception?, string> formatter
+    ) => Lines.Enqueue($"{logLevel} {eventId.Id} {formatter(state, exception)} {exception}");
 }

@@ -3,7 +3,7 @@ using LibGit2Sharp;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 
-/// <summary>The repository of a platform team, bare, as it lies on a server. Its commits are made without a work tree.</summary>
+/// <summary>A bare repository that plays the role of the remote. Commits are created without a working tree.</summary>
 internal sealed class OriginRepository : IDisposable
 {
     private readonly Repository _repository;
@@ -19,24 +19,25 @@ internal sealed class OriginRepository : IDisposable
 
     public string Path { get; }
 
-    /// <summary>Of the commits that follow.</summary>
+    /// <summary>The author of subsequent commits.</summary>
     public string Author { get; set; } = "Ada Lovelace";
 
-    /// <summary>Adds or changes files (null deletes) on top of the branch.</summary>
-    /// <returns>Sha of the commit.</returns>
-    public string Commit(string branch, params (string Path, string? Content)[] files) =>
-        Commit(branch, tree =>
+    /// <summary>Commits the files on top of the branch. Null content deletes the file.</summary>
+    /// <returns>The SHA of the commit.</returns>
+    public string Commit(string branch, params (string Path, string? Content)[] files) => Commit(branch, tree =>
         {
             foreach (var (path, content) in files)
-                _ = content is null ? tree.Remove(path) : tree.Add(path, Blob(content), Mode.NonExecutableFile);
+                _ = content is null ? tree.Remove(path) : tree.Add(path, CreateBlob(content), Mode.NonExecutableFile);
         });
 
-    public string CommitLink(string branch, string path, string target) => Commit(branch, tree => tree.Add(path, Blob(target), Mode.SymbolicLink));
+    public string CommitLink(string branch, string path, string target) =>
+        Commit(branch, tree => tree.Add(path, CreateBlob(target), Mode.SymbolicLink));
 
-    public string CommitSubmodule(string branch, string path) => Commit(branch, tree => tree.AddGitLink(path, new ObjectId(new string('a', 40))));
+    public string CommitSubmodule(string branch, string path) =>
+        Commit(branch, tree => tree.AddGitLink(path, new ObjectId(new string('a', 40))));
 
-    /// <summary>Takes the branch's history away; the next commit begins anew.</summary>
-    public void Forget(string branch) => _repository.Refs.Remove("refs/heads/" + branch);
+    /// <summary>Deletes the branch, so that the next commit to it starts a new history.</summary>
+    public void DeleteBranch(string branch) => _repository.Refs.Remove("refs/heads/" + branch);
 
     public void PointHeadTo(string branch) => _repository.Refs.UpdateTarget("HEAD", "refs/heads/" + branch);
 
@@ -49,17 +50,19 @@ internal sealed class OriginRepository : IDisposable
         var parent = _repository.Branches[branch]?.Tip;
         var tree = parent is null ? new TreeDefinition() : TreeDefinition.From(parent);
         change(tree);
-        var when = new DateTimeOffset(2026, 3, 1, 8, 0, 0, TimeSpan.Zero).AddMinutes(_minute++);
+        var timestamp = new DateTimeOffset(2026, 3, 1, 8, 0, 0, TimeSpan.Zero).AddMinutes(_minute++);
         var commit = _repository.ObjectDatabase.CreateCommit(
-            new Signature(Author, "ada@example.com", when),
-            new Signature("Merge Bot", "bot@example.com", when),
+            new Signature(Author, "ada@example.com", timestamp),
+            new Signature("Merge Bot", "bot@example.com", timestamp),
             $"Change {_minute} of the platform\n\nBecause of the orders.\n",
             _repository.ObjectDatabase.CreateTree(tree),
             parent is null ? [] : [parent],
-            prettifyMessage: false);
+            prettifyMessage: false
+        );
         _repository.Refs.Add("refs/heads/" + branch, commit.Id, allowOverwrite: true);
         return commit.Sha;
     }
 
-    private Blob Blob(string content) => _repository.ObjectDatabase.CreateBlob(new MemoryStream(Encoding.UTF8.GetBytes(content)));
+    private Blob CreateBlob(string content) =>
+        _repository.ObjectDatabase.CreateBlob(new MemoryStream(Encoding.UTF8.GetBytes(content)));
 }

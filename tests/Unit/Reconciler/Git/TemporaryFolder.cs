@@ -1,6 +1,6 @@
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 
-/// <summary>A folder that is gone after the test.</summary>
+/// <summary>A temporary folder that is deleted on disposal.</summary>
 internal sealed class TemporaryFolder : IDisposable
 {
     public string Path { get; } = Directory.CreateTempSubdirectory("gitopskafka-test-").FullName;

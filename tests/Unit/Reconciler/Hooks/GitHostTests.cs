@@ -1,12 +1,13 @@
 using System.Security.Cryptography;
 using System.Text;
+using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Hooks;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Hooks;
 
-/// <summary>Webhooks with the headers and payload structure of each Git host.</summary>
+/// <summary>Sends webhooks with the headers and payload structure of each Git host.</summary>
 public sealed class GitHostTests
 {
     private const string Uuid = "0b7f6c1e-52d4-4b0a-9a47-3f1d2c8e7a90";
@@ -35,30 +36,30 @@ public sealed class GitHostTests
         """;
 
     public static TheoryData<string> Hosts { get; } =
-        ["GitHub", "Gitea", "GitLab", "Bitbucket Cloud", "Bitbucket Data Center", "Azure DevOps"];
+    ["GitHub", "Gitea", "GitLab", "Bitbucket Cloud", "Bitbucket Data Center", "Azure DevOps"];
 
     [Theory]
     [MemberData(nameof(Hosts))]
-    public async Task Push_wakes_the_loop_once(string host)
+    public async Task Push_triggers_one_reconciliation(string host)
     {
-        using var receiver = new Receiver();
-        var (body, headers) = Request(host, Receiver.Secret);
+        using var receiver = new HookReceiverFixture();
+        var (body, headers) = Request(host, HookReceiverFixture.Secret);
 
         Assert.Equal(202, (await receiver.SendAsync(body, headers)).Status);
-        Assert.True(await receiver.WokeAsync());
+        Assert.True(await receiver.WasTriggeredAsync());
         Assert.Equal((200, "already seen\n"), await receiver.SendAsync(body, headers));
-        Assert.False(await receiver.WokeAsync());
+        Assert.False(await receiver.WasTriggeredAsync());
     }
 
     [Theory]
     [MemberData(nameof(Hosts))]
     public async Task Wrong_secret_is_rejected_and_not_logged(string host)
     {
-        using var receiver = new Receiver();
+        using var receiver = new HookReceiverFixture();
         var (body, headers) = Request(host, "previous-s3cret");
 
         Assert.Equal(401, (await receiver.SendAsync(body, headers)).Status);
-        Assert.False(await receiver.WokeAsync());
+        Assert.False(await receiver.WasTriggeredAsync());
         Assert.DoesNotContain(receiver.Log.Lines, line => line.Contains("s3cret", StringComparison.Ordinal));
     }
 
@@ -69,11 +70,16 @@ public sealed class GitHostTests
     [InlineData(AzureDevOps)]
     public void Push_selects_the_sources_of_its_repository_and_branch(string body)
     {
-        Commit[] sources = [Tracked("payments", "main"), Tracked("payments", "staging"), Tracked("orders", "main")];
+        Commit[] sources =
+        [
+            TrackedCommit("payments", "main"),
+            TrackedCommit("payments", "staging"),
+            TrackedCommit("orders", "main"),
+        ];
 
-        var woken = PushedTo.Find(sources, commit => commit, PushEvent.Read(Encoding.UTF8.GetBytes(body)));
+        var triggered = PushTargets.Find(sources, commit => commit, PushEvent.Read(Encoding.UTF8.GetBytes(body)));
 
-        Assert.Same(sources[0], Assert.Single(woken));
+        Assert.Same(sources[0], Assert.Single(triggered));
     }
 
     [Theory]
@@ -82,20 +88,21 @@ public sealed class GitHostTests
     [InlineData(-301, GitLab, 401)]
     [InlineData(301, GitLab, 401)]
     [InlineData(0, "{}", 401)]
-    public async Task GitLab_signing_token_covers_id_time_and_body(int offsetSeconds, string sent, int status)
+    public async Task GitLab_signing_token_covers_id_time_and_body(int offsetSeconds, string sentBody, int status)
     {
-        using var receiver = new Receiver();
+        using var receiver = new HookReceiverFixture();
         var key = SHA256.HashData("signing token"u8);
         receiver.WriteSecret("whsec_" + Convert.ToBase64String(key));
         var timestamp = receiver.Time.GetUtcNow().ToUnixTimeSeconds() + offsetSeconds;
         var signature = HMACSHA256.HashData(key, Encoding.UTF8.GetBytes($"{Uuid}.{timestamp}.{GitLab}"));
 
         var response = await receiver.SendAsync(
-            sent,
+            sentBody,
             ("webhook-id", Uuid),
             ("webhook-timestamp", $"{timestamp}"),
             ("webhook-signature", $"v1,b2xkIGtleQ== v1,{Convert.ToBase64String(signature)}"),
-            ("X-Gitlab-Token", "an older secret token"));
+            ("X-Gitlab-Token", "an older secret token")
+        );
 
         Assert.Equal(status, response.Status);
     }
@@ -106,8 +113,8 @@ public sealed class GitHostTests
     [InlineData("X-Hook-UUID")]
     public async Task Different_pushes_that_share_an_id_are_both_accepted(string header)
     {
-        using var receiver = new Receiver();
-        (string, string)[] headers = [("X-Gitlab-Token", Receiver.Secret), (header, Uuid)];
+        using var receiver = new HookReceiverFixture();
+        (string, string)[] headers = [("X-Gitlab-Token", HookReceiverFixture.Secret), (header, Uuid)];
         await receiver.SendAsync("""{"after": "1"}""", headers);
 
         Assert.Equal(202, (await receiver.SendAsync("""{"after": "2"}""", headers)).Status);
@@ -117,14 +124,19 @@ public sealed class GitHostTests
     public async Task Bitbucket_connection_test_succeeds_unless_its_signature_is_wrong()
     {
         const string Ping = """{"test": true}""";
-        using var receiver = new Receiver();
+        using var receiver = new HookReceiverFixture();
         var key = ("X-Event-Key", "diagnostics:ping");
 
         Assert.Equal(200, (await receiver.SendAsync(Ping, key)).Status);
         Assert.Equal(
-            401, (await receiver.SendAsync(Ping, key, ("X-Hub-Signature", Receiver.Sign(Ping, "other")))).Status);
-        Assert.False(await receiver.WokeAsync());
-        Assert.Equal(202, (await receiver.SendAsync(Ping, key, ("X-Hub-Signature", Receiver.Sign(Ping)))).Status);
+            401,
+            (await receiver.SendAsync(Ping, key, ("X-Hub-Signature", HookReceiverFixture.Sign(Ping, "other")))).Status
+        );
+        Assert.False(await receiver.WasTriggeredAsync());
+        Assert.Equal(
+            202,
+            (await receiver.SendAsync(Ping, key, ("X-Hub-Signature", HookReceiverFixture.Sign(Ping)))).Status
+        );
     }
 
     [Theory]
@@ -136,7 +148,7 @@ public sealed class GitHostTests
     [InlineData("webhook-signature", "v1,")]
     public async Task Malformed_credentials_are_rejected(string header, string value)
     {
-        using var receiver = new Receiver();
+        using var receiver = new HookReceiverFixture();
 
         Assert.Equal(401, (await receiver.SendAsync(GitLab, (header, value))).Status);
     }
@@ -145,8 +157,8 @@ public sealed class GitHostTests
     {
         const string Push = """{"ref": "refs/heads/main", "repository": {"name": "payments"}}""";
         var sha1 = ("X-Hub-Signature", "sha1=" + new string('0', 40));
-        var sha256 = ("X-Hub-Signature-256", Receiver.Sign(Push, secret));
-        var gitea = ("X-Gitea-Signature", Receiver.Sign(Push, secret)["sha256=".Length..]);
+        var sha256 = ("X-Hub-Signature-256", HookReceiverFixture.Sign(Push, secret));
+        var gitea = ("X-Gitea-Signature", HookReceiverFixture.Sign(Push, secret)["sha256=".Length..]);
         var login = Convert.ToBase64String(Encoding.UTF8.GetBytes("azure:" + secret));
         return host switch
         {
@@ -159,11 +171,19 @@ public sealed class GitHostTests
         };
 
         (string, (string, string)[]) Bitbucket(string body, string idHeader) =>
-            (body, [("X-Hub-Signature", Receiver.Sign(body, secret)), (idHeader, Uuid)]);
+            (body, [("X-Hub-Signature", HookReceiverFixture.Sign(body, secret)), (idHeader, Uuid)]);
     }
 
-    private static Commit Tracked(string name, string branch) => new(
-        ResourceKey.Of(GitSource.KindName, "streaming", $"{name}-{branch}"),
-        $"git@git.example.com:contoso/{name}.git", branch, new string('1', 40),
-        "", "", "", DateTimeOffset.UnixEpoch, 1);
+    private static Commit TrackedCommit(string name, string branch) =>
+        new(
+            ResourceKey.Of(GitSource.KindName, "streaming", $"{name}-{branch}"),
+            $"git@git.example.com:contoso/{name}.git",
+            branch,
+            new string('1', 40),
+            "",
+            "",
+            "",
+            DateTimeOffset.UnixEpoch,
+            1
+        );
 }

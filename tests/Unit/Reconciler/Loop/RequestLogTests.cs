@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
@@ -16,44 +17,54 @@ public sealed class RequestLogTests
     public RequestLogTests() => _log = new RequestLog(_time, RepeatAfter);
 
     [Fact]
-    public void Work_under_way_is_left_to_its_worker()
+    public void Change_that_makes_progress_is_not_requested_again()
     {
-        _log.Follow(Plan(UnderWay("restart orders-brokers-1, orders-brokers-2")));
+        _log.Update(Plan(InProgress("restart orders-brokers-1, orders-brokers-2")));
         _time.Advance(RepeatAfter);
-        var moved = UnderWay("restart orders-brokers-2");
-        _log.Follow(Plan(moved));
+        var progressed = InProgress("restart orders-brokers-2");
+        _log.Update(Plan(progressed));
 
-        Assert.False(_log.IsDue(moved));
+        Assert.False(_log.IsDue(progressed));
     }
 
     [Fact]
-    public void Work_under_way_that_stands_still_is_requested_again()
+    public void Stalled_change_is_requested_again()
     {
-        var stuck = UnderWay("restart orders-brokers-2");
-        _log.Follow(Plan(stuck));
+        var stalled = InProgress("restart orders-brokers-2");
+        _log.Update(Plan(stalled));
         _time.Advance(RepeatAfter);
-        _log.Follow(Plan(stuck));
+        _log.Update(Plan(stalled));
 
-        Assert.True(_log.IsDue(stuck));
+        Assert.True(_log.IsDue(stalled));
     }
 
     [Fact]
-    public void Work_that_ended_and_begins_anew_counts_from_its_new_beginning()
+    public void Timeout_restarts_when_a_finished_change_begins_again()
     {
-        var stuck = UnderWay("restart orders-brokers-2");
-        _log.Follow(Plan(stuck));
-        _log.Follow(Plan());
+        var stalled = InProgress("restart orders-brokers-2");
+        _log.Update(Plan(stalled));
+        _log.Update(Plan());
         _time.Advance(RepeatAfter);
-        _log.Follow(Plan(stuck));
+        _log.Update(Plan(stalled));
 
-        Assert.False(_log.IsDue(stuck));
+        Assert.False(_log.IsDue(stalled));
     }
 
     private static Plan Plan(params Change[] changes) => new(new string('b', 40), [.. changes]);
 
-    private static Change UnderWay(string left) =>
+    private static Change InProgress(string remainingWork) =>
         new(
-            new string('c', 40), World.OrdersCluster, ChangeOperation.Update, new Cause.FromCommit(World.Commit), null, default(JsonElement), [],
-            [new Effect.RestartNodes([left], ["spec.version"])], null)
-        { IsUnderWay = true };
+            new string('c', 40),
+            World.OrdersCluster,
+            ChangeOperation.Update,
+            new Cause.FromCommit(World.Commit),
+            null,
+            default(JsonElement),
+            [],
+            [new ClusterEffect.RestartNodes([remainingWork], ["spec.version"])],
+            null
+        )
+        {
+            IsInProgress = true,
+        };
 }

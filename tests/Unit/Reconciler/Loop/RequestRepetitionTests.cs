@@ -8,14 +8,14 @@ namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;
 
 public sealed class RequestRepetitionTests
 {
-    private static readonly BlockReason Unknown = new("PlacementUnknown", "Kafka could not be asked");
+    private static readonly BlockReason PlacementUnknown = new("PlacementUnknown", "Kafka could not be asked");
 
     private readonly FakeTimeProvider _time = new();
 
     [Fact]
-    public void Change_is_due_once_until_it_is_time_to_repeat_it()
+    public void Requested_change_is_due_again_only_after_the_repeat_interval()
     {
-        var log = Log(blocked: null);
+        var log = CreateLog(blockReason: null);
 
         Assert.False(log.IsDue(Change(null)));
         _time.Advance(TimeSpan.FromMinutes(5));
@@ -23,50 +23,61 @@ public sealed class RequestRepetitionTests
     }
 
     [Fact]
-    public void Change_is_due_at_once_when_nothing_holds_it_back_any_more() => Assert.True(Log(Unknown).IsDue(Change(null)));
+    public void Change_is_due_immediately_when_it_is_unblocked() =>
+        Assert.True(CreateLog(PlacementUnknown).IsDue(Change(null)));
 
     [Fact]
-    public void Blocked_change_is_told_again_only_for_another_reason()
+    public void Blocked_change_is_published_again_only_if_the_reason_changes()
     {
-        var log = Log(Unknown);
+        var log = CreateLog(PlacementUnknown);
 
         _time.Advance(TimeSpan.FromHours(1));
-        Assert.False(log.IsDue(Change(Unknown)));
-        Assert.True(log.IsDue(Change(Unknown with { Code = "BrokersNotEmpty" })));
+        Assert.False(log.IsDue(Change(PlacementUnknown)));
+        Assert.True(log.IsDue(Change(PlacementUnknown with { Code = "BrokersNotEmpty" })));
     }
 
     [Fact]
-    public void Blocked_change_of_which_the_status_does_not_tell_is_told_again_after_long()
+    public void Block_that_is_missing_from_the_status_is_published_again_after_the_repeat_interval()
     {
-        var log = Log(Unknown);
+        var log = CreateLog(PlacementUnknown);
 
-        Assert.False(log.IsDue(Change(Unknown) with { IsUntold = true }));
+        Assert.False(log.IsDue(Change(PlacementUnknown) with { IsBlockUnreported = true }));
         _time.Advance(TimeSpan.FromMinutes(5));
-        Assert.True(log.IsDue(Change(Unknown) with { IsUntold = true }));
+        Assert.True(log.IsDue(Change(PlacementUnknown) with { IsBlockUnreported = true }));
     }
 
     [Fact]
-    public void End_of_a_block_is_told_once_until_it_is_time_to_repeat_it()
+    public void End_of_a_block_is_published_once_per_repeat_interval()
     {
-        var log = Log(blocked: null);
-        var ended = new ToldBlock(Change(null).Key, Unknown, DateTimeOffset.UnixEpoch);
-        Assert.True(log.IsDue(ended));
+        var log = CreateLog(blockReason: null);
+        var endedBlock = new ReportedBlock(Change(null).Key, PlacementUnknown, DateTimeOffset.UnixEpoch);
+        Assert.True(log.IsDue(endedBlock));
 
-        log.Remember(new Plan("plan", []), [], [ended]);
+        log.RecordPublished(new Plan("plan", []), [], [endedBlock]);
 
-        Assert.False(log.IsDue(ended));
-        Assert.True(log.IsDue(ended with { Since = ended.Since.AddSeconds(1) }));
+        Assert.False(log.IsDue(endedBlock));
+        Assert.True(log.IsDue(endedBlock with { Since = endedBlock.Since.AddSeconds(1) }));
         _time.Advance(TimeSpan.FromMinutes(5));
-        Assert.True(log.IsDue(ended));
+        Assert.True(log.IsDue(endedBlock));
     }
 
-    private RequestLog Log(BlockReason? blocked)
+    private RequestLog CreateLog(BlockReason? blockReason)
     {
         var log = new RequestLog(_time, TimeSpan.FromMinutes(5));
-        log.Remember(new Plan("plan", [Change(blocked)]), [Change(blocked)], []);
+        log.RecordPublished(new Plan("plan", [Change(blockReason)]), [Change(blockReason)], []);
         return log;
     }
 
-    private static Change Change(BlockReason? blocked) =>
-        new("id", World.OrdersCluster, ChangeOperation.Update, new Cause.FromCommit(World.Commit), null, JsonDocument.Parse("{}").RootElement, [], [], blocked);
+    private static Change Change(BlockReason? blockReason) =>
+        new(
+            "id",
+            World.OrdersCluster,
+            ChangeOperation.Update,
+            new Cause.FromCommit(World.Commit),
+            null,
+            JsonDocument.Parse("{}").RootElement,
+            [],
+            [],
+            blockReason
+        );
 }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Loop;
@@ -8,8 +9,11 @@ namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;
 
 public sealed class RetryScheduleTests
 {
-    private static readonly FailedAttempt Unreachable =
-        new("KafkaUnreachable", IsRetryPending: true, DateTimeOffset.UnixEpoch);
+    private static readonly FailedAttempt Unreachable = new(
+        "KafkaUnreachable",
+        IsRetryPending: true,
+        DateTimeOffset.UnixEpoch
+    );
 
     private readonly FakeTimeProvider _time = new();
     private readonly DependencyStates _dependencies = new();
@@ -24,22 +28,22 @@ public sealed class RetryScheduleTests
         var topics = FailedTopics(1000);
         _dependencies[World.OrdersCluster] = new DependencyState { IsDown = true };
 
-        Assert.Single(Passes(topics, TimeSpan.FromMinutes(4)));
+        Assert.Single(RunPasses(topics, TimeSpan.FromMinutes(4)));
 
         _dependencies[World.OrdersCluster] = new DependencyState { UpSince = _time.GetTimestamp() };
-        Assert.Equal(999, Passes(topics, TimeSpan.FromMinutes(4)).Count);
+        Assert.Equal(999, RunPasses(topics, TimeSpan.FromMinutes(4)).Count);
     }
 
     [Fact]
     public void All_failed_topics_are_requested_when_a_canary_succeeds()
     {
         var topics = FailedTopics(100);
-        var canaries = Passes(topics, TimeSpan.FromMinutes(1));
+        var canaries = RunPasses(topics, TimeSpan.FromMinutes(1));
         Assert.Equal(6, canaries.Count);
 
         topics.RemoveAll(topic => canaries.Contains(topic.Key));
 
-        Assert.Equal(94, Pass(topics).Count);
+        Assert.Equal(94, RunPass(topics).Count);
     }
 
     [Fact]
@@ -47,12 +51,12 @@ public sealed class RetryScheduleTests
     {
         var topics = FailedTopics(2);
         _dependencies[World.OrdersCluster] = new DependencyState { IsDown = true };
-        Assert.Equal([topics[0].Key], Passes(topics, TimeSpan.FromMinutes(2)));
+        Assert.Equal([topics[0].Key], RunPasses(topics, TimeSpan.FromMinutes(2)));
 
         topics[0] = topics[0] with { Failure = Unreachable with { Since = _time.GetUtcNow() } };
 
-        Assert.Empty(Pass(topics));
-        Assert.Equal([topics[1].Key], Passes(topics, TimeSpan.FromSeconds(10)));
+        Assert.Empty(RunPass(topics));
+        Assert.Equal([topics[1].Key], RunPasses(topics, TimeSpan.FromSeconds(10)));
     }
 
     [Fact]
@@ -61,7 +65,7 @@ public sealed class RetryScheduleTests
         var topics = FailedTopics(100);
         topics[^1] = topics[^1] with { Failure = Unreachable with { Reason = "ReplicasBehind" } };
 
-        Assert.Contains(topics[^1].Key, Passes(topics, TimeSpan.FromSeconds(10)));
+        Assert.Contains(topics[^1].Key, RunPasses(topics, TimeSpan.FromSeconds(10)));
     }
 
     [Fact]
@@ -69,34 +73,39 @@ public sealed class RetryScheduleTests
     {
         List<Change> topics = [FailedTopics(1)[0] with { Failure = Unreachable with { IsRetryPending = false } }];
 
-        Assert.Single(Passes(topics, TimeSpan.FromSeconds(20)));
+        Assert.Single(RunPasses(topics, TimeSpan.FromSeconds(20)));
     }
 
     [Fact]
     public void Blocked_change_is_not_retried()
     {
         List<Change> topics =
-            [FailedTopics(1)[0] with { Blocked = new BlockReason("Paused", "reconciling is paused") }];
+        [
+            FailedTopics(1)[0] with
+            {
+                Blocked = new BlockReason("Paused", "reconciling is paused"),
+            },
+        ];
 
-        Assert.Empty(Passes(topics, TimeSpan.FromMinutes(4)));
+        Assert.Empty(RunPasses(topics, TimeSpan.FromMinutes(4)));
     }
 
     [Fact]
-    public void Paused_rolling_restart_is_requested_less_and_less_often_however_many_commits_arrive()
+    public void Requests_for_a_paused_rolling_restart_back_off_regardless_of_new_commits()
     {
         var restart = FailedTopics(1)[0] with { Key = World.OrdersCluster, Failure = null };
 
-        // After 5, 15, 35, 75 and 155 minutes.
-        Assert.Equal(5, Passes([restart], TimeSpan.FromHours(3)).Count);
+        // The requests are sent after 5, 15, 35, 75 and 155 minutes.
+        Assert.Equal(5, RunPasses([restart], TimeSpan.FromHours(3)).Count);
     }
 
     /// <summary>Runs a pass every five seconds, and returns the resources that were requested.</summary>
-    private List<ResourceKey> Passes(List<Change> changes, TimeSpan duration)
+    private List<ResourceKey> RunPasses(List<Change> changes, TimeSpan duration)
     {
         var requested = new List<ResourceKey>();
         for (var seconds = 0; seconds < duration.TotalSeconds; seconds += 5)
         {
-            requested.AddRange(Pass(changes));
+            requested.AddRange(RunPass(changes));
             _time.Advance(TimeSpan.FromSeconds(5));
         }
 
@@ -104,13 +113,13 @@ public sealed class RetryScheduleTests
     }
 
     /// <summary>Runs a pass for a new commit, which gives every change a new ID.</summary>
-    private List<ResourceKey> Pass(List<Change> changes)
+    private List<ResourceKey> RunPass(List<Change> changes)
     {
         _commits++;
         var plan = new Plan("plan", [.. changes.Select(change => change with { Id = $"{change.Key} {_commits}" })]);
-        _log.Follow(plan);
+        _log.Update(plan);
         var due = plan.Changes.Where(_log.IsDue).ToList();
-        _log.Remember(plan, due, []);
+        _log.RecordPublished(plan, due, []);
         return due.ConvertAll(change => change.Key);
     }
 
@@ -120,9 +129,18 @@ public sealed class RetryScheduleTests
     {
         var key = ResourceKey.Of(KafkaTopic.KindName, "streaming", $"tenant-{number:D4}");
         return new Change(
-            "id", key, ChangeOperation.Update, new Cause.FromCommit(World.Commit), null, default, [], [], null)
+            "id",
+            key,
+            ChangeOperation.Update,
+            new Cause.FromCommit(World.Commit),
+            null,
+            default,
+            [],
+            [],
+            null
+        )
         {
-            IsUnderWay = true,
+            IsInProgress = true,
             Failure = Unreachable,
             Dependency = World.OrdersCluster,
         };

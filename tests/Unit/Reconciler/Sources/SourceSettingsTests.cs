@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Reconciler.Sources;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Sources;
@@ -10,10 +10,17 @@ public sealed class SourceSettingsTests
     [InlineData("10s", 10, 10)]
     [InlineData("1h", 3600, 15)]
     [InlineData("12345h", 86_400, 15)]
-    public void Repository_is_looked_at_once_a_day_at_least_and_soon_after_a_failure(string interval, int poll, int retry)
+    public void Poll_interval_is_at_most_one_day_and_retry_interval_at_most_15_seconds(
+        string interval,
+        int pollSeconds,
+        int retrySeconds
+    )
     {
-        var times = SourceSettings.Times(new GitSource { Spec = new GitSourceSpec { Interval = interval } });
+        var intervals = SourceSettings.ToIntervals(new GitSource { Spec = new GitSourceSpec { Interval = interval } });
 
-        Assert.Equal((TimeSpan.FromSeconds(poll), TimeSpan.FromSeconds(retry)), (times.Poll, times.Retry));
+        Assert.Equal(
+            (TimeSpan.FromSeconds(pollSeconds), TimeSpan.FromSeconds(retrySeconds)),
+            (intervals.Poll, intervals.Retry)
+        );
     }
 }

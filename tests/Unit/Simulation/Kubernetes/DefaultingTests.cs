@@ -13,7 +13,7 @@ public sealed class DefaultingTests
     private readonly SimulatedKubernetes _api = new(new VirtualClock(), new Random(1));
 
     [Fact]
-    public async Task A_stateful_set_comes_back_with_what_the_server_fills_in()
+    public async Task StatefulSet_gets_the_defaults_of_the_API_server()
     {
         var live = await ApplyAsync(Brokers());
 
@@ -22,63 +22,83 @@ public sealed class DefaultingTests
         var container = live.At("spec", "template", "spec", "containers")!.Value[0];
         Assert.Equal("IfNotPresent", container.GetProperty("imagePullPolicy").GetString());
         Assert.Equal("TCP", container.GetProperty("ports")[0].GetProperty("protocol").GetString());
-        Assert.Equal("""{"memory":"4Gi","cpu":"500m"}""", container.GetProperty("resources").GetProperty("requests").GetRawText());
+        Assert.Equal(
+            """{"memory":"4Gi","cpu":"500m"}""",
+            container.GetProperty("resources").GetProperty("requests").GetRawText()
+        );
     }
 
     [Fact]
-    public async Task A_service_is_given_an_address_and_keeps_it()
+    public async Task Service_gets_a_stable_cluster_ip()
     {
-        var service = Of(ResourceType.Services, """{"metadata": {"name": "orders", "namespace": "streaming"}, "spec": {"ports": [{"port": 9092}]}}""");
+        var service = Of(
+            ResourceType.Services,
+            """{"metadata": {"name": "orders", "namespace": "streaming"}, "spec": {"ports": [{"port": 9092}]}}"""
+        );
 
         var first = await ApplyAsync(service);
         var second = await ApplyAsync(service);
 
         Assert.StartsWith("10.96.", first.At("spec", "clusterIP")!.Value.GetString(), StringComparison.Ordinal);
-        Assert.Equal("""[{"port":9092,"protocol":"TCP","targetPort":9092}]""", first.At("spec", "ports")!.Value.GetRawText());
+        Assert.Equal(
+            """[{"port":9092,"protocol":"TCP","targetPort":9092}]""",
+            first.At("spec", "ports")!.Value.GetRawText()
+        );
         Assert.Equal(first.ResourceVersion, second.ResourceVersion);
     }
 
     [Fact]
-    public async Task A_custom_resource_has_the_defaults_of_its_schema()
+    public async Task Custom_resource_gets_the_defaults_of_its_schema()
     {
         var live = await ApplyAsync(OrdersCluster("""{"version": "4.2.1", "brokers": {}, "rolling": {}}"""));
 
         Assert.Equal(
             """{"version":"4.2.1","brokers":{"replicas":3},"rolling":{"deadlinePerNode":"10m"},"internalTls":false,"deletionProtection":false}""",
-            live.At("spec")!.Value.GetRawText());
+            live.At("spec")!.Value.GetRawText()
+        );
     }
 
     [Fact]
-    public async Task The_frozen_part_of_a_stateful_set_is_refused()
+    public async Task Change_to_an_immutable_StatefulSet_field_is_rejected()
     {
         await ApplyAsync(Brokers());
 
-        var refused = await Assert.ThrowsAsync<KubernetesApiException>(() => ApplyAsync(Brokers(policy: "OrderedReady")));
+        var exception = await Assert.ThrowsAsync<KubernetesApiException>(() =>
+            ApplyAsync(Brokers(policy: "OrderedReady"))
+        );
 
-        Assert.True(refused.IsRefusal);
-        Assert.StartsWith("StatefulSet.apps \"orders-brokers\" is invalid: spec: Forbidden: updates to statefulset spec", refused.Message, StringComparison.Ordinal);
+        Assert.True(exception.IsRejection);
+        Assert.StartsWith(
+            "StatefulSet.apps \"orders-brokers\" is invalid: spec: Forbidden: updates to statefulset spec",
+            exception.Message,
+            StringComparison.Ordinal
+        );
     }
 
-    /// <summary>The server filled them in, so no apply gives them up.</summary>
+    /// <summary>The API server defaulted the <c>rollingUpdate</c> fields, so no apply removes them.</summary>
     [Fact]
-    public async Task Settings_of_a_rolling_update_are_refused_beside_another_strategy()
+    public async Task Switching_from_RollingUpdate_is_rejected_while_its_defaulted_fields_remain()
     {
         await ApplyAsync(Brokers(strategy: "RollingUpdate"));
 
-        var refused = await Assert.ThrowsAsync<KubernetesApiException>(() => ApplyAsync(Brokers()));
+        var exception = await Assert.ThrowsAsync<KubernetesApiException>(() => ApplyAsync(Brokers()));
 
-        Assert.Contains("spec.updateStrategy.rollingUpdate: Invalid value", refused.Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "spec.updateStrategy.rollingUpdate: Invalid value",
+            exception.Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
     [InlineData("Orders")]
     [InlineData("orders_v1")]
     [InlineData("-orders")]
-    public async Task A_name_that_is_no_subdomain_is_refused(string name)
+    public async Task Name_that_is_not_a_DNS_subdomain_is_rejected(string name)
     {
-        var refused = await Assert.ThrowsAsync<KubernetesApiException>(() => ApplyAsync(Topic(name, 1)));
+        var exception = await Assert.ThrowsAsync<KubernetesApiException>(() => ApplyAsync(Topic(name, 1)));
 
-        Assert.Contains("a lowercase RFC 1123 subdomain", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("a lowercase RFC 1123 subdomain", exception.Message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -90,8 +110,9 @@ public sealed class DefaultingTests
     [InlineData("2000M", "2G")]
     [InlineData("4", "4")]
     [InlineData("0", "0")]
-    public void Amounts_are_written_back_in_canonical_form(string given, string canonical) =>
-        Assert.Equal(canonical, QuantityText.Canonical(Quantity.Parse(given), given));
+    public void Quantities_are_normalized_to_canonical_form(string input, string canonical) =>
+        Assert.Equal(canonical, QuantityText.Canonical(Quantity.Parse(input), input));
 
-    private Task<KubeObject> ApplyAsync(KubeObject desired) => _api.ApplyAsync(desired, new ApplyOptions("gitopskafka"), default);
+    private Task<KubeObject> ApplyAsync(KubeObject desired) =>
+        _api.ApplyAsync(desired, new ApplyOptions("gitopskafka"), default);
 }

@@ -3,7 +3,10 @@ using GitOpsKafka.Simulation.Time;
 
 namespace GitOpsKafka.Tests.Unit.Simulation.Time;
 
-/// <summary>Producers, consumers, timeouts, periodic work and races, as the product has them; leaves a trace of every step.</summary>
+/// <summary>
+/// Exercises the concurrency patterns that GitOpsKafka uses (producers, consumers, timeouts, periodic work and races)
+/// and traces every step.
+/// </summary>
 internal sealed class SampleProgram(VirtualClock clock, Random random, Trace trace) : IDisposable
 {
     private readonly Channel<string> _orders = Channel.CreateBounded<string>(3);
@@ -101,7 +104,7 @@ internal sealed class SampleProgram(VirtualClock clock, Random random, Trace tra
 
     private async Task WatchAsync()
     {
-        // How such a source continues is what this program is for.
+        // Awaiting a TaskCompletionSource that another task completes is one of the patterns under test.
 #pragma warning disable VSTHRD003
         await _done.Task;
 #pragma warning restore VSTHRD003

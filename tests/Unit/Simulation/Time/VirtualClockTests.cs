@@ -10,9 +10,9 @@ public sealed class VirtualClockTests
     [Fact]
     public void Timers_fire_in_order_of_due_time_then_creation()
     {
-        Fire("late", 3);
-        Fire("first", 1);
-        Fire("second", 1);
+        ScheduleTimer("late", 3);
+        ScheduleTimer("first", 1);
+        ScheduleTimer("second", 1);
 
         _clock.Advance(TimeSpan.FromSeconds(5));
 
@@ -21,9 +21,9 @@ public sealed class VirtualClockTests
     }
 
     [Fact]
-    public void A_periodic_timer_fires_at_each_period_until_disposed()
+    public void Periodic_timer_fires_every_period_until_it_is_disposed()
     {
-        using (_clock.CreateTimer(_ => Note("tick"), null, TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(3)))
+        using (_clock.CreateTimer(_ => RecordFiring("tick"), null, TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(3)))
             _clock.Advance(TimeSpan.FromSeconds(9));
         _clock.Advance(TimeSpan.FromSeconds(9));
 
@@ -31,9 +31,14 @@ public sealed class VirtualClockTests
     }
 
     [Fact]
-    public void A_changed_timer_fires_only_at_its_new_time()
+    public void Rescheduled_timer_fires_only_at_its_new_time()
     {
-        using var timer = _clock.CreateTimer(_ => Note("alarm"), null, TimeSpan.FromSeconds(1), Timeout.InfiniteTimeSpan);
+        using var timer = _clock.CreateTimer(
+            _ => RecordFiring("alarm"),
+            null,
+            TimeSpan.FromSeconds(1),
+            Timeout.InfiniteTimeSpan
+        );
         timer.Change(TimeSpan.FromSeconds(4), Timeout.InfiniteTimeSpan);
 
         _clock.Advance(TimeSpan.FromSeconds(10));
@@ -42,17 +47,17 @@ public sealed class VirtualClockTests
     }
 
     [Fact]
-    public void A_stopped_timer_does_not_move_the_clock()
+    public void Disposed_timer_does_not_advance_the_clock()
     {
-        using (_clock.CreateTimer(_ => Note("never"), null, TimeSpan.FromHours(1), Timeout.InfiniteTimeSpan))
-        {
-        }
+        using (_clock.CreateTimer(_ => RecordFiring("never"), null, TimeSpan.FromHours(1), Timeout.InfiniteTimeSpan))
+        { }
 
         Assert.False(_clock.FireNext());
         Assert.Equal(TimeSpan.Zero, _clock.Elapsed);
     }
 
-    private void Fire(string name, int seconds) => _clock.CreateTimer(_ => Note(name), null, TimeSpan.FromSeconds(seconds), Timeout.InfiniteTimeSpan);
+    private void ScheduleTimer(string name, int seconds) =>
+        _clock.CreateTimer(_ => RecordFiring(name), null, TimeSpan.FromSeconds(seconds), Timeout.InfiniteTimeSpan);
 
-    private void Note(string name) => _fired.Add($"{name} at {_clock.Elapsed.TotalSeconds}");
+    private void RecordFiring(string name) => _fired.Add($"{name} at {_clock.Elapsed.TotalSeconds}");
 }

@@ -8,18 +8,24 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Webhook.Certificates;
 
-/// <summary>One replica of the webhook, without its server.</summary>
+/// <summary>One replica of the webhook, without the HTTPS server.</summary>
 internal sealed class ReplicaProcess
 {
-    private readonly AuthorityKeeper _keeper;
-    private (CertificateReading.Usable? Current, Certificate? Read) _last;
+    private readonly WebhookCaReconciler _reconciler;
+    private (CertificateReadResult.Usable? Current, Certificate? Parsed) _cached;
 
-    /// <param name="now">What its clock says.</param>
-    public ReplicaProcess(RegistrationApi api, string name, DateTimeOffset now)
+    /// <param name="now">The initial time of the replica's clock.</param>
+    public ReplicaProcess(FakeWebhookConfigurationApi api, string name, DateTimeOffset now)
     {
         (Name, Time) = (name, new FakeTimeProvider(now));
         Serving = new ServingCertificate(Time);
-        _keeper = new AuthorityKeeper(api, Options.Create(new WebhookOptions { Replica = name }), Serving, Time, NullLogger<AuthorityKeeper>.Instance);
+        _reconciler = new WebhookCaReconciler(
+            api,
+            Options.Create(new WebhookOptions { Replica = name }),
+            Serving,
+            Time,
+            NullLogger<WebhookCaReconciler>.Instance
+        );
     }
 
     public string Name { get; }
@@ -28,19 +34,19 @@ internal sealed class ReplicaProcess
 
     public ServingCertificate Serving { get; }
 
-    /// <summary>Null before the first.</summary>
-    public Certificate? Presented
+    /// <summary>The certificate that the replica serves, or null until one has been issued.</summary>
+    public Certificate? ServedCertificate
     {
         get
         {
-            if (Serving.Current is { } current && !ReferenceEquals(current, _last.Current))
-                _last = (current, Certificate.Of(current.Certificate));
-            return _last.Read;
+            if (Serving.Current is { } current && !ReferenceEquals(current, _cached.Current))
+                _cached = (current, Certificate.From(current.Certificate));
+            return _cached.Parsed;
         }
     }
 
-    /// <summary>Key identifier of the authority of <see cref="Presented"/>.</summary>
-    public string? Issuer => Presented?.IssuerKeyId;
+    /// <summary>The key identifier of the CA that issued <see cref="ServedCertificate"/>.</summary>
+    public string? IssuerKeyId => ServedCertificate?.IssuerKeyId;
 
-    public Task<string?> KeepAsync() => _keeper.KeepAsync(CancellationToken.None);
+    public Task<string?> ReconcileAsync() => _reconciler.ReconcileAsync(CancellationToken.None);
 }

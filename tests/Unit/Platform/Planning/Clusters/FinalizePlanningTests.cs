@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Clusters;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rolling;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 using GitOpsKafka.Tests.Unit.Platform.Rolling;
 
@@ -16,18 +16,20 @@ public sealed class FinalizePlanningTests
     private static readonly DesiredResource New = World.Cluster(version: "4.3.1");
     private static readonly DesiredResource Old = World.Cluster();
 
-    private static readonly DesiredResource Manual = World.Desired("""
+    private static readonly DesiredResource Manual = World.Desired(
+        """
         {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
          "spec":{"version":"4.3.1","controllers":{"replicas":3},"brokers":{"replicas":3},"upgrade":{"finalize":"Manual"} } }
-        """);
+        """
+    );
 
     [Fact]
-    public void Plan_finalizes_an_upgrade_by_a_change_of_its_own()
+    public void Plan_finalizes_an_upgrade_in_a_separate_change()
     {
         var change = Assert.Single(Upgraded(New, "4.2-IV1").Plan().Changes);
 
         Assert.Equal((ChangeOperation.Update, null), (change.Operation, change.Blocked));
-        Assert.Equal(new Effect.Finalize("4.2-IV1", "4.3-IV0"), Assert.Single(change.Effects));
+        Assert.Equal(new ClusterEffect.Finalize("4.2-IV1", "4.3-IV0"), Assert.Single(change.Effects));
         Assert.Equal("status.metadataVersion: \"4.2-IV1\" → \"4.3-IV0\"", Assert.Single(change.Deltas).ToString());
         Assert.IsType<Cause.FromCommit>(change.Cause);
     }
@@ -41,17 +43,23 @@ public sealed class FinalizePlanningTests
         Assert.True(Upgraded(New, metadataVersion).Plan().IsEmpty);
 
     [Fact]
-    public void Plan_finalizes_nothing_before_the_last_node()
+    public void Plan_finalizes_nothing_until_all_nodes_are_upgraded_and_ready()
     {
-        var rolling = new World().Wants(New).Has(Old, Told("4.2-IV1")).HasNodesOf(Old);
-        Assert.DoesNotContain(Assert.Single(rolling.Plan().Changes).Effects, effect => effect is Effect.Finalize);
+        var rolling = new World().HasInGit(New).Has(Old, WithMetadataVersion("4.2-IV1")).HasNodesOf(Old);
+        Assert.DoesNotContain(Assert.Single(rolling.Plan().Changes).Effects, effect =>
+            effect is ClusterEffect.Finalize
+        );
 
-        var unready = Upgraded(New, "4.2-IV1").Edit(key => key.Name == "orders-brokers-1" && key.Type == ResourceType.Pods, pod => pod["status"]!["conditions"]![0]!["status"] = "False");
+        var unready = Upgraded(New, "4.2-IV1")
+            .Edit(
+                key => key.Name == "orders-brokers-1" && key.Type == ResourceType.Pods,
+                pod => pod["status"]!["conditions"]![0]!["status"] = "False"
+            );
         Assert.True(unready.Plan().IsEmpty);
     }
 
     [Fact]
-    public void Plan_carries_on_with_one_change_only()
+    public void Finalization_continues_only_under_its_own_change_id()
     {
         var world = Upgraded(New, "4.2-IV1");
         var id = world.PlanOf(New).Id;
@@ -64,26 +72,39 @@ public sealed class FinalizePlanningTests
     [InlineData(null, true)]
     [InlineData("4.2.1", true)]
     [InlineData("4.3.1", false)]
-    public void Manual_waits_until_an_annotation_names_the_version(string? approved, bool isBlocked)
+    public void Manual_finalization_waits_until_an_annotation_approves_the_version(string? approved, bool isBlocked)
     {
         var world = Upgraded(Manual, "4.2-IV1");
         if (approved is not null)
-            world.Annotate(Manual.Manifest.Key.Type, "orders", Marks.Finalize, approved);
+            world.Annotate(Manual.Manifest.Key.Type, "orders", MetadataKeys.Finalize, approved);
 
         var change = Assert.Single(world.Plan().Changes);
 
-        Assert.IsType<Effect.Finalize>(Assert.Single(change.Effects));
+        Assert.IsType<ClusterEffect.Finalize>(Assert.Single(change.Effects));
         Assert.Equal(isBlocked ? "FinalizeNotApproved" : null, change.Blocked?.Code);
         if (isBlocked)
-            Assert.Contains("kubectl annotate kafkacluster orders -n streaming gitopskafka.io/finalize=4.3.1", change.Blocked!.Explanation, StringComparison.Ordinal);
+            Assert.Contains(
+                "kubectl annotate kafkacluster orders -n streaming gitopskafka.io/finalize=4.3.1",
+                change.Blocked!.Explanation,
+                StringComparison.Ordinal
+            );
     }
 
-    /// <summary>It may wait for weeks, and a cluster that is well must not be called Stalled for so long.</summary>
+    /// <summary>
+    /// Finalization may wait weeks for approval, and a healthy cluster must not be reported as Stalled for that long.
+    /// </summary>
     [Fact]
-    public void Manual_does_not_keep_a_refusal_whose_wish_is_gone()
+    public void Pending_approval_does_not_keep_the_rejection_of_a_reverted_change()
     {
-        var world = Upgraded(Manual, "4.2-IV1").HasSetting("log.retention.hours", new BrokerSetting(null, null, "1"))
-            .Edit(key => key == Manual.Manifest.Key, json => json["status"]!["conditions"] = JsonNode.Parse("""[{"type":"Stalled","status":"True","reason":"Forbidden"}]"""));
+        var world = Upgraded(Manual, "4.2-IV1")
+            .HasSetting("log.retention.hours", new BrokerSetting(null, null, "1"))
+            .Edit(
+                key => key == Manual.Manifest.Key,
+                json =>
+                    json["status"]!["conditions"] = JsonNode.Parse(
+                        """[{"type":"Stalled","status":"True","reason":"Forbidden"}]"""
+                    )
+            );
 
         var change = Assert.Single(world.Plan().Changes);
 
@@ -95,70 +116,129 @@ public sealed class FinalizePlanningTests
     [InlineData("4.3-IV0", "MetadataTooNew")]
     [InlineData("4.2-IV1", null)]
     [InlineData(null, null)]
-    public void Plan_takes_an_upgrade_back_until_it_is_finalized(string? metadataVersion, string? code)
+    public void Plan_allows_a_rollback_until_the_upgrade_is_finalized(string? metadataVersion, string? code)
     {
-        var change = Assert.Single(new World().Wants(Old).Has(New, Told(metadataVersion)).HasNodesOf(New).Plan().Changes);
+        var change = Assert.Single(
+            new World().HasInGit(Old).Has(New, WithMetadataVersion(metadataVersion)).HasNodesOf(New).Plan().Changes
+        );
 
         Assert.Equal(code, change.Blocked?.Code);
-        Assert.Contains(new Effect.UpgradeVersion("4.3.1", "4.2.1"), change.Effects);
+        Assert.Contains(new ClusterEffect.UpgradeVersion("4.3.1", "4.2.1"), change.Effects);
     }
 
     [Fact]
-    public void Features_are_those_of_the_release_that_are_not_reached_yet()
+    public void Only_features_below_the_level_of_the_release_are_raised()
     {
-        var features = new FeaturesView(Levels(("metadata.version", 21), ("group.version", 1), ("transaction.version", 3)), ImmutableSortedDictionary<int, Told<ImmutableSortedDictionary<string, FeatureLevels>>>.Empty);
+        var features = new FeaturesView(
+            Levels(("metadata.version", 21), ("group.version", 1), ("transaction.version", 3)),
+            ImmutableSortedDictionary<int, Observed<ImmutableSortedDictionary<string, FeatureLevels>>>.Empty
+        );
 
         Assert.Equal(
             ["eligible.leader.replicas.version=1", "metadata.version=29", "share.version=1", "streams.version=1"],
-            FinalizeReadiness.Missing(KafkaVersions.Find("4.2.1")!, 29, features).Select(level => $"{level.Key}={level.Value}"));
+            FinalizeReadiness
+                .FeaturesToRaise(KafkaVersions.Find("4.2.1")!, 29, features)
+                .Select(level => $"{level.Key}={level.Value}")
+        );
     }
 
     [Fact]
-    public void Features_are_raised_only_while_everything_is_well()
+    public void Features_are_raised_only_while_the_cluster_is_healthy()
     {
-        Assert.Null(WaitsFor());
-        Assert.Equal("broker 2 to be registered", WaitsFor(brokers: 2));
-        Assert.Equal("broker 0 to support metadata.version 30", WaitsFor(highest: 29));
-        Assert.Equal("1 partitions to have all replicas in sync, orders.v1-0 among them", WaitsFor(inSync: 2));
-        Assert.Contains("orders-controllers-1", WaitsFor(behind: TimeSpan.FromMinutes(1)), StringComparison.Ordinal);
+        Assert.Null(WaitReason());
+        Assert.Equal("broker 2 to be registered", WaitReason(brokers: 2));
+        Assert.Equal("broker 0 to support metadata.version 30", WaitReason(maxSupportedLevel: 29));
+        Assert.Equal("1 partition to have all replicas in sync, including orders.v1-0", WaitReason(inSync: 2));
+        Assert.Contains(
+            "orders-controllers-1",
+            WaitReason(voterLag: TimeSpan.FromMinutes(1)),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
-    public void Soak_time_counts_from_the_node_that_got_ready_last()
+    public void Soak_time_starts_when_the_last_node_becomes_ready()
     {
         var now = DateTimeOffset.UnixEpoch.AddHours(1);
-        var nodes = new ClusterNodes([Ready(0, now.AddMinutes(-9)), Ready(1, now.AddMinutes(-4)), Ready(2, now.AddMinutes(-20))], []);
+        var nodes = new ClusterNodes(
+            [
+                ReadyBroker(0, now.AddMinutes(-9)),
+                ReadyBroker(1, now.AddMinutes(-4)),
+                ReadyBroker(2, now.AddMinutes(-20)),
+            ],
+            []
+        );
 
-        Assert.Equal("the soak time to end at 1970-01-01 01:01:00Z: orders-brokers-1 got ready last", FinalizeReadiness.WaitsFor(nodes, TimeSpan.FromMinutes(5), now));
-        Assert.Null(FinalizeReadiness.WaitsFor(nodes, TimeSpan.FromMinutes(4), now));
+        Assert.Equal(
+            "the soak time to end at 1970-01-01 01:01:00Z: orders-brokers-1 was the last to become ready",
+            FinalizeReadiness.WaitReason(nodes, TimeSpan.FromMinutes(5), now)
+        );
+        Assert.Null(FinalizeReadiness.WaitReason(nodes, TimeSpan.FromMinutes(4), now));
     }
 
-    private static RollNode Ready(int broker, DateTimeOffset since)
+    private static ClusterNode ReadyBroker(int broker, DateTimeOffset since)
     {
-        var node = Rolls.Broker(broker);
-        return node with { Pod = node.Pod with { ReadySince = since } };
+        var node = RollingRestartSamples.Broker(broker);
+        return node with { Pod = node.Pod with { ReadyTransitionTime = since } };
     }
 
-    private static string? WaitsFor(int brokers = 3, int highest = 30, int inSync = 3, TimeSpan behind = default)
+    private static string? WaitReason(
+        int brokers = 3,
+        int maxSupportedLevel = 30,
+        int inSync = 3,
+        TimeSpan voterLag = default
+    )
     {
-        var supported = ImmutableSortedDictionary<string, FeatureLevels>.Empty.Add("metadata.version", new FeatureLevels(1, highest));
+        var supported = ImmutableSortedDictionary<string, FeatureLevels>.Empty.Add(
+            "metadata.version",
+            new FeatureLevels(1, maxSupportedLevel)
+        );
         var cluster = (KafkaCluster)New.Value;
-        return FinalizeReadiness.WaitsFor(
+        return FinalizeReadiness.WaitReason(
             cluster,
             ClusterNodes.Of(cluster, Upgraded(New, null).Observed),
             Levels(("metadata.version", 30)),
-            new FeaturesView(Levels(("metadata.version", 29)), Enumerable.Range(0, brokers).ToImmutableSortedDictionary(id => id, _ => (Told<ImmutableSortedDictionary<string, FeatureLevels>>)new Told<ImmutableSortedDictionary<string, FeatureLevels>>.Known(supported))),
+            new FeaturesView(
+                Levels(("metadata.version", 29)),
+                Enumerable
+                    .Range(0, brokers)
+                    .ToImmutableSortedDictionary(
+                        id => id,
+                        _ =>
+                            (Observed<ImmutableSortedDictionary<string, FeatureLevels>>)
+                                new Observed<ImmutableSortedDictionary<string, FeatureLevels>>.Known(supported)
+                    )
+            ),
             new KafkaHealthView(
-                [new PartitionHealth("orders.v1", new PartitionView(0, 0, [0, 1, 2], [.. Enumerable.Range(0, inSync)]), MinimumInSync: 4)],
-                new Told<QuorumView>.Known(new QuorumView(1000, [new VoterView(1000, 0, TimeSpan.Zero), new VoterView(1001, 9, behind), new VoterView(1002, 0, TimeSpan.Zero)])),
-                ImmutableSortedDictionary<int, Told<ImmutableArray<LogDirView>>>.Empty));
+                [
+                    new PartitionHealth(
+                        "orders.v1",
+                        new PartitionView(0, 0, [0, 1, 2], [.. Enumerable.Range(0, inSync)]),
+                        MinInSyncReplicas: 4
+                    ),
+                ],
+                new Observed<QuorumView>.Known(
+                    new QuorumView(
+                        1000,
+                        [
+                            new VoterView(1000, 0, TimeSpan.Zero),
+                            new VoterView(1001, 9, voterLag),
+                            new VoterView(1002, 0, TimeSpan.Zero),
+                        ]
+                    )
+                ),
+                ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirView>>>.Empty
+            )
+        );
     }
 
     private static ImmutableSortedDictionary<string, int> Levels(params (string Name, int Level)[] levels) =>
         levels.ToImmutableSortedDictionary(level => level.Name, level => level.Level, StringComparer.Ordinal);
 
-    /// <summary>All nodes run what is wanted.</summary>
-    private static World Upgraded(DesiredResource cluster, string? metadataVersion) => new World().Wants(cluster).Has(cluster, Told(metadataVersion)).HasNodesOf(cluster);
+    /// <summary>Creates a world in which all nodes run the desired release.</summary>
+    private static World Upgraded(DesiredResource cluster, string? metadataVersion) =>
+        new World().HasInGit(cluster).Has(cluster, WithMetadataVersion(metadataVersion)).HasNodesOf(cluster);
 
-    private static Action<JsonObject> Told(string? metadataVersion) => json => json["status"]!["metadataVersion"] = metadataVersion;
+    private static Action<JsonObject> WithMetadataVersion(string? metadataVersion) =>
+        json => json["status"]!["metadataVersion"] = metadataVersion;
 }

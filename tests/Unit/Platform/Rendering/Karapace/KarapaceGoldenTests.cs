@@ -1,46 +1,61 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Karapace;
+using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.KafkaResources;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Rendering.Karapace;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering.Karapace;
 
-/// <summary>Each platform in Golden next to a folder with all that its schema registry and its REST proxy become.</summary>
+/// <summary>
+/// Renders the schema registry and the REST proxy of each platform in the Golden folder and compares the objects with
+/// the subfolder of the same name.
+/// </summary>
 public sealed class KarapaceGoldenTests
 {
     public static TheoryData<string> Names => ["plain", "secured"];
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void Servers_are_rendered_as_they_always_were(string name) => GoldenFiles.Hold(name, Render(name).Select(WithoutProgram));
+    public void Rendered_objects_match_the_golden_files(string name) =>
+        GoldenFiles.AssertMatch(name, Render(name).Select(WithoutStartScript));
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void Every_object_is_of_a_type_that_is_watched_and_of_no_cluster(string name) => Assert.All(Render(name), rendered =>
-    {
-        Assert.Contains(rendered.Key.Type, ClusterRenderer.Types);
-        Assert.Contains('.', rendered.Label(Marks.Cluster)!);
-        Assert.Equal("uid-1", rendered.At("metadata", "ownerReferences")!.Value[0].GetProperty("uid").GetString());
-    });
+    public void Every_object_is_watched_and_does_not_belong_to_a_KafkaCluster(string name) =>
+        Assert.All(Render(name), rendered =>
+        {
+            Assert.Contains(rendered.Key.Type, ClusterRenderer.Types);
+            Assert.Contains('.', rendered.Label(MetadataKeys.Cluster)!);
+            Assert.Equal("uid-1", rendered.At("metadata", "ownerReferences")!.Value[0].GetProperty("uid").GetString());
+        });
 
     private static List<KubeObject> Render(string name)
     {
-        var parsed = ManifestParser.Parse(name + ".yaml", File.ReadAllBytes(Path.Combine(GoldenFiles.Folder(), name + ".yaml")), ManifestLimits.Default);
+        var parsed = ManifestParser.Parse(
+            name + ".yaml",
+            File.ReadAllBytes(Path.Combine(GoldenFiles.Folder(), name + ".yaml")),
+            ManifestLimits.Default
+        );
         Assert.Empty(parsed.Errors);
-        var world = parsed.Resources.Aggregate(new World(), (world, resource) => world.HasStored(resource));
-        return [.. parsed.Resources.Select(resource => KarapaceIdentity.Of(resource.Value, "uid-1")).OfType<KarapaceIdentity>().SelectMany(identity =>
-        {
-            var neighbours = KarapaceObjects.NeighboursOf(identity, world.Observed)!;
-            Assert.Null(KarapaceGuards.Blocked(identity, neighbours));
-            return KarapaceRenderer.Render(identity, neighbours, neighbours.ListenerFor(identity)!);
-        })];
+        var world = parsed.Resources.Aggregate(new World(), (world, resource) => world.HasUnmanaged(resource));
+        return
+        [
+            .. parsed
+                .Resources.Select(resource => KarapaceIdentity.Of(resource.Value, "uid-1"))
+                .OfType<KarapaceIdentity>()
+                .SelectMany(identity =>
+                {
+                    var related = KarapaceObjects.FindRelated(identity, world.Observed)!;
+                    Assert.Null(KarapaceGuards.Check(identity, related));
+                    return KarapaceRenderer.Render(identity, related, related.ListenerFor(identity)!);
+                }),
+        ];
     }
 
-    /// <summary>What starts the server is a constant.</summary>
-    private static KubeObject WithoutProgram(KubeObject rendered)
+    /// <summary>Replaces the program that starts the server with a placeholder, because it is a constant.</summary>
+    private static KubeObject WithoutStartScript(KubeObject rendered)
     {
         var json = rendered.ToNode();
         if (rendered.Key.Type == ResourceType.StatefulSets)

@@ -1,0 +1,82 @@
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using GitOpsKafka.Platform.Events;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Adapters.Bus;
+
+/// <summary>
+/// Reads the audit log from the event topic. It joins no consumer group, so it commits nothing and does not affect
+/// other consumers. Thread-safe.
+/// </summary>
+public sealed class AuditLogReader(BusOptions options, ILogger<AuditLogReader> logger)
+{
+    private readonly BusClientFactory _clients = new(options, logger);
+
+    /// <summary>
+    /// Returns the records, in offset order within each partition, up to the end offsets at the start of the call. With
+    /// <paramref name="follow"/>, it waits for the topic to exist and then returns new records until it is canceled. It
+    /// follows only the partitions that existed at the start.
+    /// </summary>
+    /// <exception cref="Confluent.Kafka.KafkaException">
+    /// The topic cannot be read, so the records returned so far are incomplete.
+    /// </exception>
+    public IAsyncEnumerable<AuditLogRecord> ReadAsync(
+        AuditLogStart start,
+        bool follow,
+        CancellationToken cancellationToken
+    ) => ReadAsync(start, follow, 1, cancellationToken);
+
+    /// <summary>
+    /// Returns the records up to the end offsets, with the partitions merged by time. This is for callers that follow
+    /// chains across partitions and cannot hold all events in memory.
+    /// </summary>
+    /// <param name="maxConsumers">
+    /// The maximum number of open consumers, at least two. One per partition is fastest.
+    /// </param>
+    /// <exception cref="Confluent.Kafka.KafkaException">
+    /// The topic cannot be read, so the records returned so far are incomplete.
+    /// </exception>
+    public IAsyncEnumerable<AuditLogRecord> ReadMergedAsync(
+        AuditLogStart start,
+        int maxConsumers,
+        CancellationToken cancellationToken
+    ) => ReadAsync(start, false, maxConsumers, cancellationToken);
+
+    /// <summary>Returns the offset of the next record for each partition; empty if the topic does not exist.</summary>
+    public Task<ImmutableDictionary<int, long>> GetEndOffsetsAsync(CancellationToken cancellationToken) =>
+        Task.Run(
+            () =>
+            {
+                using var consumer = AuditLogReadThread.CreateConsumer(_clients);
+                var endOffsets = TransientErrors.Retry(
+                    () => AuditLogReadThread.GetEndOffsets(consumer, options),
+                    options.RequestTimeout,
+                    cancellationToken
+                );
+                return endOffsets.ToImmutableDictionary();
+            },
+            cancellationToken
+        );
+
+    private async IAsyncEnumerable<AuditLogRecord> ReadAsync(
+        AuditLogStart start,
+        bool follow,
+        int maxConsumers,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var thread = AuditLogReadThread.Start(_clients, start, follow, maxConsumers, cancellation.Token);
+        try
+        {
+            await foreach (var record in thread.Records.WithCancellation(cancellationToken))
+                yield return record;
+        }
+        finally
+        {
+            await cancellation.CancelAsync();
+            await thread.Completion;
+        }
+    }
+}

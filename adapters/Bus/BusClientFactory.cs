@@ -1,0 +1,69 @@
+using Confluent.Kafka;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Adapters.Bus;
+
+/// <summary>Creates the librdkafka clients for the event topic from the options. Thread-safe.</summary>
+internal sealed class BusClientFactory(BusOptions options, ILogger logger)
+{
+    public BusOptions Options => options;
+
+    /// <summary>Creates the idempotent event producer.</summary>
+    /// <param name="isBatching">False sends each event in its own record batch.</param>
+    /// <param name="onError">
+    /// Called on the client's thread. After a fatal error, the producer cannot send any more events.
+    /// </param>
+    public IProducer<string, byte[]> CreateProducer(bool isBatching, Action<Error> onError) =>
+        new ProducerBuilder<string, byte[]>(ProducerSettings.Build(options, CommonConfig(), isBatching, logger))
+            .SetLogHandler((_, message) => logger.ClientLogged(message.Name, message.Message))
+            .SetErrorHandler(
+                (_, error) =>
+                {
+                    LogError(error);
+                    onError(error);
+                }
+            )
+            .Build();
+
+    public IAdminClient CreateAdminClient() =>
+        new AdminClientBuilder(CommonConfig())
+            .SetLogHandler((_, message) => logger.ClientLogged(message.Name, message.Message))
+            .SetErrorHandler((_, error) => LogError(error))
+            .Build();
+
+    public ConsumerBuilder<string, byte[]> CreateConsumerBuilder(ConsumerConfig config) =>
+        new ConsumerBuilder<string, byte[]>(config)
+            .SetLogHandler((_, message) => logger.ClientLogged(message.Name, message.Message))
+            .SetErrorHandler((_, error) => LogError(error));
+
+    public ConsumerConfig ConsumerConfig(string groupId)
+    {
+        var config = new ConsumerConfig(CommonConfig())
+        {
+            GroupId = groupId,
+            AutoOffsetReset = AutoOffsetReset.Earliest,
+            AllowAutoCreateTopics = false,
+            // Discover a topic that is created later promptly. The default interval is five minutes.
+            TopicMetadataRefreshIntervalMs = 10_000,
+        };
+        // This is how long the partitions of a killed worker stay unassigned; the default is 45 s. The pump polls
+        // continuously, so the group does not evict a worker that is only busy.
+        config.SessionTimeoutMs ??= 10_000;
+        return config;
+    }
+
+    private Dictionary<string, string> CommonConfig() =>
+        new(options.Kafka)
+        {
+            ["bootstrap.servers"] = options.BootstrapServers,
+            ["client.id"] = options.Kafka.GetValueOrDefault("client.id", "gitopskafka"),
+        };
+
+    private void LogError(Error error)
+    {
+        if (error.Code == ErrorCode.Local_AllBrokersDown || error.IsFatal)
+            logger.BusUnreachable(error.Reason);
+        else
+            logger.ClientLogged("error", error.Reason);
+    }
+}

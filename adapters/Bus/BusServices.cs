@@ -1,0 +1,72 @@
+using GitOpsKafka.Platform.Ports;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Adapters.Bus;
+
+/// <summary>Registers the services for the event topic with a host.</summary>
+public static class BusServices
+{
+    /// <summary>
+    /// Adds the services that the publisher and the pump share: options, metrics and <see cref="AuditLogReader"/>.
+    /// </summary>
+    /// <param name="section">Bound to <see cref="BusOptions"/> and validated at startup.</param>
+    public static IServiceCollection AddBus(this IServiceCollection services, IConfiguration section)
+    {
+        services.AddOptionsWithValidateOnStart<BusOptions, BusOptionsValidator>().Bind(section);
+        services.AddSingleton<IValidateOptions<BusOptions>, BusSettingsValidator>();
+        services.AddMetrics();
+        services.TryAddSingleton(TimeProvider.System);
+        services.TryAddSingleton<BusMetrics>();
+        services.TryAddSingleton(provider => new AuditLogReader(
+            GetOptions(provider),
+            provider.GetRequiredService<ILogger<AuditLogReader>>()
+        ));
+        return services;
+    }
+
+    /// <summary>Adds <see cref="IEventPublisher"/> and the background service that sends its events to Kafka.</summary>
+    public static IServiceCollection AddEventPublisher(this IServiceCollection services, PublisherName name)
+    {
+        services.AddSingleton(provider => new KafkaEventPublisher(
+            GetOptions(provider),
+            name,
+            provider.GetRequiredService<TimeProvider>(),
+            provider.GetRequiredService<BusMetrics>(),
+            provider.GetRequiredService<ILoggerFactory>()
+        ));
+        services.AddSingleton<IEventPublisher>(provider => provider.GetRequiredService<KafkaEventPublisher>());
+        return services.AddHostedService(provider => provider.GetRequiredService<KafkaEventPublisher>());
+    }
+
+    /// <summary>Adds an <see cref="EventPump"/> that delivers events to the handler.</summary>
+    /// <param name="section">Bound to <see cref="PumpOptions"/> and validated at startup.</param>
+    public static IServiceCollection AddEventPump(
+        this IServiceCollection services,
+        IConfiguration section,
+        Func<IServiceProvider, Func<ChangeDelivery, CancellationToken, Task>> handler
+    )
+    {
+        services.AddOptionsWithValidateOnStart<PumpOptions, PumpOptionsValidator>().Bind(section);
+        return services.AddHostedService(provider =>
+        {
+            var options = provider.GetRequiredService<IOptions<PumpOptions>>().Value;
+            options.Member ??= provider.GetService<KafkaEventPublisher>()?.Head.Producer;
+            return new EventPump(
+                GetOptions(provider),
+                options,
+                handler(provider),
+                provider.GetRequiredService<TimeProvider>(),
+                provider.GetRequiredService<BusMetrics>(),
+                provider.GetRequiredService<ILogger<EventPump>>(),
+                provider.GetService<WorkerAssignment>()
+            );
+        });
+    }
+
+    private static BusOptions GetOptions(IServiceProvider provider) =>
+        provider.GetRequiredService<IOptions<BusOptions>>().Value;
+}

@@ -1,0 +1,65 @@
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Adapters.Bus;
+
+/// <summary>
+/// Consumes events as a member of a consumer group and delivers them to a handler: at least once, in order per
+/// resource, and concurrently for different resources. An offset is stored only when all earlier events are handled. A
+/// handler may run longer than <c>max.poll.interval.ms</c>.
+/// </summary>
+public sealed class EventPump : BackgroundService
+{
+    private static readonly TimeSpan RestartDelay = TimeSpan.FromSeconds(2);
+
+    private readonly BusClientFactory _clients;
+    private readonly PumpOptions _options;
+    private readonly PumpDispatcher _dispatcher;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private readonly WorkerAssignment _assignment;
+
+    /// <param name="handler">
+    /// Completes when the event is handled. If it throws, the pump retries the event later. The token is canceled when
+    /// the partition moves to another process, or when this process stops and the grace period has expired. The offset
+    /// is then not stored, and the next owner receives the event.
+    /// </param>
+    /// <param name="assignment">Updated with the partitions that are assigned to this pump.</param>
+    public EventPump(
+        BusOptions bus,
+        PumpOptions options,
+        Func<ChangeDelivery, CancellationToken, Task> handler,
+        TimeProvider time,
+        BusMetrics metrics,
+        ILogger<EventPump> logger,
+        WorkerAssignment? assignment = null
+    )
+    {
+        _assignment = assignment ?? new WorkerAssignment();
+        (_clients, _options, _time, _logger) = (new BusClientFactory(bus, logger), options, time, logger);
+        _dispatcher = new PumpDispatcher(options, handler, time, metrics, logger);
+        metrics.ObserveOpen(() => _dispatcher.OpenCount);
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            try
+            {
+                await EventTopic.EnsureAsync(_clients, _logger, stoppingToken);
+                await PumpThread.RunAsync(_clients, _options, _dispatcher, _assignment, _logger, stoppingToken);
+            }
+            catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
+            {
+                return;
+            }
+            catch (Exception exception)
+            {
+                _logger.PumpFailed(exception, (long)RestartDelay.TotalMilliseconds);
+            }
+
+            await Task.Delay(RestartDelay, _time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+}

@@ -1,0 +1,202 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Events;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Adapters.Bus;
+
+/// <summary>
+/// The durable local spool of one producer. It stores the hash chain, the events that Kafka has not confirmed, and the
+/// offsets up to which the event topic was read. An event is appended and flushed before it is sent, so no crash loses
+/// an event. Only one process can open a spool at a time. Thread-safe.
+/// </summary>
+internal sealed class EventSpool : IDisposable
+{
+    private const long CompactionThresholdBytes = 8L << 20;
+
+    private readonly Lock _sync = new();
+    private readonly SharedFlush _flush = new();
+    private readonly ConfirmationWaiters _waiters = new();
+    private readonly string _role;
+    private readonly long _maxPendingBytes;
+    private readonly SpoolLock _directoryLock;
+    private readonly SpoolFile _file;
+    private volatile SpoolState _state;
+    private long _durableSequence;
+
+    private EventSpool(string directory, string role, long maxPendingBytes, SpoolLock directoryLock, ILogger logger)
+    {
+        (_role, _maxPendingBytes, _directoryLock) = (role, maxPendingBytes, directoryLock);
+        (_file, _state) = SpoolFile.Open(Path.Combine(directory, "events.journal"), role, logger);
+        _durableSequence = Head.Sequence;
+        IsUnused = Head.Sequence == 0 && Positions.IsEmpty;
+    }
+
+    /// <summary>The newest link of the chain, which may not be flushed yet.</summary>
+    public ChainHead Head => _state.Head;
+
+    /// <summary>For each partition, an offset before which the topic contains no pending event.</summary>
+    public ImmutableDictionary<int, long> Positions => _state.Positions;
+
+    public int PendingCount => _state.Pending.Count;
+
+    /// <summary>
+    /// Whether the topic cannot contain any event of this spool: it was empty when this process opened it, and no event
+    /// has been sent since.
+    /// </summary>
+    public bool IsUnused { get; private set; }
+
+    /// <summary>The oldest unconfirmed event; null if Kafka has confirmed all events.</summary>
+    public PendingEvent? OldestPending => _state.Oldest;
+
+    /// <summary>Locks the directory and opens the spool in it.</summary>
+    /// <param name="role">The prefix of a new producer's name, such as <c>reconciler</c>.</param>
+    /// <exception cref="SpoolException">Another process holds the spool.</exception>
+    public static EventSpool Open(string directory, string role, long maxPendingBytes, ILogger logger)
+    {
+        var directoryLock = SpoolLock.Acquire(directory);
+        try
+        {
+            return new EventSpool(directory, role, maxPendingBytes, directoryLock, logger);
+        }
+        catch
+        {
+            directoryLock.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Appends events and returns when they are on disk. Concurrent calls share one flush.</summary>
+    /// <param name="seal">
+    /// Seals the events as the next links of the chain. It is called under the lock. If it throws, the spool is
+    /// unchanged.
+    /// </param>
+    /// <exception cref="SpoolException">The spool is full or its disk failed.</exception>
+    public async Task AppendAsync(Func<ChainHead, IReadOnlyList<SealedEvent>> seal)
+    {
+        long batch;
+        lock (_sync)
+        {
+            _file.ThrowIfBroken();
+            Append([.. seal(Head).Select(PendingEvent.From)]);
+            batch = _flush.RecordAppend();
+        }
+
+        await _flush.FlushThroughAsync(batch, Flush);
+    }
+
+    /// <exception cref="SpoolException">The disk failed, and only a restart can determine what it contains.</exception>
+    public void ThrowIfBroken() => _file.ThrowIfBroken();
+
+    /// <summary>Returns the flushed, unconfirmed events after a sequence number, in order.</summary>
+    public IReadOnlyList<PendingEvent> GetDurableAfter(long sequence, int max)
+    {
+        lock (_sync)
+            return [.. _state.Between(sequence, _durableSequence).Take(max)];
+    }
+
+    public PendingEvent? FindPending(long sequence) => _state.Pending.GetValueOrDefault(sequence);
+
+    /// <summary>
+    /// Records that Kafka has stored an event. The record is not flushed, because recovery reads the topic again after
+    /// a crash.
+    /// </summary>
+    public void Confirm(long sequence, int partition, long offset)
+    {
+        lock (_sync)
+        {
+            ApplyWithoutFlush(new SpoolRecord.Confirmed(sequence, partition, offset));
+            _waiters.Release(_state.Oldest?.Sequence);
+        }
+    }
+
+    /// <summary>Records the end offsets that recovery found. Events may be sent after this call.</summary>
+    public void RecordScan(IReadOnlyDictionary<int, long> endOffsets)
+    {
+        lock (_sync)
+            ApplyWithoutFlush(new SpoolRecord.Scanned(endOffsets.ToImmutableDictionary()));
+        IsUnused = false;
+    }
+
+    /// <summary>Completes when Kafka has confirmed all events up to the sequence number.</summary>
+    public Task WhenConfirmedAsync(long sequence, CancellationToken cancellationToken)
+    {
+        lock (_sync)
+        {
+            var confirmed = _waiters.Add(sequence);
+            _waiters.Release(_state.Oldest?.Sequence);
+            return confirmed.WaitAsync(cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// Removes the confirmed events from the file if it has grown large and the disk has room for a second file.
+    /// </summary>
+    public async Task CompactAsync()
+    {
+        bool shouldCompact;
+        lock (_sync)
+            shouldCompact = _file.Length >= CompactionThresholdBytes && _state.PendingBytes <= _file.Length / 2;
+        if (!shouldCompact)
+            return;
+        try
+        {
+            await _flush.ReplaceAsync(() => Rewrite(static state => state));
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            // A large file is harmless and must not stop the publisher. Compaction is retried after the next events.
+        }
+    }
+
+    /// <summary>
+    /// Starts a new chain with the pending events. This is needed when the topic contains later links of the old chain,
+    /// which means that the spool was restored from a copy.
+    /// </summary>
+    public Task BeginNewChainAsync() => _flush.ReplaceAsync(() => Rewrite(state => state.ResealOnNewChain(_role)));
+
+    public void Dispose()
+    {
+        _file.Dispose();
+        _directoryLock.Dispose();
+        _flush.Dispose();
+    }
+
+    private void Append(PendingEvent[] events)
+    {
+        var bytes = events.Sum(pending => (long)pending.Bytes.Length);
+        if (_state.PendingBytes + bytes > _maxPendingBytes)
+            throw new SpoolException(
+                $"the spool is full: {PendingCount} unconfirmed events use {_state.PendingBytes} of "
+                    + $"{_maxPendingBytes} bytes; restore the connection to Kafka"
+            );
+        var records = Array.ConvertAll(events, pending => (SpoolRecord)new SpoolRecord.Appended(pending));
+        _file.Append(records);
+        _state = records.Aggregate(_state, (state, record) => state.With(record));
+    }
+
+    private void ApplyWithoutFlush(SpoolRecord record)
+    {
+        _state = _state.With(record);
+        _file.TryAppend(record);
+    }
+
+    private void Flush()
+    {
+        // Read the sequence number before the flush, because events that are appended during the flush may not reach
+        // the disk.
+        var sequence = Head.Sequence;
+        _file.Flush();
+        lock (_sync)
+            _durableSequence = sequence;
+    }
+
+    private void Rewrite(Func<SpoolState, SpoolState> change)
+    {
+        lock (_sync)
+        {
+            var next = change(_state);
+            _file.Replace(next.ToRecords());
+            (_state, _durableSequence) = (next, next.Head.Sequence);
+        }
+    }
+}

@@ -1,0 +1,212 @@
+using System.Diagnostics;
+using System.Threading.Channels;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Ports;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Adapters.Bus;
+
+/// <summary>
+/// Publishes events to the event topic through a durable local spool. <see cref="PublishAsync"/> returns when the
+/// events are on disk. A background loop sends them to Kafka in order and exactly once, even across crashes of this
+/// process or of brokers. The publisher keeps accepting events while Kafka is unreachable. Thread-safe.
+/// </summary>
+public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
+{
+    private static readonly TimeSpan InitialRetryDelay = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromSeconds(5);
+
+    private readonly Channel<bool> _wakeSignal = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
+    );
+    private readonly BusOptions _options;
+    private readonly PublisherName _name;
+    private readonly TimeProvider _time;
+    private readonly BusMetrics _metrics;
+    private readonly ILogger _logger;
+    private readonly EventSpool _spool;
+    private readonly BusClientFactory _clients;
+    private readonly AuditLogReader _reader;
+    private volatile int _maxEventBytes;
+
+    /// <exception cref="SpoolException">Another process uses the spool directory.</exception>
+    public KafkaEventPublisher(
+        BusOptions options,
+        PublisherName name,
+        TimeProvider time,
+        BusMetrics metrics,
+        ILoggerFactory loggers
+    )
+    {
+        (_options, _name, _time, _metrics, _logger) = (
+            options,
+            name,
+            time,
+            metrics,
+            loggers.CreateLogger<KafkaEventPublisher>()
+        );
+        _spool = EventSpool.Open(options.SpoolDirectory, name.Role, options.MaxSpoolBytes, _logger);
+        _clients = new BusClientFactory(options, _logger);
+        _reader = new AuditLogReader(options, loggers.CreateLogger<AuditLogReader>());
+        _maxEventBytes = options.MaxEventBytes;
+        metrics.ObservePending(() => _spool.PendingCount);
+    }
+
+    /// <summary>
+    /// The newest link of this producer's chain. This is the value to record outside the event topic.
+    /// </summary>
+    public ChainHead Head => _spool.Head;
+
+    /// <summary>The number of events in the spool that Kafka has not confirmed.</summary>
+    public int PendingCount => _spool.PendingCount;
+
+    /// <summary>The time of the oldest unconfirmed event; null if there is none.</summary>
+    public DateTimeOffset? OldestPending => _spool.OldestPending?.Time;
+
+    /// <summary>
+    /// Whether events are sent to Kafka as they are published. False while Kafka is unreachable, and during recovery
+    /// after a start.
+    /// </summary>
+    public bool IsConnected { get; private set; }
+
+    /// <exception cref="SpoolException">
+    /// No event was published. See also <see cref="EventTooLargeException"/>.
+    /// </exception>
+    public async Task PublishAsync(IReadOnlyList<PlatformEvent> events, CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        if (events.Count == 0)
+            return;
+        try
+        {
+            await _spool.AppendAsync(head => Seal(events, head));
+        }
+        finally
+        {
+            _wakeSignal.Writer.TryWrite(true);
+        }
+
+        _metrics.RecordPublished(events.Count);
+    }
+
+    /// <summary>Completes when Kafka has confirmed all events that were published before this call.</summary>
+    public Task FlushAsync(CancellationToken cancellationToken) =>
+        _spool.WhenConfirmedAsync(_spool.Head.Sequence, cancellationToken);
+
+    public override async Task StopAsync(CancellationToken cancellationToken)
+    {
+        await FlushBeforeStopAsync(cancellationToken);
+        await base.StopAsync(cancellationToken);
+    }
+
+    public override void Dispose()
+    {
+        base.Dispose();
+        _spool.Dispose();
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        var retryDelay = InitialRetryDelay;
+        var isBatching = true;
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            try
+            {
+                await ConnectAsync(isBatching, stoppingToken);
+                retryDelay = InitialRetryDelay;
+            }
+            catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
+            {
+                return;
+            }
+            catch (SpoolException)
+            {
+                // Terminate the process. After the restart, the spool is recovered from what the disk contains.
+                throw;
+            }
+            catch (Exception exception) when (EventSizeLimit.IsExceeded(exception) && !isBatching)
+            {
+                retryDelay = MaxRetryDelay;
+                IsConnected = false;
+                _logger.EventRejectedAsTooLarge(_options.Topic, PendingCount, EventSizeLimit.RequiredBy(_options));
+            }
+            catch (Exception exception)
+            {
+                // Kafka applies the size limit to a whole batch, so the events may still fit individually.
+                isBatching &= !EventSizeLimit.IsExceeded(exception);
+                retryDelay = IsConnected
+                    ? InitialRetryDelay
+                    : TimeSpan.FromTicks(Math.Min(retryDelay.Ticks * 2, MaxRetryDelay.Ticks));
+                IsConnected = false;
+                _logger.BusFailed(exception, _spool.PendingCount, (long)retryDelay.TotalMilliseconds);
+            }
+
+            await Task.Delay(retryDelay, _time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private async Task ConnectAsync(bool isBatching, CancellationToken cancellationToken)
+    {
+        _spool.ThrowIfBroken();
+        _maxEventBytes = await EventTopic.EnsureAsync(_clients, _logger, cancellationToken);
+        var partitions = await SpoolRecovery.RunAsync(_spool, _reader, _logger, cancellationToken);
+        using var session = new ProducerSession(
+            _clients,
+            _spool,
+            new SendWindow(partitions),
+            _wakeSignal,
+            _time,
+            _metrics,
+            isBatching
+        );
+        IsConnected = true;
+        _logger.BusConnected(_spool.Head.Producer, _spool.PendingCount);
+        await session.RunAsync(cancellationToken);
+    }
+
+    private List<SealedEvent> Seal(IReadOnlyList<PlatformEvent> events, ChainHead head)
+    {
+        var (now, traceParent) = (
+            _time.GetUtcNow(),
+            Activity.Current is { IdFormat: ActivityIdFormat.W3C } activity ? activity.Id : null
+        );
+        var (links, tooLarge) = (new List<SealedEvent>(events.Count), new List<SealedEvent>());
+        foreach (var data in events)
+        {
+            var link = EventChain.Seal(data, now, _name.Source, head, traceParent);
+            if (link.Bytes.Length > _maxEventBytes)
+            {
+                tooLarge.Add(link);
+                continue;
+            }
+
+            links.Add(link);
+            head = link.Head;
+        }
+
+        return tooLarge is not [var first, ..]
+            ? links
+            : throw new EventTooLargeException(
+                $"event {first.Envelope.Data.EventType} for {first.Envelope.Subject} has {first.Bytes.Length} "
+                    + $"bytes, but at most {_maxEventBytes} are "
+                    + $"allowed{(tooLarge.Count > 1 ? $"; {tooLarge.Count} events are too large in total" : "")}",
+                [.. tooLarge.Select(link => link.Envelope.Data)]
+            );
+    }
+
+    private async Task FlushBeforeStopAsync(CancellationToken cancellationToken)
+    {
+        if (!IsConnected)
+            return;
+        try
+        {
+            await FlushAsync(cancellationToken).WaitAsync(_options.StopGrace, _time, cancellationToken);
+        }
+        catch (Exception exception) when (exception is TimeoutException or OperationCanceledException)
+        {
+            _logger.StoppedWithPending(_spool.PendingCount);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Events;
+
+namespace GitOpsKafka.Adapters.Bus;
+
+/// <summary>Configures how events are consumed from the event topic.</summary>
+public sealed class PumpOptions
+{
+    /// <summary>The consumer group, whose members share the partitions.</summary>
+    /// <value>Default <c>gitopskafka-worker</c>.</value>
+    [Required]
+    public string GroupId { get; set; } = "gitopskafka-worker";
+
+    /// <summary>
+    /// The static member id of this process, which must be unique in the group. A process that restarts with the same
+    /// id gets its partitions back immediately, without waiting for the session of its predecessor to expire. Source:
+    /// KIP-345.
+    /// </summary>
+    /// <value>Default: the producer name of the spool, which only one process can hold at a time.</value>
+    public string? Member { get; set; }
+
+    /// <summary>The CloudEvents types that are passed to the handler. Other events count as handled.</summary>
+    /// <value>Default: requested, blocked and unblocked changes.</value>
+    public IReadOnlyList<string> EventTypes { get; set; } =
+    [
+        PlatformEvent.ChangeRequested.TypeName,
+        PlatformEvent.ChangeBlocked.TypeName,
+        PlatformEvent.ChangeUnblocked.TypeName,
+    ];
+
+    /// <value>
+    /// Concurrent changes per Kafka cluster, registry or Connect cluster, except those counted below. Default 16.
+    /// </value>
+    [Range(1, 1024)]
+    public int Concurrency { get; set; } = 16;
+
+    /// <summary>
+    /// The maximum number of concurrent KafkaCluster changes. These changes mostly wait for nodes, for data or for the
+    /// end of a pause.
+    /// </summary>
+    /// <value>Default 64.</value>
+    [Range(1, 1024)]
+    public int ClusterConcurrency { get; set; } = 64;
+
+    /// <summary>
+    /// The maximum number of concurrent replication factor changes. Each may copy replicas for hours, and queries all
+    /// partitions of its cluster every second.
+    /// </summary>
+    /// <value>Default 4.</value>
+    [Range(1, 1024)]
+    public int MoveConcurrency { get; set; } = 4;
+
+    /// <summary>The number of incomplete events in memory at which fetching pauses.</summary>
+    /// <value>Default 1000.</value>
+    [Range(1, 1_000_000)]
+    public int MaxBuffered { get; set; } = 1000;
+
+    /// <summary>
+    /// How long running handlers may continue after their partition is revoked or the process begins to stop. They are
+    /// then canceled.
+    /// </summary>
+    /// <value>Default 10 s.</value>
+    [Range(typeof(TimeSpan), "00:00:00", "00:04:00")]
+    public TimeSpan RevokeGrace { get; set; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>The delay after the first failure of a handler. It doubles with each failure.</summary>
+    /// <value>Default 250 ms.</value>
+    [Range(typeof(TimeSpan), "00:00:00.001", "00:01:00")]
+    public TimeSpan FirstPause { get; set; } = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>The maximum delay between two attempts.</summary>
+    /// <value>Default 15 s.</value>
+    [Range(typeof(TimeSpan), "00:00:00.001", "01:00:00")]
+    public TimeSpan LongestPause { get; set; } = TimeSpan.FromSeconds(15);
+}

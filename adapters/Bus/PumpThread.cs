@@ -1,0 +1,210 @@
+using Confluent.Kafka;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Adapters.Bus;
+
+/// <summary>
+/// Runs one consumer on a dedicated thread, because <c>Consume</c> blocks. All calls to the consumer happen on this
+/// thread. It polls continuously, so that the group never evicts it, and pauses fetching while too many events are
+/// incomplete.
+/// </summary>
+internal sealed class PumpThread
+{
+    private static readonly TimeSpan PollTimeout = TimeSpan.FromMilliseconds(50);
+
+    private readonly TaskCompletionSource _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly PumpOptions _options;
+    private readonly PumpDispatcher _dispatcher;
+    private readonly ILogger _logger;
+    private readonly string _topic;
+    private readonly IConsumer<string, byte[]> _consumer;
+    private readonly HashSet<int> _paused = [];
+    private readonly BusOptions _bus;
+    private readonly WorkerAssignment _assignment;
+    private bool _hasAssignmentChanged;
+
+    private PumpThread(
+        BusClientFactory clients,
+        PumpOptions options,
+        PumpDispatcher dispatcher,
+        WorkerAssignment assignment,
+        ILogger logger
+    )
+    {
+        (_options, _dispatcher, _logger, _topic) = (options, dispatcher, logger, clients.Options.Topic);
+        (_bus, _assignment) = (clients.Options, assignment);
+        var config = clients.ConsumerConfig(options.GroupId);
+        config.GroupInstanceId ??= options.Member;
+        config.EnableAutoCommit = true;
+        config.AutoCommitIntervalMs = 1000;
+        config.EnableAutoOffsetStore = false;
+        config.PartitionAssignmentStrategy = PartitionAssignmentStrategy.CooperativeSticky;
+        _consumer = clients
+            .CreateConsumerBuilder(config)
+            .SetPartitionsAssignedHandler((_, partitions) => OnPartitionsAssigned(partitions))
+            .SetPartitionsRevokedHandler((_, partitions) => OnPartitionsRevoked(partitions))
+            .SetPartitionsLostHandler((_, partitions) => OnPartitionsLost(partitions))
+            .Build();
+    }
+
+    /// <summary>Runs until it is canceled, and then releases its partitions.</summary>
+    /// <exception cref="KafkaException">The consumer failed with a fatal error.</exception>
+    public static Task RunAsync(
+        BusClientFactory clients,
+        PumpOptions options,
+        PumpDispatcher dispatcher,
+        WorkerAssignment assignment,
+        ILogger logger,
+        CancellationToken cancellationToken
+    )
+    {
+        var pump = new PumpThread(clients, options, dispatcher, assignment, logger);
+        new Thread(() => pump.Run(cancellationToken)) { Name = "event-pump", IsBackground = true }.Start();
+        return pump._completion.Task;
+    }
+
+    private void Run(CancellationToken cancellationToken)
+    {
+        try
+        {
+            using (_consumer)
+                Poll(cancellationToken);
+            _completion.SetResult();
+        }
+        catch (Exception exception)
+        {
+            _completion.SetException(exception);
+        }
+    }
+
+    private void Poll(CancellationToken cancellationToken)
+    {
+        _consumer.Subscribe(_topic);
+        try
+        {
+            while (!cancellationToken.IsCancellationRequested)
+                PollOnce();
+        }
+        finally
+        {
+            // Close calls the revocation handler, which waits for the running handlers.
+            _consumer.Close();
+        }
+    }
+
+    private void PollOnce()
+    {
+        if (Consume() is { } consumed)
+            _dispatcher.Accept(AuditLogReadThread.ToRecord(consumed));
+        StoreOffsets(_dispatcher.TakeCommittableOffsets());
+        ApplyBackpressure();
+        _assignment.IsBacklogged = _paused.Count > 0 && _dispatcher.OpenCount > _options.MaxBuffered / 2;
+        if (_hasAssignmentChanged)
+            UpdateAssignment();
+    }
+
+    /// <summary>
+    /// Publishes the current assignment. This runs after the rebalance handlers, which must not wait for Kafka. A
+    /// failed query is retried after the next poll.
+    /// </summary>
+    private void UpdateAssignment()
+    {
+        try
+        {
+            _assignment.Update(
+                [.. _consumer.Assignment.Select(partition => partition.Partition.Value)],
+                AuditLogReadThread.GetPartitions(_consumer, _bus).Count
+            );
+            _hasAssignmentChanged = false;
+        }
+        catch (KafkaException exception)
+        {
+            _logger.PartitionCountQueryFailed(exception.Error.Reason);
+        }
+    }
+
+    private ConsumeResult<string, byte[]>? Consume()
+    {
+        try
+        {
+            return _consumer.Consume(PollTimeout);
+        }
+        catch (ConsumeException exception) when (!exception.Error.IsFatal)
+        {
+            _logger.ConsumeFailed(exception.Error.Reason);
+            return null;
+        }
+    }
+
+    private void StoreOffsets(IReadOnlyList<(int Partition, long Offset)> positions)
+    {
+        foreach (var position in positions)
+        {
+            try
+            {
+                _consumer.StoreOffset(ToTopicPartitionOffset(position));
+            }
+            catch (KafkaException exception)
+            {
+                // The partition was revoked in the meantime. Its next owner handles the uncommitted events again.
+                _logger.OffsetRejected($"{position.Partition}", exception.Error.Reason);
+            }
+        }
+    }
+
+    private void ApplyBackpressure()
+    {
+        var openCount = _dispatcher.OpenCount;
+        var assigned = _consumer.Assignment;
+        if (openCount >= _options.MaxBuffered)
+        {
+            var toPause = assigned.Where(partition => _paused.Add(partition.Partition.Value)).ToList();
+            if (toPause.Count > 0)
+                _consumer.Pause(toPause);
+        }
+        else if (_paused.Count > 0 && openCount <= _options.MaxBuffered / 2)
+        {
+            // A partition that moved to another process stays in the set, because the client still has it paused when
+            // it returns.
+            var toResume = assigned.Where(partition => _paused.Remove(partition.Partition.Value)).ToList();
+            if (toResume.Count > 0)
+                _consumer.Resume(toResume);
+        }
+    }
+
+    private void OnPartitionsAssigned(List<TopicPartition> partitions)
+    {
+        var partitionIds = partitions.ConvertAll(partition => partition.Partition.Value);
+        _dispatcher.Assign(partitionIds);
+        _hasAssignmentChanged = true;
+        _logger.PartitionsAssigned(string.Join(", ", partitionIds));
+    }
+
+    private void OnPartitionsRevoked(List<TopicPartitionOffset> partitions)
+    {
+        var partitionIds = partitions.ConvertAll(partition => partition.Partition.Value);
+        var positions = _dispatcher.Revoke(partitionIds);
+        _hasAssignmentChanged = true;
+        try
+        {
+            if (positions.Count > 0)
+                _consumer.Commit(positions.Select(ToTopicPartitionOffset));
+        }
+        catch (KafkaException exception)
+        {
+            _logger.OffsetRejected(string.Join(", ", partitionIds), exception.Error.Reason);
+        }
+
+        _logger.PartitionsRevoked(string.Join(", ", partitionIds));
+    }
+
+    private void OnPartitionsLost(List<TopicPartitionOffset> partitions)
+    {
+        var partitionIds = partitions.ConvertAll(partition => partition.Partition.Value);
+        _dispatcher.Abort(partitionIds);
+        _logger.PartitionsLost(string.Join(", ", partitionIds));
+    }
+
+    private TopicPartitionOffset ToTopicPartitionOffset((int Partition, long Offset) position) =>
+        new(_topic, position.Partition, position.Offset);
+}

@@ -1,0 +1,7 @@
+namespace GitOpsKafka.Adapters.Bus;
+
+/// <summary>
+/// Thrown when an event could not be stored durably, because the spool is in use, full or broken, or the event is too
+/// large. No event of the batch was published.
+/// </summary>
+public class SpoolException(string message, Exception? inner = null) : Exception(message, inner);

@@ -1,0 +1,47 @@
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Adapters.Connect;
+
+/// <summary>
+/// Creates clients that reach the Connect workers through their Service or at a configured address. Thread-safe.
+/// </summary>
+public sealed class ConnectApis(IOptions<KafkaAdminOptions> options) : IConnectApiProvider, IDisposable
+{
+    /// <summary>
+    /// The limit is large enough for many connectors with their configuration. A larger response is not from Connect.
+    /// </summary>
+    private const int MaxResponseBytes = 64 << 20;
+
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(5);
+
+    // Redirects are reported as errors. Otherwise the owner of these Connect workers could redirect a request to
+    // another tenant's workers, which the network policies let GitOpsKafka reach. Connect runs inside the cluster, so a
+    // proxy that is configured for Git must not receive these requests.
+    private readonly HttpClient _http = new(
+        new SocketsHttpHandler
+        {
+            AllowAutoRedirect = false,
+            UseProxy = false,
+            ConnectTimeout = ConnectTimeout,
+        }
+    )
+    {
+        // Each request has its own timeout.
+        Timeout = Timeout.InfiniteTimeSpan,
+        MaxResponseContentBufferSize = MaxResponseBytes,
+    };
+
+    public IConnectApi For(ResourceKey connect)
+    {
+        var url = options.Value.Bootstrap.TryGetValue(connect.ToString(), out var configuredUrl)
+            ? configuredUrl
+            : ConnectRenderer.UrlOf(connect);
+        return new ConnectHttpApi(_http, new Uri(url), connect, options.Value.Timeout);
+    }
+
+    public void Dispose() => _http.Dispose();
+}

@@ -1,0 +1,166 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Adapters.Connect;
+
+/// <summary>
+/// A client for the Kafka Connect REST API. Source: https://kafka.apache.org/documentation/#connect_rest.
+/// </summary>
+/// <param name="readTimeout">The timeout of reads, which a Connect worker serves from its own memory.</param>
+internal sealed class ConnectHttpApi(HttpClient http, Uri address, ResourceKey connect, TimeSpan readTimeout)
+    : IConnectApi
+{
+    /// <summary>
+    /// The shortest timeout of writes. They wait for a rebalance, and Connect itself fails them after 90 seconds.
+    /// Source: REQUEST_TIMEOUT_MS in ConnectorsResource.java of Apache Kafka.
+    /// </summary>
+    private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(100);
+
+    /// <summary>Connect leaves a connector without a status out of any list that expands the status.</summary>
+    public async Task<ImmutableSortedDictionary<string, ConnectorView>> DescribeConnectorsAsync(
+        CancellationToken cancellationToken
+    )
+    {
+        var connectors = await ListAsync("expand=info&expand=status", cancellationToken);
+        var names = await RequestAsync(
+            HttpMethod.Get,
+            "connectors",
+            null,
+            ConnectResponses.ReadConnectorNames,
+            cancellationToken
+        );
+        if (names.All(connectors.ContainsKey))
+            return connectors;
+        var withoutStatus = await ListAsync("expand=info", cancellationToken);
+        return withoutStatus.SetItems(connectors);
+    }
+
+    public Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken) =>
+        RequestAsync(
+            HttpMethod.Get,
+            "connector-plugins?connectorsOnly=false",
+            null,
+            ConnectResponses.ReadPlugins,
+            cancellationToken
+        );
+
+    public Task CreateConnectorAsync(
+        string name,
+        ConnectorState state,
+        IReadOnlyDictionary<string, string> config,
+        CancellationToken cancellationToken
+    )
+    {
+        var connector = new Dictionary<string, object> { ["name"] = name, ["config"] = config };
+        // Connect before 3.7 does not support this field and rejects unknown fields, so it is sent only when needed.
+        if (state != ConnectorState.Running)
+            connector["initial_state"] = state.ToString().ToUpperInvariant();
+        return RequestAsync(HttpMethod.Post, "connectors", connector, cancellationToken);
+    }
+
+    public Task ConfigureConnectorAsync(
+        string name,
+        IReadOnlyDictionary<string, string> config,
+        CancellationToken cancellationToken
+    ) => RequestAsync(HttpMethod.Put, $"{PathOf(name)}/config", config, cancellationToken);
+
+    public Task SetStateAsync(string name, ConnectorState state, CancellationToken cancellationToken) =>
+        RequestAsync(HttpMethod.Put, $"{PathOf(name)}/{VerbOf(state)}", null, cancellationToken);
+
+    public Task RestartFailedAsync(string name, CancellationToken cancellationToken) =>
+        RequestAsync(
+            HttpMethod.Post,
+            $"{PathOf(name)}/restart?includeTasks=true&onlyFailed=true",
+            null,
+            cancellationToken
+        );
+
+    public async Task<bool> DeleteConnectorAsync(string name, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await RequestAsync(HttpMethod.Delete, PathOf(name), null, cancellationToken);
+            return true;
+        }
+        catch (KafkaAdminException notFound) when (notFound.Code == (int)HttpStatusCode.NotFound)
+        {
+            return false;
+        }
+    }
+
+    private Task<ImmutableSortedDictionary<string, ConnectorView>> ListAsync(
+        string query,
+        CancellationToken cancellationToken
+    ) => RequestAsync(HttpMethod.Get, $"connectors?{query}", null, ConnectResponses.ReadConnectors, cancellationToken);
+
+    private static string PathOf(string connector) => $"connectors/{Uri.EscapeDataString(connector)}";
+
+    private static string VerbOf(ConnectorState state) =>
+        state switch
+        {
+            ConnectorState.Running => "resume",
+            ConnectorState.Paused => "pause",
+            _ => "stop",
+        };
+
+    private async Task RequestAsync(
+        HttpMethod method,
+        string path,
+        object? body,
+        CancellationToken cancellationToken
+    ) => await RequestAsync(method, path, body, _ => true, cancellationToken);
+
+    /// <summary>Sends one request and parses the response.</summary>
+    /// <param name="read">Parses the response body. It receives an undefined element if the body is empty.</param>
+    private async Task<T> RequestAsync<T>(
+        HttpMethod method,
+        string path,
+        object? body,
+        Func<JsonElement, T> read,
+        CancellationToken cancellationToken
+    )
+    {
+        using var request = new HttpRequestMessage(method, new Uri(address, path))
+        {
+            Content = body is null ? null : JsonContent.Create(body),
+        };
+        var timeout = method == HttpMethod.Get || readTimeout > WriteTimeout ? readTimeout : WriteTimeout;
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        deadline.CancelAfter(timeout);
+        try
+        {
+            using var response = await http.SendAsync(request, deadline.Token);
+            var content = await response.Content.ReadAsByteArrayAsync(deadline.Token);
+            if (!response.IsSuccessStatusCode)
+                throw ConnectResponses.ToException(connect, response.StatusCode, content);
+            return read(content.Length == 0 ? default : JsonElement.Parse(content));
+        }
+        catch (Exception failure)
+            when (IsMissingResponse(failure)
+                || (failure is OperationCanceledException && !cancellationToken.IsCancellationRequested)
+            )
+        {
+            var reason = deadline.IsCancellationRequested
+                ? $"timed out after {timeout.TotalSeconds:0} s"
+                : failure.Message;
+            throw new KafkaAdminException(
+                isRejection: false,
+                $"the workers of {connect} did not respond: {reason}",
+                failure
+            );
+        }
+    }
+
+    /// <summary>
+    /// Returns whether the failure means that Connect did not respond. This includes a malformed response from a proxy.
+    /// </summary>
+    private static bool IsMissingResponse(Exception failure) =>
+        failure is HttpRequestException or JsonException or KeyNotFoundException or InvalidOperationException;
+}

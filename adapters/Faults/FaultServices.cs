@@ -1,0 +1,46 @@
+using GitOpsKafka.Platform.Ports;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+
+namespace GitOpsKafka.Adapters.Faults;
+
+/// <summary>
+/// Lets tests kill a real process at an exact write. This code is part of the product because only the process knows
+/// when it is about to write. A kill from outside would hit the critical moments only by chance.
+/// </summary>
+public static class FaultServices
+{
+    /// <summary>
+    /// Adds fault injection if <see cref="FaultOptions.KillAt"/> is set. Call it after the Kubernetes client, the Kafka
+    /// clients and the event publisher are registered, because it decorates them.
+    /// </summary>
+    public static IServiceCollection AddFaults(this IServiceCollection services, IConfiguration section)
+    {
+        if (section[nameof(FaultOptions.KillAt)] is not { } killAt)
+            return services;
+        services.AddOptionsWithValidateOnStart<FaultOptions, FaultOptionsValidator>().Bind(section);
+        services.AddSingleton(_ => new KillSwitch(killAt));
+        services.Decorate<IKubernetesApi>((inner, killSwitch) => new KillingKubernetes(inner, killSwitch));
+        services.Decorate<IKafkaAdminProvider>((inner, killSwitch) => new KillingKafka(inner, killSwitch));
+        services.Decorate<IEventPublisher>((inner, killSwitch) => new KillingPublisher(inner, killSwitch));
+        return services;
+    }
+
+    private static void Decorate<T>(this IServiceCollection services, Func<T, KillSwitch, T> decorate)
+        where T : class
+    {
+        var descriptor = services.Last(service => service.ServiceType == typeof(T));
+        services.Replace(
+            ServiceDescriptor.Singleton(provider =>
+                decorate(
+                    (T)(
+                        descriptor.ImplementationFactory?.Invoke(provider)
+                        ?? ActivatorUtilities.CreateInstance(provider, descriptor.ImplementationType!)
+                    ),
+                    provider.GetRequiredService<KillSwitch>()
+                )
+            )
+        );
+    }
+}

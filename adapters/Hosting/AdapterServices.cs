@@ -1,0 +1,33 @@
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Faults;
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kubernetes;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Adapters.Hosting;
+
+/// <summary>Registers the clients and endpoints that a standalone process needs.</summary>
+public static class AdapterServices
+{
+    /// <summary>
+    /// Adds the clients for Kubernetes, Kafka and the event topic, each bound to its configuration section, and the
+    /// endpoints of <see cref="Operations"/>.
+    /// </summary>
+    /// <param name="role">
+    /// The prefix of the process's producer names, and its CloudEvents source, such as <c>worker</c>.
+    /// </param>
+    public static IServiceCollection AddAdapters(
+        this IServiceCollection services,
+        IConfiguration configuration,
+        string role
+    ) =>
+        services
+            .AddKubernetes(configuration.GetSection("Kubernetes").Bind)
+            .AddKubernetesWatches()
+            .AddKafkaAdmins(configuration.GetSection("Kafka").Bind)
+            .AddBus(configuration.GetSection("Bus"))
+            .AddEventPublisher(new PublisherName(role, "/" + role))
+            .AddFaults(configuration.GetSection(FaultOptions.Section))
+            .AddOperations();
+}

@@ -1,0 +1,14 @@
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Adapters.Hosting;
+
+/// <summary>Log messages about process hosting, with ids 4100 to 4199.</summary>
+internal static partial class Log
+{
+    [LoggerMessage(
+        4100,
+        LogLevel.Error,
+        "{Loop} failed unexpectedly; retrying. The same error is logged at most once an hour"
+    )]
+    public static partial void LoopFailed(this ILogger logger, Exception exception, string loop);
+}

@@ -1,0 +1,72 @@
+using GitOpsKafka.Adapters.Bus;
+using k8s.Exceptions;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Adapters.Hosting;
+
+/// <summary>Runs a process from its command line.</summary>
+public static class ProcessEntry
+{
+    /// <summary>Builds and runs the application, or prints the help.</summary>
+    /// <returns>
+    /// The exit code: 0 after a graceful shutdown, 1 if the process cannot run, and 2 if the configuration is invalid.
+    /// All configuration errors are written to standard error.
+    /// </returns>
+    public static async Task<int> RunAsync(SwitchTable switches, string[] args, Func<WebApplication> createApplication)
+    {
+        if (SwitchTable.IsHelpRequested(args))
+            return PrintAndReturn(Console.Out, switches.Help, exitCode: 0);
+        if (switches.FindUnknownSwitch(args) is { } unknown)
+            return PrintAndReturn(
+                Console.Error,
+                $"unknown option {unknown}; run {switches.Program} --help to list the options",
+                exitCode: 2
+            );
+        try
+        {
+            var application = createApplication();
+            // Validate all options before any service is created. Otherwise the first service would report only its own
+            // errors.
+            application.Services.GetService<IStartupValidator>()?.Validate();
+            await application.RunAsync();
+            return 0;
+        }
+        catch (OptionsValidationException invalid)
+        {
+            return PrintAndReturn(Console.Error, string.Join(Environment.NewLine, invalid.Failures), exitCode: 2);
+        }
+        catch (AggregateException aggregate)
+            when (aggregate.InnerExceptions.All(inner => inner is OptionsValidationException))
+        {
+            return PrintAndReturn(
+                Console.Error,
+                string.Join(
+                    Environment.NewLine,
+                    aggregate.InnerExceptions.Cast<OptionsValidationException>().SelectMany(invalid => invalid.Failures)
+                ),
+                exitCode: 2
+            );
+        }
+        catch (KubeConfigException failure)
+        {
+            return PrintAndReturn(
+                Console.Error,
+                $"cannot load the kubeconfig: {failure.Message}; set KUBECONFIG or run the process in the cluster",
+                exitCode: 1
+            );
+        }
+        catch (SpoolException failure)
+        {
+            return PrintAndReturn(Console.Error, failure.Message, exitCode: 1);
+        }
+    }
+
+    private static int PrintAndReturn(TextWriter output, string text, int exitCode)
+    {
+        output.WriteLine(text);
+        return exitCode;
+    }
+}

@@ -1,0 +1,277 @@
+using System.Collections.Immutable;
+using Confluent.Kafka;
+using Confluent.Kafka.Admin;
+using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using Microsoft.Extensions.Logging;
+using AclBinding = GitOpsKafka.Platform.Observation.AclBinding;
+
+namespace GitOpsKafka.Adapters.Kafka;
+
+/// <summary>
+/// The admin client of one Kafka cluster. It creates, expands and deletes topics through Confluent's client, and sends
+/// all other requests with its own protocol implementation. It connects on the first call and reconnects automatically.
+/// The broker may still apply a call that was canceled or timed out, so observe the state again afterward. Thread-safe.
+/// </summary>
+public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
+{
+    /// <summary>
+    /// Health is polled every few seconds, also for unhealthy clusters. If a request takes longer, its result is
+    /// unknown until the next poll.
+    /// </summary>
+    private static readonly TimeSpan MaxHealthTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly IAdminClient _client;
+    private readonly KafkaMetadata _metadata;
+    private readonly KafkaTopics _topics;
+    private readonly TopicCreator _creation;
+    private readonly KafkaBrokerSettings _settings;
+    private readonly KafkaHealth _health;
+    private readonly KafkaPlacement _placement;
+    private readonly KafkaMembership _membership;
+    private readonly KafkaFeatures _features;
+    private readonly KafkaUsers _users;
+    private readonly TimeSpan _timeout;
+
+    /// <param name="timeout">The timeout of one request.</param>
+    /// <param name="credentials">
+    /// The client certificate and trusted CAs for TLS; null for plaintext connections.
+    /// </param>
+    public KafkaAdmin(
+        string bootstrap,
+        TimeSpan timeout,
+        ILogger<KafkaAdmin> logger,
+        KafkaCredentials? credentials = null
+    )
+    {
+        _timeout = timeout;
+        _client = KafkaClients.CreateAdmin(bootstrap, credentials, logger);
+        _metadata = new KafkaMetadata(bootstrap, new BrokerCalls(credentials, timeout / 3));
+        _topics = new KafkaTopics(_metadata);
+        _creation = new TopicCreator(_client, timeout);
+        var calls = new BrokerCalls(credentials, timeout);
+        _settings = new KafkaBrokerSettings(calls);
+        _placement = new KafkaPlacement(_metadata, calls, DescribeClusterAsync, timeout);
+        _membership = new KafkaMembership(calls, DescribeClusterAsync, timeout);
+        _features = new KafkaFeatures(calls, DescribeClusterAsync, timeout);
+        _users = new KafkaUsers(_metadata, calls, DescribeClusterAsync);
+        _health = new KafkaHealth(
+            _metadata,
+            new BrokerCalls(credentials, timeout < MaxHealthTimeout ? timeout : MaxHealthTimeout)
+        );
+    }
+
+    public async Task<KafkaView> DescribeClusterAsync(CancellationToken cancellationToken) =>
+        (await _metadata.ReadAsync([], cancellationToken)).Cluster;
+
+    public Task<KafkaHealthView> DescribeHealthAsync(bool hasQuorum, CancellationToken cancellationToken) =>
+        _health.DescribeAsync(hasQuorum, cancellationToken);
+
+    public Task<KafkaPlacementView> DescribePlacementAsync(CancellationToken cancellationToken) =>
+        _placement.DescribePlacementAsync(cancellationToken);
+
+    public Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
+        IReadOnlyCollection<string>? names,
+        CancellationToken cancellationToken
+    ) => _topics.DescribeAsync(names, cancellationToken);
+
+    public Task CreateTopicAsync(
+        string name,
+        int partitions,
+        int replicationFactor,
+        IReadOnlyDictionary<string, string> config,
+        CancellationToken cancellationToken
+    ) => ExecuteAsync($"create topic {name}", () => _creation.CreateAsync(
+                new TopicSpecification
+                {
+                    Name = name,
+                    NumPartitions = partitions,
+                    ReplicationFactor = checked((short)replicationFactor),
+                    Configs = new(config),
+                },
+                cancellationToken
+            ));
+
+    public Task AlterTopicConfigAsync(
+        string name,
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    ) => _metadata.RequestAsync(AlterConfigsMessage.ForTopic(name, changes), cancellationToken);
+
+    public Task IncreasePartitionsAsync(string name, int count, CancellationToken cancellationToken) =>
+        ExecuteAsync($"increase the partition count of topic {name} to {count}", () =>
+        {
+            var options = new CreatePartitionsOptions { RequestTimeout = _timeout, OperationTimeout = _timeout / 2 };
+            return _client
+                .CreatePartitionsAsync([new PartitionsSpecification { Topic = name, IncreaseTo = count }], options)
+                .WaitAsync(cancellationToken);
+        });
+
+    public Task<bool> DeleteTopicAsync(string name, CancellationToken cancellationToken) =>
+        CallAsync($"delete topic {name}", async () =>
+        {
+            try
+            {
+                await _client
+                    .DeleteTopicsAsync(
+                        [name],
+                        new DeleteTopicsOptions { RequestTimeout = _timeout, OperationTimeout = _timeout / 2 }
+                    )
+                    .WaitAsync(cancellationToken);
+                return true;
+            }
+            catch (DeleteTopicsException error) when (KafkaErrors.IsNoSuchTopic(AdminClientErrors.ErrorOf(error)))
+            {
+                return false;
+            }
+        });
+
+    public async Task<ClusterSettingsView> DescribeBrokerConfigsAsync(CancellationToken cancellationToken)
+    {
+        var cluster = await DescribeClusterAsync(cancellationToken);
+        return new ClusterSettingsView(
+            cluster.ClusterId,
+            await _settings.DescribeAsync(cluster.Brokers, cancellationToken)
+        );
+    }
+
+    public async Task AlterBrokerConfigAsync(
+        int? broker,
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    ) =>
+        await _settings.AlterAsync(
+            (await DescribeClusterAsync(cancellationToken)).Brokers,
+            broker,
+            changes,
+            cancellationToken
+        );
+
+    public async Task ValidateBrokerConfigAsync(
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    )
+    {
+        var cluster = await DescribeClusterAsync(cancellationToken);
+        await _settings.ValidateAsync(cluster.Brokers, changes, cancellationToken);
+    }
+
+    /// <summary>
+    /// Makes the broker reload its keystore by deleting a setting that is not set. Any change to a broker's own dynamic
+    /// configuration triggers the reload, and this change leaves no value that would later override the broker's
+    /// configuration file. Source: KIP-226 and KAFKA-14136.
+    /// </summary>
+    public Task ReloadCertificatesAsync(int broker, string listener, CancellationToken cancellationToken) =>
+        AlterBrokerConfigAsync(
+            broker,
+            new Dictionary<string, string?> { [$"listener.name.{listener}.ssl.keystore.location"] = null },
+            cancellationToken
+        );
+
+    public Task<ImmutableArray<ReassignmentView>> ListReassignmentsAsync(CancellationToken cancellationToken) =>
+        _placement.ListReassignmentsAsync(cancellationToken);
+
+    public Task<ImmutableArray<PartitionError>> ReassignAsync(
+        IReadOnlyCollection<PartitionPlacement> placements,
+        CancellationToken cancellationToken
+    ) => _placement.ReassignAsync(placements, cancellationToken);
+
+    public Task<ImmutableArray<PartitionError>> CancelReassignmentsAsync(
+        IReadOnlyCollection<PartitionId> partitions,
+        CancellationToken cancellationToken
+    ) => _placement.CancelReassignmentsAsync(partitions, cancellationToken);
+
+    public Task<ImmutableArray<PartitionError>> ElectPreferredLeadersAsync(
+        IReadOnlyCollection<PartitionId>? partitions,
+        CancellationToken cancellationToken
+    ) => _placement.ElectPreferredLeadersAsync(partitions, cancellationToken);
+
+    public Task<ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirContents>>>> DescribeLogDirsAsync(
+        CancellationToken cancellationToken
+    ) => _placement.DescribeLogDirsAsync(cancellationToken);
+
+    public Task<QuorumView> DescribeQuorumAsync(CancellationToken cancellationToken) =>
+        _membership.DescribeQuorumAsync(cancellationToken);
+
+    public Task AddVoterAsync(string clusterId, NewVoter voter, CancellationToken cancellationToken) =>
+        _membership.AddVoterAsync(clusterId, voter, cancellationToken);
+
+    public Task RemoveVoterAsync(
+        string clusterId,
+        int id,
+        DirectoryId directory,
+        CancellationToken cancellationToken
+    ) => _membership.RemoveVoterAsync(clusterId, id, directory, cancellationToken);
+
+    public Task<bool> UnregisterBrokerAsync(int id, CancellationToken cancellationToken) =>
+        _membership.UnregisterBrokerAsync(id, cancellationToken);
+
+    public Task<FeaturesView> DescribeFeaturesAsync(CancellationToken cancellationToken) =>
+        _features.DescribeFeaturesAsync(cancellationToken);
+
+    public Task UpgradeFeaturesAsync(
+        IReadOnlyDictionary<string, int> levels,
+        bool validateOnly,
+        CancellationToken cancellationToken
+    ) => _features.UpgradeFeaturesAsync(levels, validateOnly, cancellationToken);
+
+    public Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
+        string? name,
+        CancellationToken cancellationToken
+    ) => _users.DescribeUsersAsync(name, cancellationToken);
+
+    public Task SetPasswordAsync(string user, Password password, int iterations, CancellationToken cancellationToken) =>
+        _users.SetPasswordAsync(user, password, iterations, cancellationToken);
+
+    public Task<bool> RemovePasswordAsync(string user, CancellationToken cancellationToken) =>
+        _users.RemovePasswordAsync(user, cancellationToken);
+
+    public Task AddAclsAsync(string user, IReadOnlyCollection<AclBinding> acls, CancellationToken cancellationToken) =>
+        _users.AddAclsAsync(user, acls, cancellationToken);
+
+    public Task RemoveAclsAsync(
+        string user,
+        IReadOnlyCollection<AclBinding> acls,
+        CancellationToken cancellationToken
+    ) => _users.RemoveAclsAsync(user, acls, cancellationToken);
+
+    public Task<ImmutableDictionary<QuotaEntity, QuotaLimits>> DescribeQuotasAsync(
+        CancellationToken cancellationToken
+    ) => _metadata.RequestAsync(QuotasMessage.Request, cancellationToken);
+
+    public Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken) =>
+        _metadata.RequestAsync(SetQuotaMessage.Create(entity, limits), cancellationToken);
+
+    public void Dispose() => _client.Dispose();
+
+    private async Task ExecuteAsync(string operation, Func<Task> execute) => await CallAsync(operation, async () =>
+        {
+            await execute();
+            return true;
+        });
+
+    /// <summary>
+    /// Calls Confluent's client with a timeout in addition to the request's own. If the client's thread fails on a
+    /// response, the client never completes the pending calls and rejects all later ones (confluent-kafka-dotnet issue
+    /// 2471). These cases are reported with an inner <see cref="TimeoutException"/> or
+    /// <see cref="ObjectDisposedException"/>.
+    /// </summary>
+    private async Task<T> CallAsync<T>(string operation, Func<Task<T>> call)
+    {
+        try
+        {
+            return await call().WaitAsync(_timeout * 2);
+        }
+        catch (KafkaException error)
+        {
+            throw KafkaErrors.ToException(operation, AdminClientErrors.ErrorOf(error), error);
+        }
+        catch (Exception error) when (error is TimeoutException or ObjectDisposedException)
+        {
+            throw new KafkaAdminException(isRejection: false, $"{operation}: {error.Message}", error);
+        }
+    }
+}

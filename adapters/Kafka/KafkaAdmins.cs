@@ -1,0 +1,67 @@
+using System.Collections.Concurrent;
+using GitOpsKafka.Adapters.Registries;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Adapters.Kafka;
+
+/// <summary>
+/// Creates one client for each managed cluster and each schema registry on first use, and caches it. Thread-safe.
+/// </summary>
+/// <param name="kubernetes">
+/// Provides the client certificates for clusters with <c>internalTls</c>, and the listener addresses.
+/// </param>
+public sealed class KafkaAdmins(
+    IKubernetesApi kubernetes,
+    IOptions<KafkaAdminOptions> options,
+    TimeProvider time,
+    ILogger<KafkaAdmin> logger
+) : IKafkaAdminProvider, IDisposable
+{
+    /// <summary>
+    /// Workers poll the health of each cluster every few seconds, so a cluster without calls for this long has been
+    /// deleted.
+    /// </summary>
+    private static readonly TimeSpan IdleTimeout = TimeSpan.FromMinutes(10);
+
+    private readonly KafkaEndpointResolver _endpoints = new(kubernetes, options.Value);
+    private readonly ConcurrentDictionary<ResourceKey, Lazy<ReconnectingKafkaAdmin>> _admins = new();
+    private readonly RegistryConnectionFactory _registryConnections = new(kubernetes, options.Value);
+    private readonly ConcurrentDictionary<ResourceKey, RegistryClient> _registries = new();
+
+    public IKafkaAdmin For(ResourceKey cluster) =>
+        _admins.GetOrAdd(cluster, key => new Lazy<ReconnectingKafkaAdmin>(() => Create(key))).Value;
+
+    public ISchemaRegistry ForRegistry(ResourceKey registry) =>
+        _registries.GetOrAdd(registry, key => new RegistryClient(
+            new RegistryCalls(cancellationToken => _registryConnections.ConnectAsync(key, cancellationToken))
+        ));
+
+    public void Dispose()
+    {
+        foreach (var admin in _admins.Values.Where(admin => admin.IsValueCreated))
+            admin.Value.Dispose();
+        _admins.Clear();
+    }
+
+    private ReconnectingKafkaAdmin Create(ResourceKey cluster) =>
+        new(
+            cancellationToken => _endpoints.ResolveAsync(cluster, cancellationToken),
+            Connect,
+            options.Value.CredentialsInterval,
+            time
+        );
+
+    /// <summary>
+    /// Creates a client and releases the idle ones, which keeps their number small. This class is not notified when a
+    /// cluster is deleted, and that cluster's client would keep its threads and try to reconnect forever.
+    /// </summary>
+    private KafkaAdmin Connect(KafkaEndpoint endpoint)
+    {
+        foreach (var admin in _admins.Values.Where(admin => admin.IsValueCreated))
+            admin.Value.ReleaseIfIdle(IdleTimeout);
+        return new KafkaAdmin(endpoint.Bootstrap, options.Value.Timeout, logger, endpoint.Credentials);
+    }
+}

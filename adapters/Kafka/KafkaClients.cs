@@ -1,0 +1,49 @@
+using Confluent.Kafka;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Ports;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Adapters.Kafka;
+
+/// <summary>Creates clients of Confluent's library. Thread-safe.</summary>
+internal static class KafkaClients
+{
+    /// <summary>
+    /// Creates an admin client that logs at debug level. By default, librdkafka writes to standard error, including
+    /// every failed connection to a cluster that is still starting. The errors that matter are returned by the calls.
+    /// </summary>
+    /// <param name="credentials">Null for plaintext connections.</param>
+    /// <exception cref="KafkaAdminException">
+    /// The client cannot be created, because a certificate is unreadable or the system cannot start a thread.
+    /// </exception>
+    public static IAdminClient CreateAdmin(string bootstrap, KafkaCredentials? credentials, ILogger logger)
+    {
+        var builder = new AdminClientBuilder(CreateConfig(bootstrap, credentials))
+            .SetLogHandler((_, message) => logger.ClientReported(bootstrap, message.Facility, message.Message))
+            .SetErrorHandler((_, error) => logger.ClientReported(bootstrap, error.Code.ToString(), error.Reason));
+        try
+        {
+            return builder.Build();
+        }
+        catch (InvalidOperationException failure)
+        {
+            throw new KafkaAdminException(isRejection: false, $"connect to {bootstrap}: {failure.Message}", failure);
+        }
+    }
+
+    private static AdminClientConfig CreateConfig(string bootstrap, KafkaCredentials? credentials)
+    {
+        var config = new AdminClientConfig { BootstrapServers = bootstrap, ClientId = "gitopskafka" };
+
+        // The default of 10 s would delay the first call after an outage by up to that time.
+        config.ReconnectBackoffMaxMs = 2000;
+        if (credentials is null)
+            return config;
+        config.SecurityProtocol = SecurityProtocol.Ssl;
+        config.SslCaPem = credentials.TrustPem;
+        config.SslCertificatePem = credentials.Certificate.ChainPem;
+        config.SslKeyPem = credentials.Certificate.Key.Reveal();
+        config.SslEndpointIdentificationAlgorithm = SslEndpointIdentificationAlgorithm.Https;
+        return config;
+    }
+}

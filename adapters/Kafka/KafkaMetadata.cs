@@ -1,0 +1,57 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Adapters.Kafka;
+
+/// <summary>
+/// Reads the metadata of brokers and topics. It does not use Confluent's client, whose call never completes if a
+/// partition has no in-sync replica (confluent-kafka-dotnet issue 2471). Kafka 4.1 and later report such partitions
+/// while brokers are down (KIP-966). Thread-safe.
+/// </summary>
+/// <param name="calls">
+/// Has a third of the caller's timeout, so that the next broker can be tried if one does not respond.
+/// </param>
+internal sealed class KafkaMetadata(string bootstrap, BrokerCalls calls)
+{
+    private readonly ImmutableArray<BrokerView> _bootstrap =
+    [
+        .. bootstrap
+            .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .Select(ParseServer),
+    ];
+    private volatile KafkaView? _lastKnown;
+
+    /// <summary>Reads the brokers and the given topics.</summary>
+    /// <param name="topics">Null for all topics, empty for none.</param>
+    /// <exception cref="KafkaAdminException">
+    /// No bootstrap server and none of the last known brokers responded.
+    /// </exception>
+    public async Task<MetadataView> ReadAsync(IReadOnlyCollection<string>? topics, CancellationToken cancellationToken)
+    {
+        var metadata = await RequestAsync(MetadataMessage.Create(topics), cancellationToken);
+        _lastKnown = metadata.Cluster;
+        return metadata;
+    }
+
+    /// <summary>Sends a request that any broker can serve.</summary>
+    /// <inheritdoc cref="ReadAsync"/>
+    public Task<T> RequestAsync<T>(BrokerRequest<T> request, CancellationToken cancellationToken) =>
+        calls.RequestAnyAsync(_bootstrap.AddRange(_lastKnown?.Brokers ?? []), request, cancellationToken);
+
+    private static BrokerView ParseServer(string server)
+    {
+        var colon = server.LastIndexOf(':');
+        return
+            colon > 0
+            && int.TryParse(server.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port)
+            && port is > 0 and <= 65535
+            ? new BrokerView(BrokerCalls.UnknownBrokerId, server[..colon].Trim('[', ']'), port, null)
+            : throw new KafkaAdminException(
+                isRejection: true,
+                $"bootstrap server \"{server}\" must have the form HOST:PORT"
+            );
+    }
+}

@@ -1,0 +1,175 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Adapters.Kafka.Moving;
+
+/// <summary>
+/// Applies a reassignment plan to one Kafka cluster, one step at a time: a batch, its throttle, and finally the
+/// preferred leader election. Use one instance per run. Not thread-safe.
+/// </summary>
+/// <param name="bytesPerSecond">
+/// The replication rate at which each broker may send or receive; null for no limit.
+/// </param>
+public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
+{
+    /// <summary>
+    /// The maximum number of partitions in one request. A KRaft controller rejects a request that produces more than
+    /// 10,000 records, and only far smaller requests finish within the timeout. Source: MAX_RECORDS_PER_USER_OP in
+    /// Kafka's QuorumController.
+    /// </summary>
+    private const int MaxPartitionsPerRequest = 2_000;
+
+    /// <summary>Kafka's UNKNOWN_SERVER_ERROR.</summary>
+    private const int UnknownServerError = -1;
+
+    private readonly ReplicaThrottle _throttle = new(kafka);
+
+    /// <summary>
+    /// The topics that list throttled replicas, or null if that is uncertain. It is uncertain after each batch starts,
+    /// because another mover that finished at the same moment has removed this throttle too.
+    /// </summary>
+    private ImmutableArray<string>? _throttledTopics;
+
+    /// <summary>The rate limit that this instance was created with.</summary>
+    public long? BytesPerSecond => bytesPerSecond;
+
+    /// <summary>Takes the next step of the plan.</summary>
+    /// <param name="view">The current placement, from which <paramref name="plan"/> was computed.</param>
+    /// <param name="mayCancel">
+    /// Whether to cancel reassignments that were started for an earlier request. Set it only once, because a
+    /// reassignment that this plan needs can look like one of those.
+    /// </param>
+    /// <returns>The step that was taken, and the errors of individual partitions.</returns>
+    /// <exception cref="KafkaAdminException">
+    /// A request to Kafka failed. Observe the placement again and retry.
+    /// </exception>
+    public async Task<(MoveStep Step, ImmutableArray<PartitionError> Errors)> TakeStepAsync(
+        KafkaPlacementView view,
+        MovePlan plan,
+        BalanceRequest request,
+        bool mayCancel,
+        CancellationToken cancellationToken
+    )
+    {
+        var step = MoveStep.Next(view, plan, request, bytesPerSecond, mayCancel);
+        switch (step)
+        {
+            case MoveStep.Cancel cancel:
+                return (step, await kafka.CancelReassignmentsAsync(cancel.Partitions, cancellationToken));
+            case MoveStep.Wait wait:
+                await ThrottleAsync(view, wait.Moving, cancellationToken);
+                return (step, []);
+            case MoveStep.Begin begin:
+                return (step, await BeginAsync(view, begin.Batch, cancellationToken));
+            default:
+                await FinishAsync(view, cancellationToken);
+                return (step, []);
+        }
+    }
+
+    /// <summary>
+    /// Updates the throttle so that it excludes replicas that have finished moving. Otherwise such a replica would
+    /// catch up after an outage only at the throttled rate.
+    /// </summary>
+    private async Task ThrottleAsync(
+        KafkaPlacementView view,
+        ImmutableArray<ReassignmentView> moving,
+        CancellationToken cancellationToken
+    )
+    {
+        ImmutableArray<string> topics =
+        [
+            .. moving.Select(move => move.Partition.Topic).Distinct(StringComparer.Ordinal),
+        ];
+        if (_throttledTopics is { } throttled)
+            await _throttle.SetThrottledReplicasAsync(
+                [.. throttled.Union(topics, StringComparer.Ordinal)],
+                moving,
+                cancellationToken
+            );
+        else
+            await _throttle.SetAsync(bytesPerSecond, TopicNames(view), moving, cancellationToken);
+        _throttledTopics = topics;
+    }
+
+    /// <summary>
+    /// Sets the throttle and then starts the batch, because an unthrottled reassignment would use all bandwidth. A
+    /// batch that only changes preferred leaders needs no throttle.
+    /// </summary>
+    private async Task<ImmutableArray<PartitionError>> BeginAsync(
+        KafkaPlacementView view,
+        MoveBatch batch,
+        CancellationToken cancellationToken
+    )
+    {
+        _throttledTopics = null;
+        if (!batch.Moves[0].Added.IsEmpty)
+            await _throttle.SetAsync(
+                bytesPerSecond,
+                TopicNames(view),
+                [.. MoveThrottle.ToReassignments(batch)],
+                cancellationToken
+            );
+        return await ReassignAsync(
+            [
+                .. batch
+                    .Moves.Select(move => new PartitionPlacement(new PartitionId(move.Topic, move.Partition), move.To))
+                    .Chunk(MaxPartitionsPerRequest),
+            ],
+            cancellationToken
+        );
+    }
+
+    /// <summary>
+    /// Submits a batch in chunks. After the first chunk, the rest is submitted even during shutdown, because half a
+    /// batch can leave the brokers less balanced than before.
+    /// </summary>
+    /// <returns>
+    /// The partition errors. If Kafka becomes unreachable midway, the unsent partitions are returned as errors instead
+    /// of an exception, because the caller must report the reassignments that did start.
+    /// </returns>
+    private async Task<ImmutableArray<PartitionError>> ReassignAsync(
+        PartitionPlacement[][] chunks,
+        CancellationToken cancellationToken
+    )
+    {
+        var errors = (await kafka.ReassignAsync(chunks[0], cancellationToken)).ToList();
+        for (var index = 1; index < chunks.Length; index++)
+        {
+            try
+            {
+                errors.AddRange(await kafka.ReassignAsync(chunks[index], CancellationToken.None));
+            }
+            catch (KafkaAdminException failure)
+            {
+                return
+                [
+                    .. errors,
+                    .. chunks
+                        .Skip(index)
+                        .SelectMany(unsent => unsent)
+                        .Select(unsent => new PartitionError(
+                            unsent.Partition,
+                            failure.Code ?? UnknownServerError,
+                            failure.Message
+                        )),
+                ];
+            }
+        }
+
+        return [.. errors];
+    }
+
+    private async Task FinishAsync(KafkaPlacementView view, CancellationToken cancellationToken)
+    {
+        await _throttle.RemoveAsync(TopicNames(view), cancellationToken);
+        // Errors are ignored, because Kafka elects the preferred leaders itself every few minutes
+        // (auto.leader.rebalance.enable).
+        await kafka.ElectPreferredLeadersAsync(null, cancellationToken);
+    }
+
+    private static ImmutableArray<string> TopicNames(KafkaPlacementView view) =>
+        [.. view.Partitions.Select(placement => placement.Partition.Topic).Distinct(StringComparer.Ordinal)];
+}

@@ -1,0 +1,153 @@
+using System.Collections.Immutable;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using Confluent.Kafka;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Adapters.Kafka.Protocol;
+
+/// <summary>
+/// Sends individual brokers the requests that Confluent's client does not offer, with the same security as that client.
+/// Each request opens its own connection and negotiates the API version, because the broker may have been upgraded
+/// since the last request. Thread-safe.
+/// </summary>
+/// <param name="credentials">Null for plaintext connections.</param>
+/// <param name="timeout">The timeout for one broker.</param>
+/// <param name="sasl">Null if the client authenticates with a certificate or not at all.</param>
+internal sealed class BrokerCalls(KafkaCredentials? credentials, TimeSpan timeout, SaslCredentials? sasl = null)
+{
+    /// <summary>The id of a broker that is known only by its address.</summary>
+    public const int UnknownBrokerId = -1;
+
+    /// <summary>Sends the request in the highest version that both sides support.</summary>
+    /// <exception cref="KafkaAdminException">
+    /// The broker did not respond, reported an error, or supports no common version of the request. The last case is a
+    /// rejection.
+    /// </exception>
+    public async Task<T> RequestAsync<T>(
+        BrokerView broker,
+        BrokerRequest<T> request,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await SendAsync(broker, request, cancellationToken);
+        }
+        catch (Exception exception)
+            when (exception
+                    is SocketException
+                        or IOException
+                        or AuthenticationException
+                        or TimeoutException
+                        or NotControllerException
+                        or UnsupportedApiVersionException
+            )
+        {
+            throw new KafkaAdminException(
+                exception is UnsupportedApiVersionException,
+                $"{request.Operation}: {DisplayName(broker)}: {exception.Message}",
+                exception
+            )
+            {
+                Code = (int?)ErrorOf(exception),
+            };
+        }
+    }
+
+    /// <summary>Tries the brokers in order until one responds.</summary>
+    /// <param name="brokers">The live brokers.</param>
+    /// <inheritdoc cref="RequestAsync{T}"/>
+    public async Task<T> RequestAnyAsync<T>(
+        ImmutableArray<BrokerView> brokers,
+        BrokerRequest<T> request,
+        CancellationToken cancellationToken
+    )
+    {
+        var failure = new KafkaAdminException(isRejection: false, $"{request.Operation}: no broker is available");
+        foreach (var broker in brokers)
+        {
+            try
+            {
+                return await RequestAsync(broker, request, cancellationToken);
+            }
+            catch (KafkaAdminException exception) when (exception.InnerException is not null)
+            {
+                failure = exception;
+            }
+        }
+
+        throw failure;
+    }
+
+    /// <summary>Sends the request to all brokers concurrently.</summary>
+    /// <returns>The response of each broker by id, or the reason why there is none.</returns>
+    public async Task<ImmutableSortedDictionary<int, Observed<T>>> RequestEachAsync<T>(
+        ImmutableArray<BrokerView> brokers,
+        BrokerRequest<T> request,
+        CancellationToken cancellationToken
+    )
+    {
+        var responses = await Task.WhenAll(
+            brokers.Select(broker => TryRequestAsync(broker, request, cancellationToken))
+        );
+        return brokers.Zip(responses).ToImmutableSortedDictionary(pair => pair.First.Id, pair => pair.Second);
+    }
+
+    /// <summary>Sends the request and returns the response, or the reason why there is none.</summary>
+    public async Task<Observed<T>> TryRequestAsync<T>(
+        BrokerView broker,
+        BrokerRequest<T> request,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return new Observed<T>.Known(await RequestAsync(broker, request, cancellationToken));
+        }
+        catch (KafkaAdminException failure)
+        {
+            return new Observed<T>.Unknown(failure.Message);
+        }
+    }
+
+    private static ErrorCode? ErrorOf(Exception exception) =>
+        exception switch
+        {
+            NotControllerException => ErrorCode.NotController,
+            UnsupportedApiVersionException => ErrorCode.UnsupportedVersion,
+            AuthenticationException { InnerException: KafkaException rejection } => rejection.Error.Code,
+            _ => null,
+        };
+
+    private static string DisplayName(BrokerView broker) =>
+        broker.Id == UnknownBrokerId ? $"{broker.Host}:{broker.Port}" : $"broker {broker.Id}";
+
+    private async Task<T> SendAsync<T>(BrokerView broker, BrokerRequest<T> request, CancellationToken cancellationToken)
+    {
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        deadline.CancelAfter(timeout);
+        try
+        {
+            await using var connection = await BrokerConnection.OpenAsync(
+                broker.Host,
+                broker.Port,
+                credentials,
+                deadline.Token
+            );
+            if (sasl is not null)
+                await SaslAuthentication.AuthenticateAsync(connection, sasl, deadline.Token);
+            var supported = ApiVersionsMessage.ReadResponse(
+                await connection.ExchangeAsync(ApiVersionsMessage.InitialRequest, deadline.Token)
+            );
+            var version = supported.NegotiateVersion(request.Versions);
+            return request.Read(version, await connection.ExchangeAsync(request.Write(version), deadline.Token));
+        }
+        catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw new TimeoutException($"no response within {timeout.TotalSeconds:0} s", exception);
+        }
+    }
+}

@@ -1,0 +1,17 @@
+namespace GitOpsKafka.Adapters.Kafka.Protocol;
+
+/// <summary>
+/// A Kafka request: its supported versions, its serializer and the parser of its response. Immutable.
+/// </summary>
+/// <param name="Operation">Describes the request in error messages, such as <c>describe log directories</c>.</param>
+/// <param name="Write">Serializes the request in the given version, including its size prefix.</param>
+/// <param name="Read">
+/// Parses a response of the given version, without its size prefix. Throws an <see cref="IOException"/> if the response
+/// is not usable.
+/// </param>
+internal sealed record BrokerRequest<T>(
+    string Operation,
+    ApiRange Versions,
+    Func<short, byte[]> Write,
+    Func<short, byte[], T> Read
+);

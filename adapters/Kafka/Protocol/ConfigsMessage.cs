@@ -1,0 +1,115 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Confluent.Kafka;
+using Confluent.Kafka.Admin;
+
+namespace GitOpsKafka.Adapters.Kafka.Protocol;
+
+/// <summary>
+/// DescribeConfigs, version 4. Any broker describes topics, but a broker describes only its own broker configuration.
+/// Confluent's client is not used, because it blocks on a broker that it does not know or that just stopped. Pure.
+/// Source: https://kafka.apache.org/protocol#The_Messages_DescribeConfigs.
+/// </summary>
+internal static class ConfigsMessage
+{
+    public const byte TopicResource = 2;
+    public const byte BrokerResource = 4;
+
+    private static readonly ApiRange Versions = new(Key: 32, 4, 4);
+
+    /// <summary>Describes the configuration of topics.</summary>
+    /// <param name="setting">The only setting to return; null for all.</param>
+    public static BrokerRequest<ImmutableArray<ConfigsResponse>> ForTopics(
+        IReadOnlyCollection<string> topics,
+        string? setting = null
+    ) =>
+        new(
+            "describe topic configurations",
+            Versions,
+            version => Write(version, TopicResource, topics, setting, includeSynonyms: false),
+            static (_, response) => ReadResponse(response)
+        );
+
+    /// <summary>
+    /// Describes the configuration of a broker with its synonyms, which include the values that are overridden.
+    /// </summary>
+    public static BrokerRequest<ImmutableArray<ConfigsResponse>> ForBroker(int broker) =>
+        new(
+            $"describe the configuration of broker {broker}",
+            Versions,
+            version =>
+                Write(version, BrokerResource, [BrokerResourceName(broker)], setting: null, includeSynonyms: true),
+            static (_, response) => ReadResponse(response)
+        );
+
+    /// <summary>Returns the name of a broker's configuration resource.</summary>
+    public static string BrokerResourceName(int broker) => broker.ToString(CultureInfo.InvariantCulture);
+
+    private static byte[] Write(
+        short version,
+        byte resourceType,
+        IReadOnlyCollection<string> names,
+        string? setting,
+        bool includeSynonyms
+    )
+    {
+        var request = new FlexibleRequest(Versions.Key, version).ArrayLength(names.Count);
+        foreach (var name in names)
+        {
+            request.Byte(resourceType).Text(name);
+            if (setting is null)
+                request.Null();
+            else
+                request.ArrayLength(1).Text(setting);
+            request.NoTags();
+        }
+
+        return request.Boolean(includeSynonyms).Boolean(false).NoTags().ToArray(); // includeDocumentation is false
+    }
+
+    private static ImmutableArray<ConfigsResponse> ReadResponse(ReadOnlySpan<byte> bytes)
+    {
+        var response = new FlexibleResponse(bytes);
+        response.ReadInt32(); // throttle time
+        var resources = ImmutableArray.CreateBuilder<ConfigsResponse>();
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+            resources.Add(ReadResource(ref response));
+        return resources.ToImmutable();
+    }
+
+    private static ConfigsResponse ReadResource(ref FlexibleResponse response)
+    {
+        var error = new Error((ErrorCode)response.ReadInt16(), response.ReadString() ?? "");
+        response.ReadByte(); // resource type
+        var (name, settings) = (response.ReadString() ?? "", ImmutableArray.CreateBuilder<SettingResponse>());
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+            settings.Add(ReadSetting(ref response));
+        response.SkipTaggedFields();
+        return new ConfigsResponse(name, error, settings.ToImmutable());
+    }
+
+    private static SettingResponse ReadSetting(ref FlexibleResponse response)
+    {
+        var (name, value) = (response.ReadString() ?? "", response.ReadString());
+        response.ReadByte(); // read-only
+        var source = (ConfigSource)response.ReadByte();
+        response.ReadByte(); // sensitive
+        var synonyms = ImmutableArray.CreateBuilder<SettingSynonym>();
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            synonyms.Add(
+                new SettingSynonym(
+                    response.ReadString() ?? "",
+                    response.ReadString(),
+                    (ConfigSource)response.ReadByte()
+                )
+            );
+            response.SkipTaggedFields();
+        }
+
+        response.ReadByte(); // type
+        response.ReadString(); // documentation
+        response.SkipTaggedFields();
+        return new SettingResponse(name, value, source, synonyms.ToImmutable());
+    }
+}

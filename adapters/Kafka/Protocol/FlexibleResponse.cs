@@ -1,0 +1,111 @@
+using System.Buffers.Binary;
+using System.Collections.Immutable;
+using System.Text;
+
+namespace GitOpsKafka.Adapters.Kafka.Protocol;
+
+/// <summary>
+/// Reads the response to a <see cref="FlexibleRequest"/> sequentially. Every read throws an <see cref="IOException"/>
+/// if the data is truncated or malformed.
+/// </summary>
+internal ref struct FlexibleResponse
+{
+    private ReadOnlySpan<byte> _remaining;
+
+    /// <summary>Starts reading after the response header.</summary>
+    /// <param name="response">The response, without its size prefix.</param>
+    public FlexibleResponse(ReadOnlySpan<byte> response)
+    {
+        _remaining = response;
+        ReadInt32(); // correlation id
+        SkipTaggedFields();
+    }
+
+    /// <summary>Starts reading data that does not begin with a flexible response header.</summary>
+    public static FlexibleResponse WithoutHeader(ReadOnlySpan<byte> bytes) => new() { _remaining = bytes };
+
+    /// <summary>Starts reading at the only result in the response to a request that altered one resource.</summary>
+    public static FlexibleResponse AtSingleResult(ReadOnlySpan<byte> bytes)
+    {
+        var response = new FlexibleResponse(bytes);
+        response.ReadInt32(); // throttle time
+        return response.ReadArrayLength() == 1 ? response : throw Malformed();
+    }
+
+    public byte ReadByte() => Take(1)[0];
+
+    public short ReadInt16() => BinaryPrimitives.ReadInt16BigEndian(Take(2));
+
+    public int ReadInt32() => BinaryPrimitives.ReadInt32BigEndian(Take(4));
+
+    public long ReadInt64() => BinaryPrimitives.ReadInt64BigEndian(Take(8));
+
+    public double ReadFloat64() => BinaryPrimitives.ReadDoubleBigEndian(Take(8));
+
+    public string? ReadString() =>
+        ReadVarInt() is var length && length == 0 ? null : Encoding.UTF8.GetString(Take(length - 1));
+
+    /// <summary>Reads a byte array. A null array is returned as empty.</summary>
+    public byte[] ReadBytes() => Take(Math.Max(ReadVarInt() - 1, 0)).ToArray();
+
+    public Guid ReadUuid() => new(Take(16), bigEndian: true);
+
+    public ImmutableArray<int> ReadInt32Array()
+    {
+        var values = new List<int>();
+        for (var count = ReadArrayLength(); count > 0; count--)
+            values.Add(ReadInt32());
+        return [.. values];
+    }
+
+    /// <summary>Reads the number of items in the array that follows. A null array has 0 items.</summary>
+    public int ReadArrayLength()
+    {
+        var items = ReadVarInt() - 1;
+        // Each item takes at least one byte. This check keeps a bogus length from causing a long loop.
+        return items > _remaining.Length ? throw Malformed() : Math.Max(items, 0);
+    }
+
+    /// <summary>Skips the tagged fields that end a structure, which newer brokers may add.</summary>
+    public void SkipTaggedFields()
+    {
+        for (var tags = ReadVarInt(); tags > 0; tags--)
+            ReadTaggedField(out _);
+    }
+
+    /// <summary>
+    /// Reads one tagged field and returns its tag. The number of tagged fields precedes the first one; read it with
+    /// <see cref="ReadVarInt"/>.
+    /// </summary>
+    public int ReadTaggedField(out FlexibleResponse field)
+    {
+        var tag = ReadVarInt();
+        field = WithoutHeader(Take(ReadVarInt()));
+        return tag;
+    }
+
+    public int ReadVarInt()
+    {
+        var value = 0;
+        for (var shift = 0; shift < 28; shift += 7)
+        {
+            var next = ReadByte();
+            value |= (next & 0x7f) << shift;
+            if (next < 0x80)
+                return value;
+        }
+
+        throw Malformed();
+    }
+
+    private ReadOnlySpan<byte> Take(int length)
+    {
+        if (length > _remaining.Length)
+            throw Malformed();
+        var taken = _remaining[..length];
+        _remaining = _remaining[length..];
+        return taken;
+    }
+
+    private static IOException Malformed() => new("the broker's response is malformed");
+}

@@ -1,0 +1,86 @@
+using System.Collections.Immutable;
+using Confluent.Kafka;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Adapters.Kafka.Protocol;
+
+/// <summary>
+/// DescribeLogDirs, versions 4 and 5 (Kafka 3.3 and later), which returns the log directories of the broker that
+/// receives it. Pure. Source: https://kafka.apache.org/protocol#The_Messages_DescribeLogDirs, KIP-827 and KIP-1066.
+/// </summary>
+internal static class LogDirsMessage
+{
+    private const string Operation = "describe log directories";
+    private const short Key = 35;
+    private static readonly ApiRange Versions = new(Key, 4, 5);
+
+    /// <summary>
+    /// Requests the directories without their replicas. The topic list is empty, because null would list every
+    /// partition.
+    /// </summary>
+    public static BrokerRequest<ImmutableArray<LogDirView>> Request { get; } =
+        new(
+            Operation,
+            Versions,
+            static version => new FlexibleRequest(Key, version).ArrayLength(0).NoTags().ToArray(),
+            static (version, response) => [.. ReadResponse(version, response).Select(directory => directory.LogDir)]
+        );
+
+    /// <summary>Requests the directories with all their replicas.</summary>
+    public static BrokerRequest<ImmutableArray<LogDirContents>> WithReplicas { get; } =
+        new(
+            Operation,
+            Versions,
+            static version => new FlexibleRequest(Key, version).Null().NoTags().ToArray(),
+            static (version, response) => ReadResponse(version, response)
+        );
+
+    private static ImmutableArray<LogDirContents> ReadResponse(short version, ReadOnlySpan<byte> bytes)
+    {
+        var response = new FlexibleResponse(bytes);
+        response.ReadInt32(); // throttle time
+        KafkaErrors.ThrowIfError(Operation, response.ReadInt16());
+        var directories = new List<LogDirContents>();
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+            directories.Add(ReadDirectory(version, ref response));
+        return [.. directories.OrderBy(directory => directory.LogDir.Path, StringComparer.Ordinal)];
+    }
+
+    private static LogDirContents ReadDirectory(short version, ref FlexibleResponse response)
+    {
+        var (error, path, replicas) = (
+            (ErrorCode)response.ReadInt16(),
+            response.ReadString() ?? "",
+            new List<ReplicaSize>()
+        );
+        for (var topics = response.ReadArrayLength(); topics > 0; topics--)
+            ReadTopic(ref response, replicas);
+        var (total, usable) = (response.ReadInt64(), response.ReadInt64());
+        if (version >= 5)
+            response.ReadByte(); // is cordoned
+        response.SkipTaggedFields();
+        return new LogDirContents(
+            new LogDirView(path, total, usable, IsOffline: error != ErrorCode.NoError),
+            [.. replicas]
+        );
+    }
+
+    private static void ReadTopic(ref FlexibleResponse response, List<ReplicaSize> replicas)
+    {
+        var topic = response.ReadString() ?? "";
+        for (var partitions = response.ReadArrayLength(); partitions > 0; partitions--)
+        {
+            replicas.Add(
+                new ReplicaSize(
+                    new PartitionId(topic, response.ReadInt32()),
+                    response.ReadInt64(),
+                    response.ReadInt64(),
+                    response.ReadByte() != 0
+                )
+            );
+            response.SkipTaggedFields();
+        }
+
+        response.SkipTaggedFields();
+    }
+}

@@ -1,0 +1,113 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Adapters.Kafka.Protocol;
+
+/// <summary>
+/// DescribeClientQuotas, version 1 (Kafka 2.8 and later), which any broker serves. Pure. Source: KIP-546 and
+/// https://kafka.apache.org/protocol#The_Messages_DescribeClientQuotas.
+/// </summary>
+internal static class QuotasMessage
+{
+    public const string User = "user";
+    public const string ClientId = "client-id";
+    public const string Ip = "ip";
+
+    public const string ProducerByteRate = "producer_byte_rate";
+    public const string ConsumerByteRate = "consumer_byte_rate";
+    public const string RequestPercentage = "request_percentage";
+    public const string ControllerMutationRate = "controller_mutation_rate";
+    public const string ConnectionCreationRate = "connection_creation_rate";
+
+    private const string Operation = "describe quotas";
+    private const short Key = 48;
+    private const byte ExactName = 0;
+
+    /// <summary>Requests all quotas, with an empty filter that is not strict.</summary>
+    public static BrokerRequest<ImmutableDictionary<QuotaEntity, QuotaLimits>> Request { get; } =
+        new(
+            Operation,
+            new ApiRange(Key, 1, 1),
+            static version => new FlexibleRequest(Key, version).ArrayLength(0).Boolean(false).NoTags().ToArray(),
+            static (_, response) => Read(response)
+        );
+
+    /// <summary>
+    /// Requests the quota that applies to a user regardless of the client id. The strict filter excludes all other
+    /// quotas.
+    /// </summary>
+    public static BrokerRequest<ImmutableDictionary<QuotaEntity, QuotaLimits>> ForUser(string name) =>
+        new(
+            Operation,
+            new ApiRange(Key, 1, 1),
+            version =>
+                new FlexibleRequest(Key, version)
+                    .ArrayLength(1)
+                    .Text(User)
+                    .Byte(ExactName)
+                    .Text(name)
+                    .NoTags()
+                    .Boolean(true)
+                    .NoTags()
+                    .ToArray(),
+            static (_, response) => Read(response)
+        );
+
+    private static ImmutableDictionary<QuotaEntity, QuotaLimits> Read(ReadOnlySpan<byte> bytes)
+    {
+        var response = new FlexibleResponse(bytes);
+        response.ReadInt32(); // throttle time
+        KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), response.ReadString());
+        var quotas = ImmutableDictionary.CreateBuilder<QuotaEntity, QuotaLimits>();
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            var entity = ReadEntity(ref response);
+            quotas[entity] = ReadLimits(ref response);
+            response.SkipTaggedFields();
+        }
+
+        return quotas.ToImmutable();
+    }
+
+    private static QuotaEntity ReadEntity(ref FlexibleResponse response)
+    {
+        var entity = new QuotaEntity();
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            var (type, name) = (response.ReadString(), new QuotaName(response.ReadString()));
+            response.SkipTaggedFields();
+            entity = type switch
+            {
+                User => entity with { User = name },
+                ClientId => entity with { ClientId = name },
+                Ip => entity with { Ip = name },
+                // If the unknown entity type were ignored, the quota would be attributed to the wrong entity.
+                _ => throw new IOException($"the quota entity type {type} is not supported"),
+            };
+        }
+
+        return entity;
+    }
+
+    /// <summary>Reads the limits of one entity, and ignores limits that newer brokers may add.</summary>
+    private static QuotaLimits ReadLimits(ref FlexibleResponse response)
+    {
+        var limits = QuotaLimits.None;
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            var (limit, value) = (response.ReadString(), response.ReadFloat64());
+            response.SkipTaggedFields();
+            limits = limit switch
+            {
+                ProducerByteRate => limits with { ProducerByteRate = (long)value },
+                ConsumerByteRate => limits with { ConsumerByteRate = (long)value },
+                RequestPercentage => limits with { RequestPercentage = value },
+                ControllerMutationRate => limits with { ControllerMutationRate = value },
+                ConnectionCreationRate => limits with { ConnectionCreationRate = (int)value },
+                _ => limits,
+            };
+        }
+
+        return limits;
+    }
+}

@@ -1,0 +1,15 @@
+using System.Collections.Immutable;
+using Confluent.Kafka;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Adapters.Kafka.Protocol;
+
+/// <summary>One topic in a Metadata response. Immutable.</summary>
+/// <param name="Error">The reason why no partitions were returned; NoError if the topic exists.</param>
+/// <param name="Partitions">The partitions, sorted by number.</param>
+internal sealed record TopicMetadataResponse(
+    string Name,
+    ErrorCode Error,
+    bool IsInternal,
+    ImmutableArray<PartitionView> Partitions
+);

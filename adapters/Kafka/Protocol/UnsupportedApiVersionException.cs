@@ -1,0 +1,10 @@
+namespace GitOpsKafka.Adapters.Kafka.Protocol;
+
+/// <summary>The broker and this client have no version of a request in common.</summary>
+internal sealed class UnsupportedApiVersionException(ApiRange clientRange, ApiRange? brokerRange)
+    : Exception(
+        brokerRange is null
+            ? $"the broker does not support API key {clientRange.Key}"
+            : $"the broker supports version {brokerRange} of API key {clientRange.Key}, but GitOpsKafka "
+                + $"requires version {clientRange}"
+    );

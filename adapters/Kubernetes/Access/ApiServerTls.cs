@@ -1,0 +1,89 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Net.Security;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using k8s.Exceptions;
+
+namespace GitOpsKafka.Adapters.Kubernetes.Access;
+
+/// <summary>Builds the TLS options for connections to an API server.</summary>
+internal static class ApiServerTls
+{
+    /// <exception cref="KubeConfigException">The CA, the client certificate or its key is invalid.</exception>
+    [SuppressMessage("Security", "CA5359", Justification = "The kubeconfig sets insecure-skip-tls-verify.")]
+    [SuppressMessage("Security", "MA0039", Justification = "kubectl accepts trust anchors that .NET does not.")]
+    public static SslClientAuthenticationOptions Create(ApiServerTarget target, ClientCredential credential)
+    {
+        var options = new SslClientAuthenticationOptions();
+        if (target.Cluster.InsecureSkipTlsVerify == true)
+        {
+            options.RemoteCertificateValidationCallback = (_, _, _, _) => true;
+        }
+        else if (target.CaPem is { } pem)
+        {
+            var trusted = ReadCertificates(pem, "certificate-authority");
+            options.CertificateChainPolicy = new X509ChainPolicy
+            {
+                TrustMode = X509ChainTrustMode.CustomRootTrust,
+                RevocationMode = X509RevocationMode.NoCheck,
+                DisableCertificateDownloads = true,
+            };
+            options.CertificateChainPolicy.CustomTrustStore.AddRange(trusted);
+            options.CertificateChainPolicy.ExtraStore.AddRange(trusted);
+            options.RemoteCertificateValidationCallback = (_, _, chain, errors) =>
+                errors == SslPolicyErrors.None
+                || (errors == SslPolicyErrors.RemoteCertificateChainErrors && ReachesAnchor(chain!, trusted));
+        }
+
+        if (credential is { CertificatePem: { } certificate, KeyPem: { } key })
+            options.ClientCertificateContext = ReadClientCertificate(certificate, key);
+        return options;
+    }
+
+    /// <summary>kubectl also trusts a listed certificate that is not a root, such as an intermediate CA.</summary>
+    private static bool ReachesAnchor(X509Chain chain, X509Certificate2Collection trusted)
+    {
+        const X509ChainStatusFlags NoRoot = X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.UntrustedRoot;
+        return Array.TrueForAll(chain.ChainStatus, status => (status.Status & ~NoRoot) == X509ChainStatusFlags.NoError)
+            && chain.ChainElements.Any(element =>
+                trusted.Any(anchor => anchor.RawDataMemory.Span.SequenceEqual(element.Certificate.RawDataMemory.Span))
+            );
+    }
+
+    private static SslStreamCertificateContext ReadClientCertificate(string certificatePem, string keyPem)
+    {
+        var chain = ReadCertificates(certificatePem, "client-certificate");
+        try
+        {
+            var leaf = X509Certificate2.CreateFromPem(certificatePem, keyPem);
+            // TLS on Windows cannot use a key that exists only in memory.
+            if (OperatingSystem.IsWindows())
+                leaf = X509CertificateLoader.LoadPkcs12(leaf.Export(X509ContentType.Pkcs12), password: null);
+            return SslStreamCertificateContext.Create(leaf, chain, offline: true);
+        }
+        catch (Exception failure) when (failure is CryptographicException or ArgumentException)
+        {
+            throw new KubeConfigException(
+                "the client key is not the unencrypted PEM key of the client certificate",
+                failure
+            );
+        }
+    }
+
+    private static X509Certificate2Collection ReadCertificates(string pem, string field)
+    {
+        var certificates = new X509Certificate2Collection();
+        try
+        {
+            certificates.ImportFromPem(pem);
+        }
+        catch (CryptographicException failure)
+        {
+            throw new KubeConfigException($"{field} contains an invalid certificate: {failure.Message}", failure);
+        }
+
+        return certificates.Count > 0
+            ? certificates
+            : throw new KubeConfigException($"{field} contains no PEM certificate");
+    }
+}

@@ -1,0 +1,130 @@
+using System.Net;
+using GitOpsKafka.Adapters.Kubernetes.Access;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Adapters.Kubernetes;
+
+/// <summary>
+/// Sends and counts requests, limits their duration and response size, and converts every failure to a
+/// <see cref="KubernetesApiException"/>. Retries a request that was throttled or had an expired credential.
+/// Thread-safe.
+/// </summary>
+internal sealed class ApiClient(ApiServerTarget target, TimeSpan timeout, TimeProvider time) : IDisposable
+{
+    /// <summary>
+    /// A page of 500 objects at etcd's size limit (1.5 MiB) would be 750 MiB, but real pages are only a few MiB.
+    /// </summary>
+    private const int MaxResponseBytes = 256 << 20;
+
+    private readonly CredentialSource _credentials = new(target, time);
+    private readonly KubernetesConnection _connection = new(target);
+    private readonly ApiMeter _meter = new();
+
+    public long RequestCount => _meter.SentCount;
+
+    public async Task<T> SendAsync<T>(
+        ApiRequest request,
+        Func<ApiResponse, T> read,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            using var response = await RetryAsync(
+                request,
+                credential => SendAndBufferAsync(request, credential, cancellationToken),
+                cancellationToken
+            );
+            return read(
+                new ApiResponse(response.StatusCode, await response.Content.ReadAsByteArrayAsync(cancellationToken))
+            );
+        }
+        catch (Exception error) when (ApiFailures.IsNoResponse(error, cancellationToken))
+        {
+            throw RecordNoResponse(request, error);
+        }
+    }
+
+    /// <summary>Sends a request and completes when the response headers arrive. The caller reads the body.</summary>
+    public Task<HttpResponseMessage> OpenAsync(ApiRequest request, CancellationToken cancellationToken) =>
+        RetryAsync(request, credential => SendOnceAsync(request, credential, cancellationToken), cancellationToken);
+
+    public KubernetesApiException RecordNoResponse(ApiRequest request, Exception error)
+    {
+        _meter.RecordResponse(request, default);
+        return ApiFailures.NoResponse(request, error);
+    }
+
+    public void Dispose()
+    {
+        _connection.Dispose();
+        _credentials.Dispose();
+        _meter.Dispose();
+    }
+
+    private async Task<HttpResponseMessage> RetryAsync(
+        ApiRequest request,
+        Func<ClientCredential, Task<HttpResponseMessage>> send,
+        CancellationToken cancellationToken
+    )
+    {
+        var budget = new RetryBudget(time);
+        var hasReloaded = false;
+        while (true)
+        {
+            var credential = await _credentials.GetAsync(rejected: null, cancellationToken);
+            var response = await send(credential);
+            if (response.StatusCode == HttpStatusCode.Unauthorized && !hasReloaded)
+            {
+                hasReloaded = true;
+                await response.Content.LoadIntoBufferAsync(MaxResponseBytes, cancellationToken);
+                if (credential.IsSameIdentity(await _credentials.GetAsync(credential, cancellationToken)))
+                    return response;
+                response.Dispose();
+                continue;
+            }
+
+            if (budget.NextDelay(request.Method, response) is not { } delay)
+                return response;
+            response.Dispose();
+            await Task.Delay(delay, time, cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// The timeout applies to each attempt. It excludes Retry-After and a login in a credential plugin.
+    /// </summary>
+    private async Task<HttpResponseMessage> SendAndBufferAsync(
+        ApiRequest request,
+        ClientCredential credential,
+        CancellationToken cancellationToken
+    )
+    {
+        using var deadline = new CancellationTokenSource(timeout, time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        var response = await SendOnceAsync(request, credential, linked.Token);
+        try
+        {
+            await response.Content.LoadIntoBufferAsync(MaxResponseBytes, linked.Token);
+            return response;
+        }
+        catch
+        {
+            response.Dispose();
+            throw;
+        }
+    }
+
+    private async Task<HttpResponseMessage> SendOnceAsync(
+        ApiRequest request,
+        ClientCredential credential,
+        CancellationToken cancellationToken
+    )
+    {
+        using var message = request.ToMessage();
+        _meter.RecordSent();
+        var response = await _connection.SendAsync(message, credential, cancellationToken);
+        _meter.RecordResponse(request, response.StatusCode);
+        return response;
+    }
+}

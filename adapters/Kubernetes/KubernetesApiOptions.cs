@@ -1,0 +1,24 @@
+using System.ComponentModel.DataAnnotations;
+
+namespace GitOpsKafka.Adapters.Kubernetes;
+
+/// <summary>Configures the connection to the API server.</summary>
+public sealed class KubernetesApiOptions
+{
+    /// <value>
+    /// The path of a kubeconfig. The default is KUBECONFIG, then ~/.kube/config, then the pod's service account.
+    /// </value>
+    public string? Kubeconfig { get; set; }
+
+    /// <value>The kubeconfig context. The default is the current context.</value>
+    public string? Context { get; set; }
+
+    /// <value>The only namespace to watch. By default, all namespaces are watched.</value>
+    public string? Namespace { get; set; }
+
+    /// <value>
+    /// The timeout of one request, from 1 second to 10 minutes. Default 30 seconds. It does not apply to watches.
+    /// </value>
+    [Range(typeof(TimeSpan), "00:00:01", "00:10:00")]
+    public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(30);
+}

@@ -1,0 +1,286 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Kubernetes.Access;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Adapters.Kubernetes;
+
+/// <summary>
+/// The HTTP client for a Kubernetes API server. Objects stay JSON, so fields from a newer server are preserved. A write
+/// is retried only after 429 or 401, when the server has not applied it. Thread-safe. Source:
+/// https://kubernetes.io/docs/reference/using-api/api-concepts/.
+/// </summary>
+public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
+{
+    private const int PageSize = 500;
+
+    /// <summary>
+    /// The maximum number of attempts for a list whose continue token expires between pages. After that, the server is
+    /// considered too slow or too busy.
+    /// </summary>
+    private const int MaxListAttempts = 3;
+
+    private readonly ApiClient _client;
+    private readonly ServedVersions _versions;
+    private readonly WatchTimeouts _watchTimeouts;
+
+    /// <exception cref="k8s.Exceptions.KubeConfigException">The kubeconfig is missing or invalid.</exception>
+    public KubernetesHttpApi(IOptions<KubernetesApiOptions> options, TimeProvider time, Random random)
+        : this(
+            KubeconfigLoader.Load(options.Value.Kubeconfig, options.Value.Context, ClientEnvironment.Current),
+            options.Value.Timeout,
+            time,
+            random
+        ) { }
+
+    internal KubernetesHttpApi(ApiServerTarget target, TimeSpan timeout, TimeProvider time, Random random)
+    {
+        DefaultNamespace = target.Namespace;
+        _client = new ApiClient(target, timeout, time);
+        _versions = new ServedVersions(_client);
+        _watchTimeouts = new WatchTimeouts(time, random);
+    }
+
+    /// <summary>The namespace that kubectl would use: that of the context or the pod, or else "default".</summary>
+    public string DefaultNamespace { get; }
+
+    /// <summary>The number of requests sent so far, including watches and failed requests.</summary>
+    public long RequestCount => _client.RequestCount;
+
+    public async Task<ObjectList> ListAsync(
+        ResourceType type,
+        string? @namespace,
+        string? labelSelector,
+        CancellationToken cancellationToken
+    )
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            if (
+                await TryListAsync(type, @namespace, labelSelector, attempt == MaxListAttempts, cancellationToken) is
+                { } list
+            )
+                return list;
+        }
+    }
+
+    public async IAsyncEnumerable<WatchEvent> WatchAsync(
+        ResourceType type,
+        string? @namespace,
+        string? labelSelector,
+        string resourceVersion,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var duration = _watchTimeouts.NextDuration();
+        var served = await _versions.ResolveAsync(type, cancellationToken);
+        var request = new ApiRequest(
+            "watch",
+            HttpMethod.Get,
+            type,
+            ApiPaths
+                .Of(served, @namespace)
+                .WithQuery(
+                    ("watch", "true"),
+                    ("allowWatchBookmarks", "true"),
+                    ("resourceVersion", resourceVersion),
+                    ("labelSelector", labelSelector),
+                    ("timeoutSeconds", $"{(int)duration.TotalSeconds}")
+                )
+        );
+        await using var watch = new ApiWatch(
+            _client,
+            request,
+            _watchTimeouts.CreateDeadline(duration),
+            cancellationToken
+        );
+        while (await _versions.InvalidateOnNotFoundAsync(type, watch.ReadAsync()) is { } change)
+            yield return change;
+    }
+
+    public Task<KubeObject?> GetAsync(ObjectKey key, CancellationToken cancellationToken) =>
+        RequestAsync(
+            key.Type,
+            served => new ApiRequest("get", HttpMethod.Get, key.Type, ApiPaths.Of(key with { Type = served })),
+            response => response.IsNoSuchObject(key.Name) ? null : response.OrThrow().ToObject(key.Type),
+            cancellationToken
+        );
+
+    public Task<KubeObject> ApplyAsync(KubeObject desired, ApplyOptions options, CancellationToken cancellationToken) =>
+        ServerSideApplyAsync(
+            desired.Key,
+            "",
+            served => ApiBodies.ForObject(desired, served),
+            options,
+            cancellationToken
+        );
+
+    public Task<KubeObject> ApplyStatusAsync(
+        KubeObject desired,
+        ApplyOptions options,
+        CancellationToken cancellationToken
+    ) =>
+        ServerSideApplyAsync(
+            desired.Key,
+            "/status",
+            served => ApiBodies.ForStatus(desired, served),
+            options,
+            cancellationToken
+        );
+
+    public Task<bool> DeleteAsync(ObjectKey key, string? uid, CancellationToken cancellationToken) =>
+        DeleteAsync(key, ApiBodies.ForDelete(uid), cancellationToken);
+
+    public Task<bool> DeleteAndOrphanAsync(ObjectKey key, string uid, CancellationToken cancellationToken) =>
+        DeleteAsync(key, ApiBodies.ForDelete(uid, orphanDependents: true), cancellationToken);
+
+    public Task<bool> RemoveFinalizerAsync(KubeObject live, string finalizer, CancellationToken cancellationToken) =>
+        MergePatchAsync(live, ApiBodies.ForFinalizerRemoval(live, finalizer), cancellationToken);
+
+    public Task<bool> SetManagedFieldsAsync(
+        KubeObject live,
+        JsonArray managedFields,
+        CancellationToken cancellationToken
+    ) => MergePatchAsync(live, ApiBodies.ForManagedFields(live, managedFields), cancellationToken);
+
+    public Task CreateAsync(KubeObject desired, CancellationToken cancellationToken) =>
+        RequestAsync(
+            desired.Key.Type,
+            served => new ApiRequest(
+                "create",
+                HttpMethod.Post,
+                desired.Key.Type,
+                ApiPaths.Of(served, desired.Key.Namespace)
+            )
+            {
+                Body = ApiBodies.ForObject(desired, served),
+            },
+            response => response.OrThrow(),
+            cancellationToken
+        );
+
+    public void Dispose() => _client.Dispose();
+
+    private async Task<T> RequestAsync<T>(
+        ResourceType type,
+        Func<ResourceType, ApiRequest> request,
+        Func<ApiResponse, T> read,
+        CancellationToken cancellationToken
+    )
+    {
+        var served = await _versions.ResolveAsync(type, cancellationToken);
+        return await _versions.InvalidateOnNotFoundAsync(
+            type,
+            _client.SendAsync(request(served), read, cancellationToken)
+        );
+    }
+
+    private Task<bool> DeleteAsync(ObjectKey key, byte[] body, CancellationToken cancellationToken) =>
+        RequestAsync(
+            key.Type,
+            served => new ApiRequest("delete", HttpMethod.Delete, key.Type, ApiPaths.Of(key with { Type = served }))
+            {
+                Body = body,
+            },
+            response => !response.IsNoSuchObject(key.Name) && response.OrThrow().IsSuccess,
+            cancellationToken
+        );
+
+    private Task<bool> MergePatchAsync(KubeObject live, byte[] body, CancellationToken cancellationToken) =>
+        RequestAsync(
+            live.Key.Type,
+            served => new ApiRequest(
+                "patch",
+                HttpMethod.Patch,
+                live.Key.Type,
+                ApiPaths.Of(live.Key with { Type = served })
+            )
+            {
+                Body = body,
+                MediaType = ApiRequest.MergePatch,
+            },
+            response => !response.IsNoSuchObject(live.Key.Name) && response.OrThrow().IsSuccess,
+            cancellationToken
+        );
+
+    private Task<KubeObject> ServerSideApplyAsync(
+        ObjectKey key,
+        string subresource,
+        Func<ResourceType, byte[]> body,
+        ApplyOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        // Servers before 1.25 ignore fieldValidation.
+        (string Name, string? Value)[] query =
+        [
+            ("fieldManager", options.FieldManager),
+            ("force", options.Force ? "true" : "false"),
+            ("fieldValidation", "Strict"),
+            ("dryRun", options.DryRun ? "All" : null),
+        ];
+        return RequestAsync(
+            key.Type,
+            served => new ApiRequest(
+                "patch",
+                HttpMethod.Patch,
+                key.Type,
+                (ApiPaths.Of(key with { Type = served }) + subresource).WithQuery(query)
+            )
+            {
+                Body = body(served),
+                MediaType = ApiRequest.ApplyPatch,
+            },
+            response => response.OrThrow().ToObject(key.Type),
+            cancellationToken
+        );
+    }
+
+    /// <summary>Reads all pages of a list.</summary>
+    /// <returns>Null if the continue token expired and another attempt is allowed.</returns>
+    private async Task<ObjectList?> TryListAsync(
+        ResourceType type,
+        string? @namespace,
+        string? labelSelector,
+        bool isLastAttempt,
+        CancellationToken cancellationToken
+    )
+    {
+        var items = ImmutableArray.CreateBuilder<KubeObject>();
+        var continueToken = "";
+        while (true)
+        {
+            (string Name, string? Value)[] query =
+            [
+                ("limit", $"{PageSize}"),
+                ("labelSelector", labelSelector),
+                ("continue", continueToken.Length > 0 ? continueToken : null),
+            ];
+            var mayExpire = continueToken.Length > 0 && !isLastAttempt;
+            var page = await RequestAsync(
+                type,
+                served => new ApiRequest(
+                    "list",
+                    HttpMethod.Get,
+                    type,
+                    ApiPaths.Of(served, @namespace).WithQuery(query)
+                ),
+                response =>
+                    mayExpire && response.Status == HttpStatusCode.Gone
+                        ? null
+                        : ObjectPage.Read(type, response.OrThrow().Body),
+                cancellationToken
+            );
+            if (page is null)
+                return null;
+            items.AddRange(page.Items);
+            if (page.Continue.Length == 0)
+                return new ObjectList(items.DrainToImmutable(), page.ResourceVersion);
+            continueToken = page.Continue;
+        }
+    }
+}

@@ -1,0 +1,35 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using GitOpsKafka.Platform.Objects;
+
+namespace GitOpsKafka.Adapters.Kubernetes;
+
+/// <summary>One page of a list response. Immutable.</summary>
+/// <param name="Continue">The token that requests the next page; empty on the last page.</param>
+internal sealed record ObjectPage(ImmutableArray<KubeObject> Items, string ResourceVersion, string Continue)
+{
+    public static ObjectPage Read(ResourceType type, byte[] body)
+    {
+        using var document = JsonDocument.Parse(body);
+        var metadata = document.RootElement.GetProperty("metadata");
+        return new ObjectPage(
+            Items: ReadItems(type, document.RootElement),
+            ReadString(metadata, "resourceVersion"),
+            ReadString(metadata, "continue")
+        );
+    }
+
+    // Older API servers serialize an empty list as null.
+    private static ImmutableArray<KubeObject> ReadItems(ResourceType type, JsonElement list) =>
+        list.TryGetProperty("items", out var items) && items.ValueKind == JsonValueKind.Array
+            ?
+            [
+                .. items
+                    .EnumerateArray()
+                    .Select(item => KubeObject.Of(type, ApiVersions.WithApiVersion(item.Clone(), type))),
+            ]
+            : [];
+
+    private static string ReadString(JsonElement owner, string name) =>
+        owner.TryGetProperty(name, out var value) ? value.GetString() ?? "" : "";
+}

@@ -1,0 +1,101 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Adapters.Kubernetes;
+
+/// <summary>
+/// A set of watch caches. By default it covers everything that planning reads: the GitOpsKafka kinds and the generated
+/// objects, which have the label <c>gitopskafka.io/cluster</c>. Reads are thread-safe. Call <see cref="RunAsync"/> only
+/// once.
+/// </summary>
+public sealed class WatchCaches
+{
+    private readonly ChangeSignal _changes = new();
+    private readonly DeletionTracker _deletions = new();
+    private readonly ImmutableArray<WatchCache> _caches;
+
+    /// <param name="namespace">The only namespace to watch; null for all namespaces.</param>
+    public WatchCaches(IKubernetesApi api, string? @namespace, TimeProvider time, Random random, ILoggerFactory loggers)
+        : this(WatchScope.All(@namespace), api, time, random, loggers) { }
+
+    /// <param name="scopes">The scopes to watch, with at most one per type.</param>
+    public WatchCaches(
+        IEnumerable<WatchScope> scopes,
+        IKubernetesApi api,
+        TimeProvider time,
+        Random random,
+        ILoggerFactory loggers
+    )
+    {
+        var logger = loggers.CreateLogger<WatchCache>();
+        // Random is not thread-safe, so each cache gets its own instance.
+        _caches =
+        [
+            .. scopes.Select(scope => new WatchCache(api, scope, time, new Random(random.Next()), logger)
+            {
+                Changes = new ChangeSignal(_changes),
+                Deletions = _deletions,
+            }),
+        ];
+    }
+
+    /// <summary>Whether every cache has completed its first list.</summary>
+    public bool IsSynced => _caches.All(cache => cache.IsSynced);
+
+    public bool IsStale => _caches.Any(cache => cache.IsStale);
+
+    /// <summary>The readiness check of the caches. Decisions that are based on a stale snapshot may be wrong.</summary>
+    /// <returns>The reason why the caches are not ready, or null if all are synced and current.</returns>
+    public string? WhyNotReady() =>
+        !IsSynced ? "the watch caches have not synced yet"
+        : IsStale ? $"no contact with the API server since {LastSyncedAt:u}; the cached state may be stale"
+        : null;
+
+    /// <summary>The oldest time of last contact among the caches; null until every cache has synced.</summary>
+    public DateTimeOffset? LastSyncedAt =>
+        _caches.Any(cache => cache.LastSyncedAt is null) ? null : _caches.Min(cache => cache.LastSyncedAt);
+
+    /// <summary>A number that increases with every change of any type. Read it before <see cref="Observe"/>.</summary>
+    public long Version => _changes.Version;
+
+    /// <summary>Returns the cache of a type.</summary>
+    /// <exception cref="ArgumentException">The type is not watched.</exception>
+    public WatchCache Of(ResourceType type) =>
+        _caches.FirstOrDefault(cache => cache.Scope.Type == type)
+        ?? throw new ArgumentException($"{type} is not watched", nameof(type));
+
+    /// <summary>Completes when any cache has changed after the given version.</summary>
+    public Task<long> WaitForChangeAsync(long afterVersion, CancellationToken cancellationToken) =>
+        _changes.WaitAsync(afterVersion, cancellationToken);
+
+    public async Task WaitForSyncAsync(CancellationToken cancellationToken)
+    {
+        foreach (var cache in _caches)
+            await cache.WaitForSyncAsync(cancellationToken);
+    }
+
+    /// <summary>
+    /// Returns the cached objects by type. A type that is not synced is omitted, so that it does not look empty.
+    /// </summary>
+    public ImmutableDictionary<ResourceType, ImmutableDictionary<ObjectKey, KubeObject>> Observe() =>
+        _caches
+            .Where(cache => cache.IsSynced)
+            .ToImmutableDictionary(cache => cache.Scope.Type, cache => cache.Snapshot);
+
+    /// <summary>
+    /// Returns the resources and generated cluster objects that were deleted and have not been recreated, each with its
+    /// last UID.
+    /// </summary>
+    public ImmutableDictionary<ObjectKey, ObservedDeletion> ObserveDeleted() => _deletions.All;
+
+    /// <summary>Runs all caches until they are canceled, and then completes normally.</summary>
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        Loops.RunAsync(
+            cancellationToken,
+            [.. _caches.Select<WatchCache, Func<CancellationToken, Task>>(cache => cache.RunAsync)]
+        );
+}

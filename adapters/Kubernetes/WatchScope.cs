@@ -1,0 +1,27 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Adapters.Kubernetes;
+
+/// <summary>Selects the objects of one type that a cache holds. Immutable.</summary>
+/// <param name="Namespace">Null for all namespaces.</param>
+/// <param name="LabelSelector">
+/// A label selector, such as <c>gitopskafka.io/cluster</c> for objects that have that label; null for all objects.
+/// </param>
+public sealed record WatchScope(ResourceType Type, string? Namespace = null, string? LabelSelector = null)
+{
+    /// <summary>
+    /// Returns one scope for each type that planning reads: the GitOpsKafka kinds and the objects that are generated
+    /// for clusters.
+    /// </summary>
+    public static IEnumerable<WatchScope> All(string? @namespace) =>
+        ResourceKinds
+            .All.Select(kind => new WatchScope(kind.Type, @namespace))
+            .Concat(
+                ClusterRenderer.ObservedTypes.Select(type => new WatchScope(type, @namespace, MetadataKeys.Cluster))
+            );
+
+    public override string ToString() =>
+        $"{Type}{(Namespace is null ? "" : $" in {Namespace}")}{(LabelSelector is null ? "" : $" with {LabelSelector}")}";
+}

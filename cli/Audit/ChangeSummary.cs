@@ -1,0 +1,85 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Cli.Audit;
+
+/// <summary>A human-readable view of one change in the audit log. Immutable.</summary>
+internal sealed record ChangeSummary(ChangeHistory History)
+{
+    private EventEnvelope? Origin => History.Requested ?? History.Blocked;
+
+    private PlatformEvent.ChangeRequested? Request => History.Requested?.Data as PlatformEvent.ChangeRequested;
+
+    private PlatformEvent.ChangeBlocked? Block => History.Blocked?.Data as PlatformEvent.ChangeBlocked;
+
+    /// <summary>
+    /// When the change was requested. If the request precedes the records that were read, this is the time of its
+    /// earliest known event.
+    /// </summary>
+    public DateTimeOffset Time =>
+        (
+            Origin ?? History.Started.FirstOrDefault() ?? History.Progress ?? History.LastFailure ?? History.Outcome
+        )!.Time;
+
+    /// <summary>The operation, or null if the request precedes the records that were read.</summary>
+    public ChangeOperation? Operation => Request?.Operation ?? Block?.Operation;
+
+    public CauseData? Cause => Request?.Cause ?? Block?.Cause;
+
+    public string? PlanId => Request?.PlanId;
+
+    public ImmutableArray<FieldDelta> Deltas => Request is null ? [] : [.. Request.Deltas.Select(Redaction.Of)];
+
+    public ImmutableArray<EffectData> Effects => Request?.Effects ?? Block?.Effects ?? [];
+
+    public bool IsOpen => History.IsOpen;
+
+    /// <summary>One of applied, failed, superseded, unchanged, blocked, retrying and open.</summary>
+    public string Outcome =>
+        (History.Outcome?.Data, History) switch
+        {
+            (PlatformEvent.ChangeApplied, _) => "applied",
+            (PlatformEvent.ChangeFailed, _) => "failed",
+            (PlatformEvent.ChangeSuperseded or PlatformEvent.ChangeRequested, _) => "superseded",
+            (PlatformEvent.ChangeUnchanged, _) => "unchanged",
+            (_, { Requested: null, Blocked: not null }) => "blocked",
+            (_, { LastFailure: not null }) => "retrying",
+            _ => "open",
+        };
+
+    public Tone Tone =>
+        Outcome switch
+        {
+            "applied" => Tone.Success,
+            "failed" or "blocked" or "retrying" => Tone.Error,
+            "open" => Tone.Warning,
+            _ => Tone.Faint,
+        };
+
+    /// <summary>
+    /// The details of the outcome, such as the last failure, the reason for a block or the last step; null if there are
+    /// none.
+    /// </summary>
+    public string? Remark =>
+        (
+            (
+                History.Outcome ?? History.LastFailure ?? (Outcome == "blocked" ? History.Blocked : History.Progress)
+            )?.Data
+        ) switch
+        {
+            PlatformEvent.ChangeFailed failed => $"{failed.Message} [{failed.Reason}]",
+            PlatformEvent.ChangeBlocked blocked => $"{blocked.Reason.Explanation} [{blocked.Reason.Code}]",
+            PlatformEvent.ChangeProgressed progressed => progressed.Describe(),
+            PlatformEvent.ChangeSuperseded superseded => $"by commit number {superseded.By}",
+            PlatformEvent.ChangeRequested next => $"by change {EventText.ShortId(next.ChangeId)}",
+            _ => null,
+        };
+
+    /// <summary>
+    /// The time from the request to the outcome; null if the change is open or its request was not read.
+    /// </summary>
+    public TimeSpan? Duration =>
+        History is { Requested: { } requested, Outcome: { } outcome } ? outcome.Time - requested.Time : null;
+}

@@ -1,0 +1,95 @@
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Cli.Audit;
+
+/// <summary>Describes events in human-readable text. Pure.</summary>
+internal static class EventText
+{
+    private const string TypePrefix = "io.gitopskafka.";
+
+    /// <summary>
+    /// Returns the event type without the common prefix and the version, such as <c>change.applied</c>.
+    /// </summary>
+    public static string ShortType(PlatformEvent data) =>
+        data.EventType[TypePrefix.Length..data.EventType.LastIndexOf('.')];
+
+    public static string ShortId(string changeId) => changeId.Length > 8 ? changeId[..8] : changeId;
+
+    /// <summary>Returns the commit that the event refers to, or null if it refers to none.</summary>
+    public static Commit? CommitOf(PlatformEvent data) =>
+        data switch
+        {
+            PlatformEvent.RevisionObserved revision => revision.Commit,
+            PlatformEvent.RevisionRejected revision => revision.Commit,
+            PlatformEvent.ChangeRequested { Cause.IsHandApplied: false } change => change.Cause.Commit,
+            PlatformEvent.ChangeBlocked { Cause.IsHandApplied: false } change => change.Cause.Commit,
+            PlatformEvent.DriftDetected drift => drift.Commit,
+            _ => null,
+        };
+
+    public static string Describe(PlatformEvent data) =>
+        data switch
+        {
+            PlatformEvent.RevisionObserved revision =>
+                $"commit {revision.Commit.ShortSha} by {Author(revision.Commit)}: "
+                    + $"{FirstLine(revision.Commit.Message)} ({Print.Count(revision.Resources, "resource")}, "
+                    + $"{Print.Count(revision.Warnings.Length + revision.OmittedWarnings, "warning")})",
+            PlatformEvent.RevisionRejected revision =>
+                $"commit {revision.Commit.ShortSha} by {Author(revision.Commit)} has "
+                    + $"{Print.Count(revision.Errors.Length + revision.OmittedErrors, "error")}: "
+                    + $"{revision.Errors.FirstOrDefault()}",
+            PlatformEvent.ChangeRequested change =>
+                $"{PlanPrinter.OperationName(change.Operation)} because of {DescribeCause(change.Cause)}: "
+                    + $"{string.Join("; ", change.Effects.Select(effect => effect.Summary))}",
+            PlatformEvent.ChangeBlocked change =>
+                $"{PlanPrinter.OperationName(change.Operation)} because of {DescribeCause(change.Cause)}: "
+                    + $"{change.Reason.Explanation} [{change.Reason.Code}]",
+            PlatformEvent.ChangeUnblocked unblocked =>
+                $"no longer blocked; the block began at {unblocked.Since:yyyy-MM-ddTHH:mm:ssZ} [{unblocked.Reason}]",
+            PlatformEvent.ChangeStarted change => $"by {change.Worker}, attempt {change.Attempt}",
+            PlatformEvent.ChangeProgressed change => change.Describe(),
+            PlatformEvent.ChangeApplied change => $"{string.Join("; ", change.Effects)} in "
+                + $"{Durations.Format(TimeSpan.FromMilliseconds(change.DurationMs))}{(change.IsResumed ? ", resumed" : "")}",
+            PlatformEvent.ChangeFailed change => $"{change.Message} [{change.Reason}] attempt {change.Attempt}, "
+                + $"{(change.IsRetried ? "will be retried" : "requires manual action or a new commit")}",
+            PlatformEvent.ChangeSuperseded { By: 0 } => "by a newer change",
+            PlatformEvent.ChangeSuperseded change => $"by commit number {change.By}",
+            PlatformEvent.ChangeUnchanged => "the live state already matched",
+            PlatformEvent.DriftDetected drift =>
+                $"changed by {Managers(drift.Managers)}: {string.Join("; ", drift.Deltas.Select(PlanPrinter.Print))}",
+            PlatformEvent.AdmissionReviewed admission => $"{admission.Operation} by "
+                + $"{admission.User}{(admission.IsDryRun ? " (dry run)" : "")}{(admission.RuleIds.IsEmpty ? "" : $": {string.Join(", ", admission.RuleIds)}")}",
+            _ => "",
+        };
+
+    /// <summary>Returns the name of the commit's author, without the email address.</summary>
+    public static string Author(Commit commit) => commit.Author.Split('<', 2)[0].Trim();
+
+    public static string FirstLine(string message) => message.Split('\n', 2)[0].TrimEnd('\r');
+
+    public static string Managers(IReadOnlyCollection<string> managers) =>
+        managers.Count == 0 ? "unknown" : string.Join(", ", managers);
+
+    public static Tone ToneOf(PlatformEvent data) =>
+        data switch
+        {
+            PlatformEvent.ChangeApplied => Tone.Success,
+            PlatformEvent.ChangeFailed
+            or PlatformEvent.ChangeBlocked
+            or PlatformEvent.RevisionRejected
+            or PlatformEvent.AdmissionReviewed { IsAllowed: false } => Tone.Error,
+            PlatformEvent.DriftDetected or PlatformEvent.ChangeProgressed => Tone.Warning,
+            _ => Tone.Plain,
+        };
+
+    private static string DescribeCause(CauseData cause) =>
+        cause.Kind switch
+        {
+            "drift" => $"drift by {Managers(cause.Managers)}",
+            "kubectl" => $"a manual change by {Managers(cause.Managers)}",
+            _ => $"commit {cause.Commit.ShortSha} by {Author(cause.Commit)}",
+        };
+}

@@ -1,0 +1,31 @@
+namespace GitOpsKafka.Cli.Audit;
+
+/// <summary>
+/// Parses a file of librdkafka properties, with one <c>name=value</c> per line. A line that starts with <c>#</c> is a
+/// comment. Pure.
+/// </summary>
+internal static class KafkaProperties
+{
+    /// <summary>The property that can replace <c>--bootstrap</c>.</summary>
+    public const string BootstrapServers = "bootstrap.servers";
+
+    /// <param name="file">
+    /// The file name for error messages. They never include a value, because it may be a secret.
+    /// </param>
+    /// <exception cref="CliException">A line is neither a property nor a comment.</exception>
+    public static Dictionary<string, string> Parse(string file, string text)
+    {
+        var properties = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var (index, line) in text.Split('\n').Select(line => line.Trim()).Index())
+        {
+            if (line.Length == 0 || line[0] is '#' or '!')
+                continue;
+            var separator = line.IndexOf('=', StringComparison.Ordinal);
+            if (separator <= 0)
+                throw new CliException($"{file}:{index + 1}: expected name=value");
+            properties[line[..separator].TrimEnd()] = line[(separator + 1)..].TrimStart();
+        }
+
+        return properties;
+    }
+}

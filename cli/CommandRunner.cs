@@ -1,0 +1,77 @@
+using System.CommandLine;
+using System.CommandLine.Invocation;
+using GitOpsKafka.Cli.Output;
+
+namespace GitOpsKafka.Cli;
+
+/// <summary>
+/// Parses the arguments, runs the command and returns its exit code. This is the only place that turns exceptions into
+/// exit codes.
+/// </summary>
+internal static class CommandRunner
+{
+    // An argument that starts with @ is a revision or a user name, never a response file.
+    private static readonly ParserConfiguration ParserSettings = new() { ResponseFileTokenReplacer = null };
+
+    /// <summary>
+    /// How long a command may run after Ctrl+C or SIGTERM. <c>demo --cluster</c> deletes its brokers, and <c>run</c>
+    /// finishes its current step.
+    /// </summary>
+    private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromMinutes(5);
+
+    public static async Task<int> InvokeAsync(string[] args, CliServices services, CancellationToken cancellationToken)
+    {
+        var parsed = RootCommandFactory.Create(services).Parse(args.Length == 0 ? ["--help"] : args, ParserSettings);
+        // Help and shell completion work even if the command line has errors.
+        if (
+            (parsed.Action is ParseErrorAction || parsed.Action == parsed.CommandResult.Command.Action)
+            && UsageErrors.Of(parsed) is { Count: > 0 } errors
+        )
+            return ReportUsageErrors(errors, parsed.CommandResult.Command, services.Console);
+        try
+        {
+            return await parsed.InvokeAsync(CreateInvocation(services.Console), cancellationToken);
+        }
+        catch (OperationCanceledException)
+        {
+            return ExitCode.Canceled;
+        }
+        catch (Exception exception)
+        {
+            services.Console.Note(
+                ErrorLine(
+                    parsed.GetValue<bool>(CommonOptions.VerboseName)
+                        ? exception.ToString()
+                        : FailureMessages.Describe(exception)
+                )
+            );
+            return ExitCode.Error;
+        }
+    }
+
+    private static InvocationConfiguration CreateInvocation(CliConsole console) =>
+        new()
+        {
+            Output = console.Output,
+            Error = console.Error,
+            EnableDefaultExceptionHandler = false,
+            ProcessTerminationTimeout = ShutdownTimeout,
+        };
+
+    private static int ReportUsageErrors(IEnumerable<string> errors, Command command, CliConsole console)
+    {
+        foreach (var error in errors)
+            console.Note(ErrorLine(error));
+        var path = string.Concat(
+            UsageErrors
+                .SelfAndAncestors(command)
+                .TakeWhile(ancestor => ancestor is not RootCommand)
+                .Select(ancestor => $"{ancestor.Name} ")
+                .Reverse()
+        );
+        console.Note($"See 'gitopskafka {path}--help' for usage.");
+        return ExitCode.Error;
+    }
+
+    private static StyledLine ErrorLine(string text) => StyledLine.Of(("error: ", Tone.Error), (text, Tone.Plain));
+}

@@ -1,0 +1,205 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Threading.Channels;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Cli.Commands;
+
+/// <summary>Runs the <c>get</c> command.</summary>
+internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRequest request)
+{
+    // Avoids a busy loop if the API server closes every watch immediately.
+    private static readonly TimeSpan ReconnectDelay = TimeSpan.FromSeconds(1);
+
+    private CliConsole Console => services.Console;
+
+    public async Task<int> ListAsync(CancellationToken cancellationToken)
+    {
+        var lists = new List<(ResourceKind Kind, ObjectList List)>();
+        foreach (var kind in request.Kinds)
+            lists.Add((kind, await ListKindAsync(kind, cancellationToken)));
+        var count = lists.Sum(entry => entry.List.Items.Length);
+        if (count == 0 && request.Name is not null)
+        {
+            Console.Note(
+                StyledLine.Of(
+                    ("error: ", Tone.Error),
+                    (
+                        $"{string.Join(" or ", request.Kinds.Select(kind => kind.Type.Kind))} {request.Name} "
+                            + $"not found in namespace {request.Namespace}",
+                        Tone.Plain
+                    )
+                )
+            );
+            return ExitCode.Findings;
+        }
+
+        Print(lists);
+        if (count == 0)
+            Console.Note(
+                "no resources "
+                    + $"found{(request.Namespace is null ? "" : $" in namespace {request.Namespace}; use -A to list all namespaces")}"
+            );
+        return ExitCode.Success;
+    }
+
+    /// <summary>Prints the existing resources, and then each change until canceled.</summary>
+    public async Task<int> WatchAsync(CancellationToken cancellationToken)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var printQueue = Channel.CreateBounded<Action>(100);
+        var watching = WatchAllAsync(printQueue.Writer, stop.Token);
+        try
+        {
+            // A single reader does all the printing, so the output of different kinds does not interleave.
+            await foreach (var print in printQueue.Reader.ReadAllAsync(cancellationToken))
+                print();
+        }
+        finally
+        {
+            await stop.CancelAsync();
+            await watching;
+        }
+
+        return ExitCode.Success;
+    }
+
+    /// <summary>
+    /// Watches all requested kinds. The first failure completes the channel, which passes it to the reader and so stops
+    /// the other watches.
+    /// </summary>
+    private async Task WatchAllAsync(ChannelWriter<Action> printQueue, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await await Task.WhenAny(request.Kinds.Select(kind => WatchAsync(kind, printQueue, cancellationToken)));
+            printQueue.Complete();
+        }
+        catch (Exception failure)
+        {
+            printQueue.Complete(failure);
+        }
+    }
+
+    private async Task WatchAsync(
+        ResourceKind kind,
+        ChannelWriter<Action> printQueue,
+        CancellationToken cancellationToken
+    )
+    {
+        while (true)
+        {
+            var list = await ListKindAsync(kind, cancellationToken);
+            var table = new ResourceTable(kind, request.Namespace is null, request.Format == "wide", services.Time);
+            await printQueue.WriteAsync(() => PrintInitial(kind, list.Items, table), cancellationToken);
+            await WatchChangesAsync(kind, list.ResourceVersion, table, printQueue, cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// Prints changes until the resource version expires. The caller must then list the resources again.
+    /// </summary>
+    private async Task WatchChangesAsync(
+        ResourceKind kind,
+        string resourceVersion,
+        ResourceTable table,
+        ChannelWriter<Action> printQueue,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            while (true)
+            {
+                await foreach (
+                    var change in api.WatchAsync(kind.Type, request.Namespace, null, resourceVersion, cancellationToken)
+                )
+                {
+                    resourceVersion = change.ResourceVersion;
+                    if (change.Object is { } live && (request.Name is null || request.Name == live.Key.Name))
+                        await printQueue.WriteAsync(
+                            () => PrintChange(kind, live, change.Type, table),
+                            cancellationToken
+                        );
+                }
+
+                await Task.Delay(ReconnectDelay, services.Time, cancellationToken);
+            }
+        }
+        catch (KubernetesApiException failure) when (failure.IsExpired) { }
+    }
+
+    private async Task<ObjectList> ListKindAsync(ResourceKind kind, CancellationToken cancellationToken)
+    {
+        var list = await api.ListAsync(kind.Type, request.Namespace, null, cancellationToken);
+        return list with
+        {
+            Items =
+            [
+                .. list
+                    .Items.Where(live => request.Name is null || live.Key.Name == request.Name)
+                    .OrderBy(live => live.Key),
+            ],
+        };
+    }
+
+    private void Print(List<(ResourceKind Kind, ObjectList List)> lists)
+    {
+        if (!request.IsTable && request.Format != "name")
+        {
+            Console.WriteData(
+                DocumentSerializer.Serialize(
+                    request.Format,
+                    ResourceDocument.Of(
+                        [.. lists.SelectMany(entry => entry.List.Items)],
+                        isSingle: request.Name is not null
+                    )
+                )
+            );
+            return;
+        }
+
+        foreach (var (index, (kind, list)) in lists.Where(entry => !entry.List.Items.IsEmpty).Index())
+        {
+            if (index > 0 && request.IsTable)
+                Console.Write(StyledLine.Empty);
+            PrintInitial(
+                kind,
+                list.Items,
+                new ResourceTable(kind, request.Namespace is null, request.Format == "wide", services.Time)
+            );
+        }
+    }
+
+    private void PrintInitial(ResourceKind kind, ImmutableArray<KubeObject> items, ResourceTable table)
+    {
+        if (request.IsTable)
+            Console.Write(table.Lines(items));
+        else
+            foreach (var live in items)
+                PrintOne(kind, live);
+    }
+
+    private void PrintChange(ResourceKind kind, KubeObject live, WatchEventType type, ResourceTable table)
+    {
+        if (request.IsTable)
+            Console.Write(
+                table.Row(live, type == WatchEventType.Deleted ? new StyledText("deleted", Tone.Error) : null)
+            );
+        else
+            PrintOne(kind, live);
+    }
+
+    private void PrintOne(ResourceKind kind, KubeObject live) =>
+        Console.WriteData(
+            request.Format switch
+            {
+                "name" => $"{kind.Singular}.{kind.Type.Group}/{live.Key.Name}",
+                "yaml" => "---\n" + DocumentSerializer.Yaml(ResourceDocument.Of(live)),
+                _ => JsonSerializer.Serialize(ResourceDocument.Of(live)),
+            }
+        );
+}

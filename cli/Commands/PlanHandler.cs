@@ -1,0 +1,142 @@
+using GitOpsKafka.Cli.Desired;
+using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Cli.Commands;
+
+/// <summary>Runs the <c>plan</c> command: reads the manifests, observes the cluster, and prints the plan.</summary>
+internal sealed class PlanHandler(CliServices services)
+{
+    public async Task<int> RunAsync(PlanRequest request, CancellationToken cancellationToken)
+    {
+        if (await ReadAsync(request, cancellationToken) is not { } revision)
+            return ExitCode.Error;
+        var observed = await ObserveAsync(request, revision, cancellationToken);
+        var plan = CreatePlan(request, revision, observed);
+        if (request.Format == "text")
+            services.Console.Write(PlanLines.Of(plan));
+        else
+            services.Console.WriteData(DocumentSerializer.Serialize(request.Format, PlanDocument.Of(plan, revision)));
+        foreach (var denial in AdmissionPreview.Denials(plan, revision, observed))
+            services.Console.Warn($"the webhook will deny {denial}");
+        if (revision.Skipped > 0)
+            services.Console.Note($"{Print.Count(revision.Skipped, "document")} skipped");
+        if (IsPartial(request) && request.Prune is null)
+            services.Console.Note("deletions are not planned for partial input; add --prune if it is the whole source");
+        services.Console.Note(PlanPrinter.Summary(plan));
+        return plan.IsEmpty && plan.Outstanding.IsEmpty ? ExitCode.Success : ExitCode.Findings;
+    }
+
+    /// <returns>Null if the manifests have errors, which this method prints.</returns>
+    private async Task<Revision?> ReadAsync(PlanRequest request, CancellationToken cancellationToken)
+    {
+        var settings = new ReadSettings(request.Namespace, request.Helm) { ScansIgnored = true };
+        var (input, revision) = await DesiredInput.ReadAsync(
+            services,
+            request.Paths,
+            request.Revision,
+            request.Source,
+            settings,
+            cancellationToken
+        );
+        if (!input.Unreadable.IsEmpty)
+            throw new CliException($"{input.Unreadable[0]}; cannot plan because the input is incomplete");
+        foreach (var line in request.IsVerbose ? ProblemLines.Skipped(input.Files) : [])
+            services.Console.Note(line);
+        if (!revision.IsValid && revision.Errors.All(error => RuleSet.All.Any(rule => rule.Id == error.RuleId)))
+            revision = await RevalidateAsync(request, input, revision, cancellationToken);
+        if (revision.IsValid)
+            return revision;
+        var report = ManifestReport.Of(input, revision, isStrict: false);
+        foreach (var line in ProblemLines.Of(report))
+            services.Console.Note(line);
+        services.Console.Note($"{report.Summary}: cannot plan a revision that has errors");
+        return null;
+    }
+
+    /// <summary>
+    /// Validates against the live resources, whose existing violations only warn, as the reconciler does.
+    /// </summary>
+    private async Task<Revision> RevalidateAsync(
+        PlanRequest request,
+        ManifestInput input,
+        Revision rejected,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            using var kubernetes = services.Kubernetes(request.Kubernetes);
+            var live = await LiveStateReader.ObserveAsync(kubernetes.Api, cancellationToken);
+            var revision = DesiredRevision.Of(input, rejected.Commit, live: live) with { Ignored = rejected.Ignored };
+            foreach (var error in revision.IsValid ? rejected.Errors : [])
+                services.Console.Warn(
+                    $"{input.Locate(error)} (allowed because the live resource has the same violation)"
+                );
+            return revision;
+        }
+        catch (Exception failure) when (failure is KubernetesApiException or CliException)
+        {
+            services.Console.Warn(
+                $"could not check whether the live resources have the same errors: {failure.Message}"
+            );
+            return rejected;
+        }
+    }
+
+    /// <summary>For partial input, the plan leaves out every resource that the input does not mention.</summary>
+    private Plan CreatePlan(PlanRequest request, Revision revision, ObservedState observed)
+    {
+        var isWhole = !IsPartial(request);
+        var policy = PlanPolicy.Default with { Prune = request.Prune ?? isWhole, ReconcileUnmanaged = isWhole };
+        return Planner.Preview(revision, observed, policy);
+    }
+
+    /// <summary>
+    /// Returns whether the input may be only a part of the source. A source is one folder, so any other input may be
+    /// partial.
+    /// </summary>
+    private bool IsPartial(PlanRequest request)
+    {
+        if (request.Prune == true)
+            return false;
+        return request.Paths is not [not ManifestFiles.StandardInput and var path]
+            || (request.Revision is null && !Directory.Exists(services.FullPath(path)));
+    }
+
+    private async Task<ObservedState> ObserveAsync(
+        PlanRequest request,
+        Revision revision,
+        CancellationToken cancellationToken
+    )
+    {
+        using var kubernetes = services.Kubernetes(request.Kubernetes);
+        var observed = await LiveStateReader.ObserveAsync(kubernetes.Api, cancellationToken);
+        if (!request.WithKafka)
+            return observed;
+        var connects = services.Connects(request.KafkaBootstrap);
+        using (connects as IDisposable)
+            observed = await observed.WithConnectorsAsync(connects, Warn, cancellationToken);
+        var kafka = services.Kafka(kubernetes.Api, request.KafkaBootstrap);
+        using (kafka as IDisposable)
+        {
+            observed = await observed.WithKafkaAsync(kafka, Warn, cancellationToken);
+            observed = await observed.WithRegistriesAsync(kafka, Warn, cancellationToken);
+            return await observed.WithPlacementsAsync(
+                CreatePlan(request, revision, observed),
+                kafka,
+                Warn,
+                cancellationToken
+            );
+        }
+
+        void Warn(ResourceKey cluster, KafkaAdminException failure) =>
+            services.Console.Warn(
+                $"the live state of {cluster} is unknown because the query failed: {failure.Message}"
+            );
+    }
+}

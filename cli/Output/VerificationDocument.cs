@@ -1,0 +1,29 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Events;
+
+namespace GitOpsKafka.Cli.Output;
+
+/// <summary>
+/// The JSON and YAML form of a verification result. When it is later passed to <c>--heads</c>, it proves that the log
+/// was not truncated or rewritten.
+/// </summary>
+internal sealed record VerificationDocument(
+    bool IsIntact,
+    int Records,
+    ImmutableArray<ProducerChain> Chains,
+    ImmutableArray<VerificationDocument.Entry> Findings
+)
+{
+    public static VerificationDocument Of(AuditLogReport report) =>
+        new(report.IsIntact, report.Records, report.Chains, [.. report.Findings.Select(Entry.Of)]);
+
+    internal sealed record Entry(string Kind, bool IsTampering, string Description)
+    {
+        public static Entry Of(AuditLogFinding finding) =>
+            new(
+                char.ToLowerInvariant(finding.GetType().Name[0]) + finding.GetType().Name[1..],
+                finding.IsTampering,
+                finding.Describe()
+            );
+    }
+}

@@ -1,0 +1,77 @@
+using System.CommandLine;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Cli.Rebalance;
+
+/// <summary><c>gitopskafka rebalance plan</c> shows which replicas would move, and the reason for each move.</summary>
+internal static class RebalancePlanCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # Preview a rebalance of all brokers
+        gitopskafka rebalance plan orders
+
+        # Preview moving all replicas off brokers 3 and 4
+        gitopskafka rebalance plan orders --drain 3,4
+
+        # Preview moving replicas to broker 5
+        gitopskafka rebalance plan orders --fill 5
+
+        # Connect through a forwarded port, and print the plan as JSON
+        gitopskafka rebalance plan orders -o json --kafka-bootstrap localhost:9092
+        """,
+        """
+        0  No replicas need to move
+        1  The plan moves replicas
+        2  The rebalance is not possible, or the request to the cluster failed
+        """
+    );
+
+    public static Command Create(CliServices services)
+    {
+        var options = new RebalanceOptions();
+        var bootstrap = CommonOptions.Text(
+            "--kafka-bootstrap",
+            "The bootstrap servers to use if the cluster's Service is not reachable from this machine.",
+            "HOST:PORT"
+        );
+        var output = CommonOptions.Output("text", "json", "yaml");
+        var command = new DocumentedCommand(
+            "plan",
+            "Preview which replicas would move to which brokers, and why. Does not modify the cluster.",
+            Help
+        )
+        {
+            bootstrap,
+            output,
+        };
+        options.AddTo(command);
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                using var kubernetes = options.ConnectToKubernetes(parsed, services);
+                var key = ResourceKinds.ResourceOf(
+                    (await options.GetClusterAsync(parsed, kubernetes, cancellationToken)).Key
+                );
+                var bootstrapServers = new Dictionary<string, string>();
+                if (parsed.GetValue(bootstrap) is { } address)
+                    bootstrapServers[key.ToString()] = address;
+                var kafka = services.Kafka(kubernetes.Api, bootstrapServers);
+                using (kafka as IDisposable)
+                {
+                    var plan = await new RebalancePlanHandler(services).RunAsync(
+                        key,
+                        kafka.For(key),
+                        options.ReadRequest(parsed),
+                        parsed.GetRequiredValue(output),
+                        cancellationToken
+                    );
+                    return !plan.IsEmpty ? ExitCode.Findings
+                        : plan.Blocked.IsEmpty ? ExitCode.Success
+                        : ExitCode.Error;
+                }
+            }
+        );
+        return command;
+    }
+}

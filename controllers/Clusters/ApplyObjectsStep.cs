@@ -1,0 +1,95 @@
+using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Controllers.Clusters;
+
+/// <summary>
+/// Writes the generated objects of a cluster, except those that cannot be updated in place and those that must wait for
+/// nodes.
+/// </summary>
+internal sealed class ApplyObjectsStep(
+    ObjectWriter writer,
+    CertificateReconciler certificates,
+    KubernetesEventRecorder events
+) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        var objects = snapshot
+            .Change?.Effects.Where(effect =>
+                effect is (Effect.ApplyObject or Effect.DeleteObject)
+                && !VoterChange.MustDefer(effect, run.Cluster, snapshot.Observed, run.AreExtraVotersRemoved)
+            )
+            .ToLookup(effect => StartOrder.MustDefer(effect, run.Cluster, snapshot.Nodes));
+        if (objects?[false].ToList() is { Count: > 0 } writes)
+        {
+            if (
+                await certificates.ReconcileAsync(run.Cluster, snapshot.Observed, cancellationToken) is
+                { Plan.WaitingFor: { } waitingFor }
+            )
+                return new ClusterStepResult.Wait(waitingFor);
+            await WriteAsync(run, snapshot.Observed.Find(run.Desired.Manifest.Key), writes, cancellationToken);
+            return run.DetectRevertedWrites(writes) is { } wait
+                ? new ClusterStepResult.Wait(wait)
+                : new ClusterStepResult.Replan();
+        }
+
+        return objects?[true].Any() == true
+            ? new ClusterStepResult.Wait(StartOrder.WaitReason(run.Cluster, snapshot.Nodes)!)
+            : new ClusterStepResult.Continue(snapshot);
+    }
+
+    /// <summary>
+    /// Writes the objects and records one event for all of them, because a cluster has many objects. The event is also
+    /// recorded if a later write is rejected.
+    /// </summary>
+    private async Task WriteAsync(
+        ClusterRun run,
+        KubeObject? live,
+        IEnumerable<Effect> writes,
+        CancellationToken cancellationToken
+    )
+    {
+        var stepsBefore = run.CompletedSteps.Count;
+        try
+        {
+            await WriteAsync(run, writes, cancellationToken);
+        }
+        finally
+        {
+            if (run.CompletedSteps.Count > stepsBefore)
+                await events.RecordAsync(
+                    live,
+                    "ObjectsWritten",
+                    string.Join("; ", run.CompletedSteps.Skip(stepsBefore)),
+                    isWarning: false,
+                    CancellationToken.None
+                );
+        }
+    }
+
+    private async Task WriteAsync(ClusterRun run, IEnumerable<Effect> writes, CancellationToken cancellationToken)
+    {
+        foreach (var effect in writes)
+        {
+            var isPlanCurrent = await writer.WriteAndContinueAsync(effect, cancellationToken);
+            if (!run.CompletedSteps.Contains(effect.Describe()))
+                run.CompletedSteps.Add(effect.Describe());
+            if (!isPlanCurrent)
+                return;
+            if (
+                effect is Effect.ApplyObject { Exists: false } created
+                && created.Desired.Key.Type == ResourceType.StatefulSets
+            )
+                run.IsRecreatingStatefulSet = false;
+        }
+    }
+}

@@ -1,0 +1,48 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.Clusters.Certificates;
+
+/// <summary>
+/// Makes brokers reload the certificates that are mounted in their pods. The kubelet takes up to two minutes to update
+/// a mounted Secret and does not signal it, so the request is repeated until the broker presents the new certificate.
+/// Thread-safe.
+/// </summary>
+internal sealed class BrokerCertificateReloader(IKafkaAdminProvider kafka, ILogger<BrokerCertificateReloader> logger)
+{
+    /// <param name="nodes">The nodes that present a certificate other than the one in their Secret.</param>
+    public async Task ReloadAsync(
+        ResourceKey cluster,
+        ImmutableArray<TlsNode> nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var node in nodes)
+        {
+            // A controller-only node does not accept this client request. It loads its certificate when it restarts.
+            if (node.BrokerId is { } broker)
+                await ReloadAsync(cluster, broker, node.Listeners[0].Name, cancellationToken);
+        }
+    }
+
+    private async Task ReloadAsync(
+        ResourceKey cluster,
+        int broker,
+        string listener,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await kafka.For(cluster).ReloadCertificatesAsync(broker, listener, cancellationToken);
+            logger.CertificateReloadRequested(cluster, broker);
+        }
+        catch (KafkaAdminException failure)
+        {
+            logger.CertificateReloadFailed(failure, cluster, broker);
+        }
+    }
+}

@@ -1,0 +1,54 @@
+using System.Collections.Concurrent;
+using System.Diagnostics.Metrics;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Clusters.Certificates;
+
+/// <summary>
+/// Exports the remaining validity of each certificate in seconds, which is negative after expiry. It also stores the
+/// certificate problems for the cluster health checks. Thread-safe.
+/// </summary>
+internal sealed class CertificateMetrics
+{
+    public const string Name = "GitOpsKafka.Certificates";
+
+    private readonly ConcurrentDictionary<ResourceKey, CertificateHealth> _clusters = new();
+    private readonly TimeProvider _time;
+
+    public CertificateMetrics(IMeterFactory meters, TimeProvider time)
+    {
+        _time = time;
+        meters
+            .Create(Name)
+            .CreateObservableGauge("gitopskafka.certificate.expiry", Measure, "s", "Time until a certificate expires");
+    }
+
+    /// <returns>The last value that was set for the cluster; null if there is none.</returns>
+    public CertificateHealth? Get(ResourceKey cluster) => _clusters.GetValueOrDefault(cluster);
+
+    public void Set(ResourceKey cluster, CertificateHealth certificates) => _clusters[cluster] = certificates;
+
+    /// <summary>Removes the metrics of all other clusters, which were deleted or have no certificates.</summary>
+    public void RetainOnly(IReadOnlySet<ResourceKey> clusters)
+    {
+        foreach (var removed in _clusters.Keys.Where(cluster => !clusters.Contains(cluster)))
+            _clusters.TryRemove(removed, out _);
+    }
+
+    private IEnumerable<Measurement<double>> Measure()
+    {
+        var now = _time.GetUtcNow();
+        return
+        [
+            .. from cluster in _clusters
+            from expiry in cluster.Value.Expiries
+            select new Measurement<double>(
+                (expiry.NotAfter - now).TotalSeconds,
+                new("namespace", cluster.Key.Namespace),
+                new("cluster", cluster.Key.Name),
+                new("certificate", expiry.Name)
+            ),
+        ];
+    }
+}

@@ -1,0 +1,8 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Objects;
+
+namespace GitOpsKafka.Controllers.Clusters.Certificates;
+
+/// <summary>The state of a cluster's certificates after all possible steps were performed. Immutable.</summary>
+/// <param name="Cluster">The live KafkaCluster.</param>
+internal sealed record CertificateReconcileResult(KubeObject Cluster, CertificatePlan Plan, CertificateState State);

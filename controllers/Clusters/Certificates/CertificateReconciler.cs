@@ -1,0 +1,181 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.Clusters.Certificates;
+
+/// <summary>
+/// Issues and renews the certificates of a cluster. It writes one Secret at a time and plans each write from the live
+/// Secrets. Several workers may reconcile the same cluster, because a worker whose write conflicts reads the Secrets
+/// again. Thread-safe.
+/// </summary>
+internal sealed class CertificateReconciler(
+    IKubernetesApi kubernetes,
+    IEventPublisher publisher,
+    KubernetesEventRecorder events,
+    CertificateTimes times,
+    TimeProvider time,
+    ILogger<CertificateReconciler> logger
+)
+{
+    /// <summary>
+    /// The maximum number of steps per call. A new cluster takes six. Reaching the limit means that the plan does not
+    /// converge, and the next call continues.
+    /// </summary>
+    private const int MaxSteps = 50;
+
+    /// <summary>
+    /// How long to wait for the garbage collector, which normally removes the Secrets of a deleted cluster within
+    /// seconds.
+    /// </summary>
+    private static readonly TimeSpan GarbageCollectionTimeout = TimeSpan.FromSeconds(30);
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>
+    /// Performs the steps that do not depend on the certificates that the nodes serve. Does nothing if the cluster does
+    /// not exist yet or does not use TLS.
+    /// </summary>
+    public Task<CertificateReconcileResult?> ReconcileAsync(
+        KafkaCluster cluster,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    ) => ReconcileAsync(cluster, observed, ImmutableDictionary<string, string>.Empty, cancellationToken);
+
+    /// <param name="observed">Contains the Services and pods.</param>
+    /// <param name="served">See <see cref="CertificateState.ServedThumbprints"/>.</param>
+    /// <returns>
+    /// The resulting state; null if the cluster does not exist yet, cannot be parsed or does not use TLS.
+    /// </returns>
+    public async Task<CertificateReconcileResult?> ReconcileAsync(
+        KafkaCluster cluster,
+        ObservedState observed,
+        ImmutableDictionary<string, string> served,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            ClusterCertificates.TlsNodes(cluster).IsEmpty
+            || await FindAsync(cluster, cancellationToken) is not { IsTerminating: false } live
+            || ResourceJson.TryRead<KafkaCluster>(live.Json) is not { } liveCluster
+        )
+            return null;
+        // A rotation annotation may exist only on the live resource, and must not be treated as withdrawn.
+        var annotatedCluster = cluster with { Metadata = liveCluster.Metadata };
+        var desired = ClusterCertificates.Desired(annotatedCluster, observed, times)!;
+        var writeBuilder = new CertificateSecretRenderer(annotatedCluster, live.Uid, desired);
+        var started = ClusterCertificates.StartTimes(annotatedCluster, observed);
+        var secrets = await ReadSecretsAsync(desired, live.Uid, cancellationToken);
+        for (var steps = 0; ; steps++)
+        {
+            var state = CertificateState.Of(desired, secrets, served, time.GetUtcNow()) with { StartTimes = started };
+            var plan = CertificatePlan.Next(desired, state, time.GetUtcNow());
+            if (plan.Step is not { } step || steps == MaxSteps)
+                return new CertificateReconcileResult(live, plan, state);
+            var write = writeBuilder.Render(step, state, time.GetUtcNow());
+            if (
+                SecretDrift.Detect(
+                    cluster.Key,
+                    step,
+                    state,
+                    write.Secret,
+                    secrets.GetValueOrDefault(write.Secret.Key)
+                ) is
+                { } drift
+            )
+                await PublishDriftAsync(cluster.Key, drift, cancellationToken);
+            var written = await TryWriteAsync(write, cancellationToken);
+            // The write changed nothing, so another field manager, such as a backup restore, owns what this step
+            // removes. Repeating the step would loop forever.
+            if (
+                written is not null
+                && written.ResourceVersion == secrets.GetValueOrDefault(written.Key)?.ResourceVersion
+            )
+                return new CertificateReconcileResult(live, plan, state);
+            secrets = written is null
+                ? await ReadSecretsAsync(desired, live.Uid, cancellationToken)
+                : secrets.SetItem(written.Key, written);
+            if (written is null)
+                continue;
+            logger.CertificateStepDone(cluster.Key, step.Describe());
+            await events.RecordAsync(live, step.GetType().Name, step.Describe(), isWarning: false, cancellationToken);
+        }
+    }
+
+    private Task<KubeObject?> FindAsync(KafkaCluster cluster, CancellationToken cancellationToken) =>
+        kubernetes.GetAsync(ResourceKinds.ObjectOf(cluster.Key), cancellationToken);
+
+    /// <returns>The written Secret; null if another worker wrote it first.</returns>
+    private async Task<KubeObject?> TryWriteAsync(SecretWrite write, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (!write.IsNew)
+                return await kubernetes.ApplyAsync(write.Secret, ObjectWriter.Options, cancellationToken);
+            await kubernetes.CreateAsync(write.Secret, cancellationToken);
+            return await kubernetes.GetAsync(write.Secret.Key, cancellationToken);
+        }
+        catch (KubernetesApiException conflict) when (conflict.IsConflict)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>
+    /// Publishes the drift of a Secret. The Secret is repaired even if publishing fails, because it may belong to the
+    /// cluster that hosts the event topic.
+    /// </summary>
+    private async Task PublishDriftAsync(ResourceKey cluster, PlatformEvent drift, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await publisher.PublishAsync([drift], cancellationToken);
+        }
+        catch (SpoolException failure)
+        {
+            logger.SecretDriftPublishFailed(failure, cluster);
+        }
+    }
+
+    /// <summary>
+    /// Reads the Secrets. It first waits for those of a deleted cluster with the same name to be garbage collected.
+    /// Otherwise their contents would be adopted by the new cluster and then reported as lost.
+    /// </summary>
+    private async Task<ImmutableDictionary<ObjectKey, KubeObject>> ReadSecretsAsync(
+        DesiredCertificates desired,
+        string uid,
+        CancellationToken cancellationToken
+    )
+    {
+        for (var startedAt = time.GetTimestamp(); ; await Task.Delay(PollInterval, time, cancellationToken))
+        {
+            var found = (
+                await Task.WhenAll(
+                    CertificateSecrets.ObjectKeys(desired).Select(key => kubernetes.GetAsync(key, cancellationToken))
+                )
+            )
+                .OfType<KubeObject>()
+                .ToImmutableDictionary(secret => secret.Key);
+            if (
+                !found.Values.Any(secret => HasOtherOwner(secret, uid))
+                || time.GetElapsedTime(startedAt) > GarbageCollectionTimeout
+            )
+                return found;
+        }
+    }
+
+    private static bool HasOtherOwner(KubeObject secret, string uid) =>
+        secret.Label(MetadataKeys.Cluster) is not null
+        && secret.At("metadata", "ownerReferences") is { } owners
+        && owners.GetArrayLength() > 0
+        && !secret.IsOwnedBy(uid);
+}

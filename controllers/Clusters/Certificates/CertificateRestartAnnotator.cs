@@ -1,0 +1,53 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.Clusters.Certificates;
+
+/// <summary>
+/// Annotates the pods that must restart to load their certificates. The planner then treats them like pods with
+/// outdated configuration, and they restart in order, one at a time. A replacement pod does not have the annotation.
+/// Thread-safe.
+/// </summary>
+internal sealed class CertificateRestartAnnotator(
+    IKubernetesApi kubernetes,
+    ILogger<CertificateRestartAnnotator> logger
+)
+{
+    public const string Reason = "the certificate it was started with";
+
+    private static readonly ApplyOptions Options = new(MetadataKeys.CertificateManager);
+
+    /// <param name="pods">The names of the pods that must restart.</param>
+    /// <param name="observed">Contains the pods.</param>
+    public async Task AnnotateAsync(
+        ResourceKey cluster,
+        ImmutableArray<string> pods,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var name in pods)
+        {
+            if (
+                observed.Find(new ObjectKey(ResourceType.Pods, cluster.Namespace, name)) is not { } pod
+                || pod.Annotation(NodeAnnotations.RestartReason) is not null
+            )
+                continue;
+            await kubernetes.ApplyAsync(
+                pod.ToApplyPatch(
+                    "metadata",
+                    new JsonObject { ["annotations"] = new JsonObject { [NodeAnnotations.RestartReason] = Reason } }
+                ),
+                Options,
+                cancellationToken
+            );
+            logger.CertificateRestartRequested(name, cluster);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Ports;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Controllers.Clusters.Certificates;
+
+/// <summary>Registers the services that manage cluster certificates.</summary>
+internal static class CertificateServices
+{
+    /// <summary>Adds the services that issue certificates before the nodes are created.</summary>
+    public static IServiceCollection AddCertificateReconciler(this IServiceCollection services)
+    {
+        services.TryAddSingleton(new CertificateTimes());
+        return services.AddSingleton<CertificateReconciler>();
+    }
+
+    /// <summary>Adds the services that renew certificates while the process runs.</summary>
+    public static IServiceCollection AddCertificates(this IServiceCollection services, IConfiguration section)
+    {
+        services.AddOptionsWithValidateOnStart<CertificateOptions, CertificateOptionsValidator>().Bind(section);
+        services.AddSingleton(provider => provider.GetRequiredService<IOptions<CertificateOptions>>().Value.Times);
+        services.TryAddSingleton<ITlsProbe>(provider => new TlsProbe(
+            provider.GetRequiredService<TimeProvider>(),
+            provider.GetRequiredService<IOptions<CertificateOptions>>().Value.ProbeTimeout
+        ));
+        services.TryAddSingleton<CertificateMetrics>();
+        return services
+            .AddSingleton<ServedCertificateReader>()
+            .AddSingleton<BrokerCertificateReloader>()
+            .AddSingleton<CertificateRestartAnnotator>()
+            .AddSingleton<CertificateWarnings>()
+            .AddSingleton<CertificateLoadTracker>()
+            .AddSingleton<CertificateReporter>()
+            .AddSingleton<CertificateLoop>()
+            .AddHostedService<LoopHostedService<CertificateLoop>>();
+    }
+}

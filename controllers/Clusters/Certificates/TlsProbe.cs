@@ -1,0 +1,51 @@
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Clusters.Certificates;
+
+/// <summary>
+/// Starts a TLS handshake, reads the server's certificate and aborts. It sends no data and trusts no certificate.
+/// Thread-safe.
+/// </summary>
+/// <param name="timeout">The maximum wait for a server.</param>
+internal sealed class TlsProbe(TimeProvider time, TimeSpan timeout) : ITlsProbe
+{
+    public async Task<string?> ThumbprintAsync(string host, int port, CancellationToken cancellationToken)
+    {
+        string? thumbprint = null;
+        using var timeoutSource = new CancellationTokenSource(timeout, time);
+        using var linkedSource = CancellationTokenSource.CreateLinkedTokenSource(
+            timeoutSource.Token,
+            cancellationToken
+        );
+        try
+        {
+            using var connection = new TcpClient();
+            await connection.ConnectAsync(host, port, linkedSource.Token);
+            await using var stream = new SslStream(connection.GetStream());
+            var options = new SslClientAuthenticationOptions
+            {
+                TargetHost = host,
+                RemoteCertificateValidationCallback = (_, certificate, _, _) =>
+                {
+                    thumbprint = certificate?.GetCertHashString(HashAlgorithmName.SHA256);
+                    return false;
+                },
+            };
+            await stream.AuthenticateAsClientAsync(options, linkedSource.Token);
+        }
+        catch (Exception failure)
+            when (failure is AuthenticationException or IOException or SocketException
+                || (failure is OperationCanceledException && !cancellationToken.IsCancellationRequested)
+            )
+        {
+            // Rejecting the certificate also throws, after the thumbprint was recorded. If the server did not respond,
+            // the thumbprint stays null.
+        }
+
+        return thumbprint;
+    }
+}

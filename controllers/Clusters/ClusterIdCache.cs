@@ -1,0 +1,23 @@
+using System.Collections.Concurrent;
+
+namespace GitOpsKafka.Controllers.Clusters;
+
+/// <summary>
+/// Holds the cluster ids that Kafka generated and reported, by UID of the KafkaCluster. They are held only in memory,
+/// and the status persists them. Thread-safe.
+/// </summary>
+internal sealed class ClusterIdCache
+{
+    private readonly ConcurrentDictionary<string, string> _ids = new(StringComparer.Ordinal);
+
+    /// <summary>Raised after an id is set, on the thread that set it.</summary>
+    public event Action? Changed;
+
+    public string? Get(string uid) => _ids.GetValueOrDefault(uid);
+
+    public void Set(string uid, string clusterId)
+    {
+        _ids[uid] = clusterId;
+        Changed?.Invoke();
+    }
+}

@@ -1,0 +1,50 @@
+using GitOpsKafka.Controllers.Clusters.Scaling;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Controllers.Clusters;
+
+/// <summary>Observes a cluster and plans the remaining change. Thread-safe.</summary>
+internal sealed class ClusterPlanner(UncachedObserver observer)
+{
+    public async Task<ClusterSnapshot> ObserveAsync(ClusterRun run, CancellationToken cancellationToken)
+    {
+        var snapshot = CreateSnapshot(
+            run,
+            await observer.ObserveClusterAsync(run.Desired.Manifest.Key, cancellationToken)
+        );
+        var moves = snapshot.FindEffect<ClusterEffect.MovePartitions>();
+        // A run may outlast a rebalance request by days. The next request must measure the write rates again.
+        if (moves is not { Scaling: null, Request.IsRebalance: true })
+            run.WriteMeter = new WriteRateMeter();
+        // Query the replica placement only if partitions must move.
+        if (moves is not null)
+            snapshot = CreateSnapshot(
+                run,
+                await observer.WithPlacementIfKnownAsync(
+                    snapshot.Observed,
+                    run.Cluster.Key,
+                    run.WriteMeter.Rates,
+                    cancellationToken
+                )
+            );
+        return snapshot.FindEffect<ClusterEffect.ExpandVolumes>() is { } expansion
+            ? CreateSnapshot(
+                run,
+                await observer.WithStorageClassesAsync(snapshot.Observed, expansion, cancellationToken)
+            )
+            : snapshot;
+    }
+
+    /// <summary>Adds the configuration of the running brokers to the snapshot and plans again.</summary>
+    /// <exception cref="GitOpsKafka.Platform.Ports.KafkaAdminException">The request to Kafka failed.</exception>
+    public async Task<ClusterSnapshot> WithSettingsAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    ) => CreateSnapshot(run, await observer.WithSettingsAsync(snapshot.Observed, run.Cluster.Key, cancellationToken));
+
+    private static ClusterSnapshot CreateSnapshot(ClusterRun run, ObservedState observed) =>
+        new(run.Plan(observed), ClusterNodes.Of(run.Cluster, observed), observed);
+}

@@ -1,0 +1,119 @@
+using GitOpsKafka.Controllers.Clusters.Rolling;
+using GitOpsKafka.Controllers.Clusters.Scaling;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Controllers.Clusters;
+
+/// <summary>
+/// The state of one attempt to apply a change to a KafkaCluster, from its start to its outcome. Not thread-safe; held
+/// only in memory.
+/// </summary>
+internal sealed class ClusterRun(
+    PlatformEvent.ChangeRequested request,
+    DesiredResource desired,
+    ProgressDeadline deadline
+) : ChangeRun(request, desired)
+{
+    public KafkaCluster Cluster { get; } = (KafkaCluster)desired.Value;
+
+    public ProgressDeadline Deadline => deadline;
+
+    /// <summary>The highest number of nodes that this run has seen in its rolling restart.</summary>
+    public int RestartTotal { get; set; }
+
+    /// <summary>
+    /// The UIDs of the pods whose restart was reported, so that a repeated decision is not reported twice.
+    /// </summary>
+    public HashSet<string> ReportedRestarts { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>
+    /// Whether the change affects dynamic configuration, in which case the run queries the brokers for theirs. The
+    /// brokers of a new cluster read their configuration from files. Other changes do not wait for an unreachable
+    /// Kafka, because the reconciler detects configuration drift. A request without deltas restarts nodes, possibly for
+    /// a setting that only the nodes report.
+    /// </summary>
+    public bool AffectsDynamicSettings { get; } =
+        request is { Operation: ChangeOperation.Update, Deltas.IsEmpty: true }
+        || request.Deltas.Any(delta =>
+            delta.Path.StartsWith("kafka.", StringComparison.Ordinal)
+            || IsDynamicSettingPath(delta.Path, (KafkaCluster)desired.Value)
+        );
+
+    /// <summary>Whether nodes of a running cluster were restarted or unready, which moves partition leaders.</summary>
+    public bool HasRestartedNodes { get; set; }
+
+    /// <summary>
+    /// The timestamp at which all nodes were first seen settled after the restarts; null before that.
+    /// </summary>
+    public long? SettledAt { get; set; }
+
+    /// <summary>Whether the run has finished the election of the preferred leaders.</summary>
+    public bool IsLeaderElectionDone { get; set; }
+
+    /// <summary>The timestamp at which the reason for waiting was last reported in the status.</summary>
+    public long WaitReportedAt { get; set; }
+
+    /// <summary>Kafka accepted the changed configuration, or the run continues without its validation.</summary>
+    public bool IsValidationDone { get; set; }
+
+    /// <summary>The running brokers have reported the desired dynamic configuration.</summary>
+    public bool AreSettingsApplied { get; set; }
+
+    /// <summary>The run updates the dynamic configuration, and the brokers are not known to have applied it.</summary>
+    public bool AreSettingsPending =>
+        AffectsDynamicSettings
+        && !AreSettingsApplied
+        && Request is { Operation: ChangeOperation.Update, Deltas.IsEmpty: false };
+
+    /// <summary>
+    /// A description of the configuration that was last sent to the brokers; null before the first attempt.
+    /// </summary>
+    public string? LastSentSettings { get; set; }
+
+    /// <summary>
+    /// What a change of <c>min.insync.replicas</c> waits for, as a phrase that follows "waiting for"; null if it does
+    /// not wait.
+    /// </summary>
+    public string? MinIsrWaitReason { get; set; }
+
+    /// <summary>The progress of the volume expansion that was last reported.</summary>
+    public string LastExpansionProgress { get; set; } = "";
+
+    /// <summary>Measures the write rates for the current rebalance request. Each request gets a new meter.</summary>
+    public WriteRateMeter WriteMeter { get; set; } = new();
+
+    public CatchUpProgress CatchUp { get; } = new();
+
+    /// <summary>Whether Kafka has confirmed that no controller that must leave the quorum is still a voter.</summary>
+    public bool AreExtraVotersRemoved { get; set; }
+
+    /// <summary>Whether a StatefulSet was deleted and has not been recreated yet.</summary>
+    public bool IsRecreatingStatefulSet { get; set; }
+
+    /// <summary>Whether the metadata version was raised and the status does not show it yet.</summary>
+    public bool IsFinalizing { get; set; }
+
+    /// <summary>
+    /// Whether the run may end in favor of a newer change. Otherwise the newer change would be planned against an
+    /// outdated state.
+    /// </summary>
+    public bool CanBeSuperseded => !IsRecreatingStatefulSet && !IsFinalizing;
+
+    private static bool IsDynamicSettingPath(string path, KafkaCluster cluster) =>
+        path.StartsWith("spec.config[", StringComparison.Ordinal)
+            ? DynamicSettings.IsDynamic(cluster, path["spec.config[".Length..^1])
+            : path == "spec.config";
+
+    /// <summary>Returns the outcome of a run that has reached the desired state.</summary>
+    public Outcome Complete(ObservedState observed) =>
+        observed.Find(Desired.Manifest.Key) is var live
+        && CompletedSteps.Count == 0
+        && FinalizePlanning.IsDone(Request.Deltas, live)
+            ? new Outcome.Applied([], IsResumed: true)
+            : SuccessOutcome.For(Request.ChangeId, CompletedSteps, live);
+}

@@ -1,0 +1,174 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Clusters.Configuration;
+
+/// <summary>Applies dynamic configuration to the running brokers, without a restart.</summary>
+internal sealed class DynamicSettingsStep(
+    ClusterPlanner planner,
+    UncachedObserver observer,
+    SettingWriter writer,
+    SettingReverter reverter,
+    PendingSettingsWriter pendingSettings,
+    KubernetesEventRecorder events
+) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        // Do not query at every step of a rolling restart. A broker that has just stopped may still be listed, and the
+        // request would wait for it.
+        if (
+            !run.AffectsDynamicSettings
+            || (
+                run.LastSentSettings is not null
+                && !snapshot.Nodes.IsSettled
+                && !await IsMinIsrUnblockedAsync(run, snapshot.Nodes, cancellationToken)
+            )
+        )
+            return new ClusterStepResult.Continue(snapshot);
+        try
+        {
+            snapshot = await planner.WithSettingsAsync(run, snapshot, cancellationToken);
+        }
+        catch (KafkaAdminException exception) when (!exception.IsRejection)
+        {
+            if (snapshot.Nodes.IsSettled)
+                return new ClusterStepResult.Wait($"Kafka to respond ({exception.Message})");
+            run.LastSentSettings ??= "";
+            return new ClusterStepResult.Continue(snapshot);
+        }
+
+        if (await SelectDueChangesAsync(run, snapshot, cancellationToken) is { Changes.IsEmpty: false } due)
+            return await SendAsync(run, snapshot, due, cancellationToken);
+        run.AreSettingsApplied = run.MinIsrWaitReason is null;
+        if (run.AreSettingsApplied)
+            await pendingSettings.SetAsync(run, snapshot, isPending: false, cancellationToken);
+        run.LastSentSettings ??= "";
+        return new ClusterStepResult.Continue(snapshot);
+    }
+
+    /// <summary>
+    /// Returns whether a deferred change of <c>min.insync.replicas</c> may now be applied. A rolling restart takes
+    /// hours, or days if it is paused. Producers may be waiting for the new value, so it is applied as early as
+    /// possible.
+    /// </summary>
+    private async Task<bool> IsMinIsrUnblockedAsync(
+        ClusterRun run,
+        ClusterNodes nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        if (run.MinIsrWaitReason is null)
+            return false;
+        var reason = await FindMinIsrWaitReasonAsync(run.Cluster, nodes, cancellationToken);
+        run.MinIsrWaitReason = reason ?? run.MinIsrWaitReason;
+        return reason is null;
+    }
+
+    /// <summary>
+    /// Returns the changes to send now, which exclude <c>min.insync.replicas</c> if it must be deferred.
+    /// </summary>
+    private async Task<ClusterEffect.Reconfigure?> SelectDueChangesAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        var effect = SettingFiles.ForRunningBrokers(snapshot.FindEffect<ClusterEffect.Reconfigure>(), snapshot.Nodes);
+        run.MinIsrWaitReason =
+            effect?.Changes.Any(IsMinIsr) == true
+                ? await FindMinIsrWaitReasonAsync(run.Cluster, snapshot.Nodes, cancellationToken)
+                : null;
+        return effect is null || run.MinIsrWaitReason is null
+            ? effect
+            : new ClusterEffect.Reconfigure(effect.Changes.RemoveAll(IsMinIsr));
+    }
+
+    private static bool IsMinIsr(SettingChange change) => change.Name == MoveThrottle.MinInSyncReplicas;
+
+    /// <summary>
+    /// Checks whether <c>min.insync.replicas</c> may change. Each change clears the eligible leader replicas, so a
+    /// partition without an in-sync replica would get no leader even after its broker returns. The change therefore
+    /// waits while such a partition exists, which happens during a rolling restart if a partition has a single replica.
+    /// Source: KIP-966.
+    /// </summary>
+    /// <returns>The reason to wait; null if the value may change.</returns>
+    private async Task<string?> FindMinIsrWaitReasonAsync(
+        KafkaCluster cluster,
+        ClusterNodes nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        var observedHealth = await observer.ObserveHealthAsync(cluster, cancellationToken);
+        if (observedHealth is not Observed<KafkaHealthView>.Known known)
+            return "Kafka to report which replicas are in "
+                + $"sync{(observedHealth is Observed<KafkaHealthView>.Unknown unknown ? $" ({unknown.Reason})" : "")}";
+        var serving = nodes
+            .Nodes.Where(node => node is { IsBroker: true, Pod.IsReady: true, Pod.IsTerminating: false })
+            .Select(node => node.NodeId)
+            .ToHashSet();
+        return
+            known
+                .Value.Partitions.Where(health => LacksInSyncReplica(health.Partition, serving))
+                .Select(health => $"{health}")
+                .Min(StringComparer.Ordinal)
+                is { } unavailable
+            ? $"a replica of {unavailable} to be in sync before {MoveThrottle.MinInSyncReplicas} changes"
+            : null;
+    }
+
+    /// <summary>
+    /// Returns whether a partition has no in-sync replica on a serving broker. Kafka still lists a broker that has just
+    /// begun to terminate. Before the features of Kafka 4.2 there are no eligible leader replicas to clear: the last
+    /// replica stays in sync although it is no longer the leader.
+    /// </summary>
+    private static bool LacksInSyncReplica(PartitionView partition, HashSet<int> serving) =>
+        partition.InSyncReplicas.IsEmpty
+        || (partition.Leader is not null && !partition.InSyncReplicas.Any(serving.Contains));
+
+    /// <summary>
+    /// Sends the configuration. Brokers apply it asynchronously, so the same change is not sent again immediately.
+    /// </summary>
+    private async Task<ClusterStepResult> SendAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        ClusterEffect.Reconfigure effect,
+        CancellationToken cancellationToken
+    )
+    {
+        var description = effect.Describe();
+        if (run.LastSentSettings == description)
+        {
+            run.LastSentSettings = "";
+            return new ClusterStepResult.Wait($"the brokers to apply the change ({description})");
+        }
+
+        try
+        {
+            await writer.WriteAsync(run.Cluster.Key, effect, cancellationToken);
+        }
+        catch (KafkaAdminException exception) when (SettingReverter.IsRejection(exception))
+        {
+            throw await reverter.RevertAsync(run, snapshot, effect, exception, cancellationToken);
+        }
+
+        run.LastSentSettings = description;
+        if (!run.CompletedSteps.Contains(description))
+        {
+            run.CompletedSteps.Add(description);
+            var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
+            await events.RecordAsync(live, "SettingsTold", description, isWarning: false, cancellationToken);
+        }
+
+        return new ClusterStepResult.Replan();
+    }
+}

@@ -1,0 +1,79 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Clusters.Configuration;
+
+/// <summary>
+/// Removes values that Kafka rejected from a cluster's ConfigMaps. Such a value is there if it was written while Kafka
+/// was unavailable, or by a release of GitOpsKafka that did not validate first. Thread-safe.
+/// </summary>
+internal sealed class SettingReverter(IKubernetesApi kubernetes, KubernetesEventRecorder events)
+{
+    // Source: https://kafka.apache.org/protocol#protocol_error_codes.
+    private const int InvalidConfig = 40;
+    private const int InvalidRequest = 42;
+    private const int PolicyViolation = 44;
+
+    /// <summary>Uses a separate field manager, so that applying the ConfigMap leaves the annotation in place.</summary>
+    private static readonly ApplyOptions AnnotationOptions = new(MetadataKeys.ValidationManager);
+
+    /// <summary>Returns whether Kafka rejected the values, as opposed to the caller or the request version.</summary>
+    public static bool IsRejection(KafkaAdminException exception) =>
+        exception is { IsRejection: true, Code: InvalidConfig or InvalidRequest or PolicyViolation };
+
+    /// <param name="run">The change that Kafka rejected.</param>
+    /// <param name="snapshot">Includes the configuration of the running brokers.</param>
+    /// <param name="effect">The rejected request.</param>
+    /// <param name="rejection">Kafka's response.</param>
+    /// <param name="cancellationToken">Canceled when the process stops.</param>
+    /// <returns>The exception that fails the change, with the values, Kafka's reason and the remedy.</returns>
+    public async Task<KafkaAdminException> RevertAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        ClusterEffect.Reconfigure effect,
+        KafkaAdminException rejection,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
+        var names = effect.Changes.Where(change => change.Broker is null).Select(change => change.Name).ToArray();
+        await RecordAsync(run, snapshot, SettingFiles.RejectedLines(run.Cluster, names), cancellationToken);
+        foreach (var configMap in SettingFiles.Reverted(run.Cluster, live?.Uid ?? "", names, snapshot.Observed))
+        {
+            await kubernetes.ApplyAsync(configMap, ObjectWriter.Options, cancellationToken);
+            var reverted = $"Reverted {string.Join(", ", names)} in ConfigMap {configMap.Key.Name}";
+            await events.RecordAsync(live, "ConfigurationReverted", reverted, isWarning: true, cancellationToken);
+        }
+
+        var message =
+            $"Kafka rejected {string.Join(", ", effect.Changes)} ({rejection.Message}). "
+            + "The ConfigMaps keep the previous values. Correct spec.config. If a value depends on a new image or on a "
+            + "setting that needs a restart, apply that change first.";
+        return new KafkaAdminException(isRejection: true, message, rejection) { Code = rejection.Code };
+    }
+
+    /// <summary>Removes the record of an earlier rejection, after Kafka has accepted a configuration.</summary>
+    public Task ClearAsync(ClusterRun run, ClusterSnapshot snapshot, CancellationToken cancellationToken) =>
+        RecordAsync(run, snapshot, "", cancellationToken);
+
+    private async Task RecordAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        string lines,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = SettingFiles.BrokerConfigMap(run.Cluster, snapshot.Observed);
+        if (live is null || (live.Annotation(SettingFiles.RejectedAnnotation) ?? "") == lines)
+            return;
+        var metadata = new JsonObject();
+        if (lines.Length > 0)
+            metadata["annotations"] = new JsonObject { [SettingFiles.RejectedAnnotation] = lines };
+        await kubernetes.ApplyAsync(live.ToApplyPatch("metadata", metadata), AnnotationOptions, cancellationToken);
+    }
+}

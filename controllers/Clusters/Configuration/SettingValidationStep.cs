@@ -1,0 +1,123 @@
+using System.Collections.Concurrent;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Clusters.Configuration;
+
+/// <summary>
+/// Validates changed dynamic settings with the running brokers before any object is written. If Kafka rejects them, the
+/// change fails and the ConfigMaps keep a configuration that nodes can start with. Kafka cannot validate read-only
+/// settings, so only the rules check those.
+/// </summary>
+internal sealed class SettingValidationStep(
+    ClusterPlanner planner,
+    IKafkaAdminProvider kafka,
+    SettingReverter reverter,
+    KubernetesEventRecorder events,
+    TimeProvider time
+) : IClusterStep
+{
+    /// <summary>
+    /// How long to wait for brokers that are ready but do not respond. This covers a controller failover. The wait must
+    /// end, because the change may be the one that repairs the cluster.
+    /// </summary>
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
+
+    /// <summary>A failure after a longer pause belongs to another outage.</summary>
+    private static readonly TimeSpan WaitExpiry = TimeSpan.FromMinutes(5);
+
+    /// <summary>
+    /// Kept across changes, because each unrelated commit supersedes the waiting change with a new one.
+    /// </summary>
+    private readonly ConcurrentDictionary<ResourceKey, ValidationWait> _waits = new();
+
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (run.IsValidationDone || !IsNeeded(run, snapshot))
+            return new ClusterStepResult.Continue(snapshot);
+        // A cluster without a ready broker is new or down. Either way, its ConfigMaps must not wait for Kafka.
+        if (!snapshot.Nodes.Nodes.Any(node => node is { IsBroker: true, Pod: { IsReady: true, IsTerminating: false } }))
+        {
+            FailIfRejectedEarlier(run, snapshot);
+            return new ClusterStepResult.Continue(snapshot);
+        }
+
+        var described = snapshot;
+        ClusterEffect.Reconfigure? effect = null;
+        try
+        {
+            described = await planner.WithSettingsAsync(run, snapshot, cancellationToken);
+            effect = SettingFiles.ForRunningBrokers(described.FindEffect<ClusterEffect.Reconfigure>(), snapshot.Nodes);
+            var changes = (effect?.Changes ?? [])
+                .Where(change => change.Broker is null)
+                .ToDictionary(change => change.Name, change => change.Next, StringComparer.Ordinal);
+            if (changes.Count > 0)
+                await kafka.For(run.Cluster.Key).ValidateBrokerConfigAsync(changes, cancellationToken);
+            await reverter.ClearAsync(run, snapshot, cancellationToken);
+        }
+        catch (KafkaAdminException exception) when (effect is not null && SettingReverter.IsRejection(exception))
+        {
+            throw await reverter.RevertAsync(run, described, effect, exception, cancellationToken);
+        }
+        catch (KafkaAdminException exception)
+        {
+            if (RecordFailure(run) < Timeout)
+                return new ClusterStepResult.Wait($"Kafka to validate the configuration ({exception.Message})");
+            FailIfRejectedEarlier(run, snapshot);
+            var message = $"Applying the configuration without validation by Kafka ({exception.Message})";
+            var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
+            await events.RecordAsync(live, "ValidationSkipped", message, isWarning: true, cancellationToken);
+        }
+
+        _waits.TryRemove(run.Cluster.Key, out _);
+        run.IsValidationDone = true;
+        return new ClusterStepResult.Continue(snapshot);
+    }
+
+    /// <summary>Returns for how long the validation of this manifest has been failing.</summary>
+    private TimeSpan RecordFailure(ClusterRun run)
+    {
+        var now = time.GetTimestamp();
+        var since = now;
+        if (
+            _waits.TryGetValue(run.Cluster.Key, out var wait)
+            && wait.Hash == run.Desired.Hash
+            && time.GetElapsedTime(wait.LastFailure, now) < WaitExpiry
+        )
+        {
+            since = wait.Since;
+        }
+
+        _waits[run.Cluster.Key] = new ValidationWait(run.Desired.Hash, since, now);
+        return time.GetElapsedTime(since, now);
+    }
+
+    private static void FailIfRejectedEarlier(ClusterRun run, ClusterSnapshot snapshot)
+    {
+        var lines = SettingFiles.RejectedEarlier(run.Cluster, snapshot.Observed);
+        if (lines.Length == 0)
+            return;
+        var message =
+            $"Kafka rejected {string.Join(", ", lines)} earlier and cannot validate the change now. "
+            + "Revert these values in spec.config to apply the rest of the change.";
+        throw new KafkaAdminException(isRejection: true, message);
+    }
+
+    private static bool IsNeeded(ClusterRun run, ClusterSnapshot snapshot) =>
+        snapshot.Change?.Effects.Any(IsConfigMapWrite) == true
+        && SettingFiles.HaveDynamicChanges(run.Cluster, snapshot.Observed);
+
+    private static bool IsConfigMapWrite(Effect effect) =>
+        effect is Effect.ApplyObject apply && apply.Desired.Key.Type == ResourceType.ConfigMaps;
+
+    private sealed record ValidationWait(string Hash, long Since, long LastFailure);
+}

@@ -1,0 +1,38 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+
+namespace GitOpsKafka.Controllers.Clusters.Health;
+
+/// <summary>
+/// Holds the latest health check results for the status, by UID of the KafkaCluster. They are held only in memory, and
+/// the status persists them. Thread-safe.
+/// </summary>
+internal sealed class HealthResultCache
+{
+    private readonly ConcurrentDictionary<string, ImmutableArray<CheckResult>> _results = new(StringComparer.Ordinal);
+
+    /// <summary>Raised when the results differ from the previous ones, on the thread that set them.</summary>
+    public event Action? Changed;
+
+    /// <returns>Null before the first check, and while another worker owns the cluster.</returns>
+    public ImmutableArray<CheckResult>? Get(string uid) => _results.TryGetValue(uid, out var results) ? results : null;
+
+    public void Set(string uid, ImmutableArray<CheckResult> results)
+    {
+        if (Get(uid) is { } previous && previous.SequenceEqual(results))
+            return;
+        _results[uid] = results;
+        Changed?.Invoke();
+    }
+
+    /// <summary>Removes the results of a cluster that another worker owns.</summary>
+    public void Remove(string uid) => _results.TryRemove(uid, out _);
+
+    /// <summary>Removes the results of all other clusters, which were deleted.</summary>
+    public void RetainOnly(IReadOnlySet<string> uids)
+    {
+        foreach (var removed in _results.Keys.Where(uid => !uids.Contains(uid)))
+            _results.TryRemove(removed, out _);
+    }
+}

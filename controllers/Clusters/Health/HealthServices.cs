@@ -1,0 +1,23 @@
+using GitOpsKafka.Controllers.Clusters.Certificates;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+
+namespace GitOpsKafka.Controllers.Clusters.Health;
+
+/// <summary>Registers the services that check the health of clusters.</summary>
+internal static class HealthServices
+{
+    public static IServiceCollection AddHealthChecking(this IServiceCollection services, IConfiguration section)
+    {
+        services.AddOptionsWithValidateOnStart<HealthOptions, HealthOptionsValidator>().Bind(section);
+        services.TryAddSingleton<CertificateMetrics>();
+        return services
+            .AddSingleton<HealthResultCache>()
+            .AddSingleton<HealthReporter>()
+            .AddSingleton<HealthMetrics>()
+            .AddSingleton<EvictionGuard>()
+            .AddSingleton<HealthLoop>()
+            .AddHostedService<LoopHostedService<HealthLoop>>();
+    }
+}

@@ -1,0 +1,11 @@
+namespace GitOpsKafka.Controllers.Clusters;
+
+/// <summary>
+/// One step in the reconciliation of a KafkaCluster. Steps run in the order of their registration. Each step decides
+/// only from the observed state, performs one small action and returns, so the work can be killed and restarted at any
+/// point. Thread-safe.
+/// </summary>
+internal interface IClusterStep
+{
+    Task<ClusterStepResult> ExecuteAsync(ClusterRun run, ClusterSnapshot snapshot, CancellationToken cancellationToken);
+}

@@ -1,0 +1,139 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.Clusters.Nodes;
+
+/// <summary>
+/// Annotates broker pods with the rack and external addresses, which are known only after scheduling. The containers
+/// wait for these values, so the loop sets them immediately, regardless of what created the pod. It also records for
+/// the controllers that their quorum has formed, which they need only after the loss of a volume.
+/// </summary>
+internal sealed class NodeFactsLoop(
+    WatchCaches caches,
+    NodeFactsWriter writer,
+    CertificateReconciler certificates,
+    KubernetesEventRecorder events,
+    TimeProvider time,
+    ILogger<NodeFactsLoop> logger
+) : ClusterLoop(caches, time)
+{
+    private readonly MessageDeduplicator _failures = new(time);
+
+    private readonly MessageDeduplicator _missingRacks = new(time);
+
+    private readonly MessageDeduplicator _pendingAddresses = new(time);
+
+    protected override async Task<bool> ReconcileAsync(
+        KubeObject cluster,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var kafkaCluster = ResourceJson.Read<KafkaCluster>(cluster.Json);
+        var missing = MissingPodAnnotations.Of(kafkaCluster, observed).ToList();
+        // Update the certificates first. The kubelet refreshes mounted Secrets when the pod changes, so the node starts
+        // with a certificate that includes its addresses.
+        if (
+            missing.Exists(pod => pod.Advertised is not null)
+            && !await TryWriteAsync(
+                cluster,
+                () => ReconcileCertificatesAsync(kafkaCluster, observed, cancellationToken),
+                failure => logger.CertificateReconcileFailed(failure, kafkaCluster.Key)
+            )
+        )
+            return false;
+        var isWritten = true;
+        foreach (var pod in missing)
+            isWritten &= await TryWriteAsync(
+                pod.Pod,
+                () => WriteAsync(cluster, pod, cancellationToken),
+                failure => logger.PodAnnotationFailed(failure, pod.Pod.ToString())
+            );
+        if (FormedQuorum.CreateMarker(kafkaCluster, cluster, observed) is { } formed)
+            isWritten &= await TryWriteAsync(
+                formed,
+                () => RecordFormedQuorumAsync(formed, cancellationToken),
+                failure => logger.FormedQuorumWriteFailed(failure, kafkaCluster.Key)
+            );
+        foreach (
+            var pending in PendingAddresses
+                .Of(kafkaCluster, observed)
+                .Where(pending => _pendingAddresses.IsNew(pending.Pod, pending.Services))
+        )
+            await events.RecordAsync(
+                cluster,
+                "AddressPending",
+                $"{pending.Pod.Key.Name} is waiting for the load balancer to assign an address to Service "
+                    + $"{pending.Services}",
+                isWarning: false,
+                cancellationToken
+            );
+        return isWritten;
+    }
+
+    private async Task<bool> WriteAsync(
+        KubeObject cluster,
+        MissingPodAnnotations missing,
+        CancellationToken cancellationToken
+    )
+    {
+        var isWritten = await writer.WriteAsync(missing, cancellationToken);
+        if (isWritten)
+            _missingRacks.Clear(missing.Pod);
+        else if (_missingRacks.IsNew(missing.Pod, $"{missing.NodeName} {missing.TopologyKey}"))
+            await events.RecordAsync(
+                cluster,
+                "NodeHasNoRack",
+                $"{missing.Pod.Key.Name} is waiting for its rack, because node {missing.NodeName} has no "
+                    + $"label {missing.TopologyKey}; set the label or remove spec.rack",
+                isWarning: true,
+                cancellationToken
+            );
+        return isWritten;
+    }
+
+    private async Task<bool> RecordFormedQuorumAsync(KubeObject formed, CancellationToken cancellationToken)
+    {
+        await writer.RecordFormedQuorumAsync(formed, cancellationToken);
+        return true;
+    }
+
+    private async Task<bool> ReconcileCertificatesAsync(
+        KafkaCluster cluster,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        await certificates.ReconcileAsync(cluster, observed, cancellationToken);
+        return true;
+    }
+
+    /// <returns>The result of the write; false if the request to Kubernetes failed.</returns>
+    private async Task<bool> TryWriteAsync(
+        KubeObject target,
+        Func<Task<bool>> write,
+        Action<KubernetesApiException> logFailure
+    )
+    {
+        try
+        {
+            var isWritten = await write();
+            _failures.Clear(target);
+            return isWritten;
+        }
+        catch (KubernetesApiException exception)
+        {
+            if (_failures.IsNew(target, exception.Message))
+                logFailure(exception);
+            return false;
+        }
+    }
+}

@@ -1,0 +1,92 @@
+using GitOpsKafka.Controllers.Clusters.Upgrades;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Clusters.Quorums;
+
+/// <summary>
+/// Adds new controllers as voters, one at a time after they have caught up, and removes voters before their controllers
+/// are deleted. It queries Kafka for the voters in every pass, so it can be killed and restarted at any point.
+/// </summary>
+internal sealed class QuorumMembershipStep(
+    IKafkaAdminProvider kafka,
+    MetadataFactsCache metadataCache,
+    VoterWriter voterWriter
+) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        var isHeld =
+            snapshot.Change?.Effects.Any(effect =>
+                VoterChange.MustDefer(effect, run.Cluster, snapshot.Observed, run.AreExtraVotersRemoved)
+            ) == true;
+        if (!isHeld && snapshot.FindEffect<ClusterEffect.ChangeVoters>() is null)
+            return new ClusterStepResult.Continue(snapshot);
+        // This also runs between restarts. The other controllers cannot restart safely until a controller that lost its
+        // volume is a voter again.
+        var result = await TryReconcileAsync(run, snapshot, cancellationToken);
+        // While nodes are starting or must restart, let the rolling restart report what the change is waiting for.
+        return
+            result is ClusterStepResult.Wait
+            && !isHeld
+            && (snapshot.FindEffect<ClusterEffect.RestartNodes>() is not null || !snapshot.Nodes.IsSettled)
+            ? new ClusterStepResult.Continue(snapshot)
+            : result;
+    }
+
+    /// <summary>
+    /// Converts any Kafka error to a wait, including a rejection. The next pass observes whether the voter was already
+    /// added or removed.
+    /// </summary>
+    private async Task<ClusterStepResult> TryReconcileAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await ReconcileAsync(run, snapshot.Observed.Find(run.Desired.Manifest.Key)!, cancellationToken);
+        }
+        catch (KafkaAdminException exception)
+        {
+            return new ClusterStepResult.Wait($"Kafka to respond ({exception.Message})");
+        }
+    }
+
+    private async Task<ClusterStepResult> ReconcileAsync(
+        ClusterRun run,
+        KubeObject live,
+        CancellationToken cancellationToken
+    )
+    {
+        var quorum = await kafka.For(run.Cluster.Key).DescribeQuorumAsync(cancellationToken);
+        metadataCache.Set(live.Uid, quorum);
+        var decision = VoterDecision.Next(run.Cluster, quorum);
+        if (await voterWriter.WriteAsync(run.Cluster, live, decision, cancellationToken) is { } description)
+        {
+            run.CompletedSteps.Add(description);
+            return new ClusterStepResult.Replan();
+        }
+
+        switch (decision)
+        {
+            case VoterAction.Remove remove:
+                return new ClusterStepResult.Wait($"a dynamic quorum, which is required to remove voter {remove.Pod}");
+            case VoterAction.Wait wait:
+                return new ClusterStepResult.Wait(wait.Reason) { Progress = wait.Reason };
+            case VoterAction.Done when !run.AreExtraVotersRemoved:
+                run.AreExtraVotersRemoved = true;
+                return new ClusterStepResult.Replan();
+            default:
+                return new ClusterStepResult.Wait("the status to report the voters");
+        }
+    }
+}

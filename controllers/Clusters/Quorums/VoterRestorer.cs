@@ -1,0 +1,57 @@
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.Clusters.Quorums;
+
+/// <summary>
+/// Adds controllers that are missing from the quorum as voters, independently of any change. A change may be blocked
+/// for days, and a quorum with a missing voter cannot tolerate another failure. Thread-safe.
+/// </summary>
+internal sealed class VoterRestorer(
+    WorkerAssignment assignment,
+    UncachedObserver observer,
+    VoterWriter voterWriter,
+    TimeProvider time,
+    ILogger<VoterRestorer> logger
+)
+{
+    private readonly MessageDeduplicator _failures = new(time);
+
+    /// <param name="quorum">
+    /// The quorum as observed before this call. The KafkaCluster is read afterward. A change applies the new controller
+    /// count before it removes a voter, so that voter is not restored.
+    /// </param>
+    /// <returns>Whether the voters changed, in which case more work may remain.</returns>
+    public async Task<bool> RestoreAsync(ResourceKey key, QuorumView quorum, CancellationToken cancellationToken)
+    {
+        if (!assignment.Owns(key))
+            return false;
+        try
+        {
+            var hasChanged =
+                await observer.GetLiveAsync(key, cancellationToken) is { IsTerminating: false } live
+                && ResourceJson.TryRead<KafkaCluster>(live.Json) is { } cluster
+                && await voterWriter.WriteAsync(
+                    cluster,
+                    live,
+                    VoterDecision.NextRepair(cluster, quorum),
+                    cancellationToken
+                )
+                    is not null;
+            _failures.Clear(ResourceKinds.ObjectOf(key));
+            return hasChanged;
+        }
+        catch (Exception failure) when (failure is KafkaAdminException or KubernetesApiException)
+        {
+            if (_failures.IsNew(ResourceKinds.ObjectOf(key), failure.Message))
+                logger.VoterRestoreFailed(failure, key);
+            return false;
+        }
+    }
+}

@@ -1,0 +1,57 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Clusters.Quorums;
+
+/// <summary>
+/// Adds and removes voters. Two callers may do so concurrently, because a request includes the voter's directory id and
+/// Kafka rejects a repeated one. Thread-safe.
+/// </summary>
+internal sealed class VoterWriter(IKafkaAdminProvider kafka, KubernetesEventRecorder events)
+{
+    /// <returns>A one-line description of the action; null if there is nothing to do now.</returns>
+    /// <exception cref="KafkaAdminException">Kafka rejected the request or did not respond.</exception>
+    public async Task<string?> WriteAsync(
+        KafkaCluster cluster,
+        KubeObject live,
+        VoterAction decision,
+        CancellationToken cancellationToken
+    )
+    {
+        switch (decision)
+        {
+            case VoterAction.Add add:
+                await kafka
+                    .For(cluster.Key)
+                    .AddVoterAsync(ClusterRenderer.ClusterId(cluster, live.Uid)!, add.Voter, cancellationToken);
+                return await RecordEventAsync(live, "VoteGiven", $"add voter {add.Pod}", cancellationToken);
+            case VoterAction.Remove { Directory: { } directory } remove:
+                await kafka
+                    .For(cluster.Key)
+                    .RemoveVoterAsync(
+                        ClusterRenderer.ClusterId(cluster, live.Uid)!,
+                        remove.Id,
+                        directory,
+                        cancellationToken
+                    );
+                return await RecordEventAsync(live, "VoteTaken", $"remove voter {remove.Pod}", cancellationToken);
+            default:
+                return null;
+        }
+    }
+
+    private async Task<string> RecordEventAsync(
+        KubeObject live,
+        string reason,
+        string description,
+        CancellationToken cancellationToken
+    )
+    {
+        await events.RecordAsync(live, reason, description, isWarning: false, cancellationToken);
+        return description;
+    }
+}

@@ -1,0 +1,187 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Clusters.Rolling;
+
+/// <summary>
+/// Restarts the nodes that need it, a few at a time. <see cref="RollingRestartDecision"/> decides which nodes restart
+/// and when.
+/// </summary>
+internal sealed class RollingRestartStep(
+    IKubernetesApi kubernetes,
+    UncachedObserver observer,
+    OutcomeReporter reporter,
+    CatchUpReporter catchUpReporter,
+    TimeProvider time
+) : IClusterStep
+{
+    /// <summary>
+    /// The maximum age of a decision when a pod is deleted. After that, the health that Kafka reported may be outdated.
+    /// </summary>
+    private static readonly TimeSpan MaxDecisionAge = TimeSpan.FromSeconds(5);
+
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        var restart = snapshot.FindEffect<ClusterEffect.RestartNodes>();
+        if (restart is null && snapshot.Nodes.IsSettled)
+            return new ClusterStepResult.Continue(snapshot);
+        (run.HasRestartedNodes, run.SettledAt, run.IsLeaderElectionDone) = (
+            run.Request.Operation != ChangeOperation.Create,
+            null,
+            false
+        );
+        // Until the StatefulSets are observed, the list of pods to restart is incomplete, and a deleted pod may be
+        // recreated from the old template.
+        if (snapshot.Nodes.Roles.Any(role => !role.IsObserved))
+            return new ClusterStepResult.Wait("the StatefulSet controller to observe the latest templates");
+        var step = await DecideAsync(run, restart, snapshot, cancellationToken);
+        var decidedAt = time.GetTimestamp();
+        switch (step)
+        {
+            case RollingRestartAction.Restart { Pods: var pods }:
+                await ReportRestartsAsync(run, restart!, pods, snapshot, cancellationToken);
+                await RestartAsync(run, restart!, pods, decidedAt, cancellationToken);
+                run.CatchUp.Reset();
+                return new ClusterStepResult.Replan();
+            case RollingRestartAction.Wait wait:
+                return new ClusterStepResult.Wait(wait.Reason)
+                {
+                    Progress = wait.Progress,
+                    IsIntentional = wait.IsIntentional,
+                };
+            default:
+                return new ClusterStepResult.Wait("the nodes to be replaced");
+        }
+    }
+
+    /// <summary>
+    /// Decides the next action. It queries Kafka once for all nodes, and only if the decision depends on the response.
+    /// </summary>
+    private async Task<RollingRestartAction> DecideAsync(
+        ClusterRun run,
+        ClusterEffect.RestartNodes? restart,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        var state = BuildState(run, restart, snapshot);
+        if (RollingRestartDecision.Next(state) is var decision and not RollingRestartAction.QueryHealth)
+            return decision;
+        var health = await observer.ObserveHealthAsync(run.Cluster, cancellationToken);
+        var step = RollingRestartDecision.Next(state with { Health = health });
+        return step is RollingRestartAction.Wait wait && health is Observed<KafkaHealthView>.Known known
+            ? await catchUpReporter.ReportAsync(
+                run,
+                wait,
+                known.Value,
+                CountRestarted(run, restart!, snapshot),
+                cancellationToken
+            )
+            : step;
+    }
+
+    /// <summary>
+    /// Reports the restarts before the pods are deleted. Otherwise a worker that crashes in between would leave
+    /// restarts that are missing from the audit log.
+    /// </summary>
+    private async Task ReportRestartsAsync(
+        ClusterRun run,
+        ClusterEffect.RestartNodes restart,
+        ImmutableArray<PodView> pods,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        var restarted = CountRestarted(run, restart, snapshot);
+        foreach (var pod in pods)
+        {
+            restarted++;
+            if (run.ReportedRestarts.Add(pod.Uid))
+                await reporter.ReportProgressAsync(
+                    run.Request,
+                    snapshot.Observed.Find(run.Desired.Manifest.Key),
+                    DescribeRestart(run, restart, pod),
+                    restarted,
+                    run.RestartTotal,
+                    cancellationToken
+                );
+        }
+    }
+
+    /// <returns>The number of restarted nodes, out of <see cref="ClusterRun.RestartTotal"/>.</returns>
+    private static int CountRestarted(ClusterRun run, ClusterEffect.RestartNodes restart, ClusterSnapshot snapshot)
+    {
+        var progress = RollingRestartProgress.Of(restart.Pods, snapshot.Nodes);
+        // Keep counting the controllers when only brokers remain.
+        run.RestartTotal = Math.Max(run.RestartTotal, progress.Total);
+        return run.RestartTotal - progress.Remaining;
+    }
+
+    /// <summary>
+    /// Deletes the pods in immediate succession, because the decision is valid only briefly. Any remaining pods need a
+    /// new decision, because another worker may own the cluster by then.
+    /// </summary>
+    private async Task RestartAsync(
+        ClusterRun run,
+        ClusterEffect.RestartNodes restart,
+        ImmutableArray<PodView> pods,
+        long decidedAt,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var pod in pods.TakeWhile(_ => time.GetElapsedTime(decidedAt) < MaxDecisionAge))
+        {
+            // Delete by UID, so that a pod that was replaced in the meantime does not restart twice.
+            await kubernetes.DeleteAsync(
+                new ObjectKey(ResourceType.Pods, run.Desired.Key.Namespace, pod.Name),
+                pod.Uid,
+                cancellationToken
+            );
+            run.CompletedSteps.Add(DescribeRestart(run, restart, pod));
+        }
+    }
+
+    private static string DescribeRestart(ClusterRun run, ClusterEffect.RestartNodes restart, PodView pod) =>
+        $"restart {pod.Name} because of {DescribeReason(run, restart.ReasonsByPod[pod.Name])}";
+
+    /// <summary>
+    /// Describes why a pod restarts. After the new template is applied, a pod reveals only some of the outdated fields,
+    /// so the deltas of the request are the fallback.
+    /// </summary>
+    /// <param name="podReasons">The reasons of this pod. Other pods may restart for other reasons.</param>
+    private static string DescribeReason(ClusterRun run, ImmutableArray<string> podReasons) =>
+        !podReasons.IsEmpty ? string.Join(", ", RestartReasons.Of(run.Cluster, podReasons, run.Request.Deltas))
+        : !run.Request.Deltas.IsEmpty ? string.Join(", ", run.Request.Deltas.Select(delta => delta.Path))
+        : "a newer template";
+
+    private RollingRestartState BuildState(
+        ClusterRun run,
+        ClusterEffect.RestartNodes? restart,
+        ClusterSnapshot snapshot
+    ) =>
+        new(restart?.Pods ?? [], [.. snapshot.Nodes.Nodes.Where(node => !node.IsBeingRemoved)])
+        {
+            // The rules reject an invalid value. If one gets past them, the smallest batch is safe.
+            Batch = BatchSize.TryParse(run.Cluster.Spec.Rolling.MaxUnavailable) ?? BatchSize.One,
+            IsPaused = RollingRestartPause.IsSetOn(snapshot.Observed.Find(run.Desired.Manifest.Key)),
+            IsOutsideWindow = !RollingRestartWindows.IsOpen(run.Cluster.Spec.Rolling.Windows, time.GetUtcNow()),
+            Held = RollingRestartHold.Of(snapshot.Observed.Find(run.Desired.Manifest.Key)),
+            Missing =
+            [
+                .. snapshot
+                    .Nodes.Roles.SelectMany(role => role.Unready)
+                    .Except(snapshot.Nodes.Nodes.Select(node => node.Pod.Name)),
+            ],
+        };
+}

@@ -1,0 +1,141 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Scaling;
+
+namespace GitOpsKafka.Controllers.Clusters.Scaling;
+
+/// <summary>
+/// Removes brokers in a scale-in. It moves their replicas to the other brokers, stops them when Kafka reports that they
+/// are empty, and then unregisters them. Each pass decides from the live state, so a partition that is assigned to a
+/// leaving broker late is also moved.
+/// </summary>
+internal sealed class BrokerDrainStep(
+    IKafkaAdminProvider kafka,
+    PartitionReassigner reassigner,
+    ObjectWriter writer,
+    RemovedBrokerCleaner cleaner,
+    ScalingAnnotationWriter annotations,
+    TimeProvider time
+) : IClusterStep
+{
+    /// <summary>The time within which a running kubelet reports that a pod has terminated.</summary>
+    private static readonly TimeSpan KubeletReportTimeout = TimeSpan.FromMinutes(1);
+
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            snapshot.FindEffect<ClusterEffect.MovePartitions>()
+                is not { Scaling: { Leaving.IsEmpty: false } scaling } moves
+            || MustRestartFirst(snapshot)
+        )
+            return new ClusterStepResult.Continue(snapshot);
+        try
+        {
+            return moves.IsDrained
+                ? await RemoveBrokersAsync(run, snapshot, scaling, cancellationToken)
+                : await reassigner.AdvanceAsync(run, snapshot, moves, cancellationToken)
+                    ?? new ClusterStepResult.Wait(
+                        $"Kafka to report no replicas on {ScalingText.DescribeBrokers(scaling.Leaving)}"
+                    );
+        }
+        catch (KafkaAdminException failure) when (!failure.IsRejection)
+        {
+            return new ClusterStepResult.Wait($"Kafka to respond ({failure.Message})");
+        }
+    }
+
+    /// <summary>
+    /// Returns whether a restart must precede the drain. Nodes normally restart after the scale-in, so that no leaving
+    /// broker restarts needlessly. A node that is down may need the restart to recover, however, and data cannot move
+    /// without it. Other unready nodes do not count: the restart would only wait for them, and a node whose machine is
+    /// lost never returns.
+    /// </summary>
+    private static bool MustRestartFirst(ClusterSnapshot snapshot) =>
+        snapshot.FindEffect<ClusterEffect.RestartNodes>() is { } restart
+        && snapshot.Nodes.Nodes.Any(node =>
+            node.Pod is { IsDownOrNeverStarted: true, IsTerminating: false } && restart.Pods.Contains(node.Pod.Name)
+        );
+
+    private async Task<ClusterStepResult> RemoveBrokersAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        BrokerScaling scaling,
+        CancellationToken cancellationToken
+    )
+    {
+        if (snapshot.FindEffect<ClusterEffect.EndBrokers>() is { } removal)
+        {
+            await RemoveThrottleAsync(
+                run,
+                snapshot.Observed.Placements[run.Cluster.Key],
+                scaling.Leaving,
+                cancellationToken
+            );
+            await writer.ApplyAsync(new Effect.ApplyObject(removal.StatefulSet, Exists: true, []), cancellationToken);
+            run.CompletedSteps.Add($"remove {ScalingText.DescribeBrokers(removal.Brokers)}");
+            return new ClusterStepResult.Replan();
+        }
+
+        if (
+            snapshot.Nodes.Nodes.Any(node =>
+                node.IsBroker && scaling.Leaving.Contains(node.NodeId) && !IsMachineLost(run, snapshot, node)
+            )
+        )
+            return new ClusterStepResult.Wait($"{ScalingText.DescribeBrokers(scaling.Leaving)} to terminate");
+        await cleaner.CleanUpAsync(run.Cluster, scaling.Leaving, snapshot.Observed, cancellationToken);
+        await annotations.WriteAsync(
+            snapshot.Observed.Find(run.Desired.Manifest.Key)!,
+            scaling.Joining.IsEmpty ? null : $"{scaling.Min}-{scaling.Desired}",
+            cancellationToken
+        );
+        return new ClusterStepResult.Replan();
+    }
+
+    /// <summary>
+    /// Removes the throttle while the leaving brokers still run, because the rate of a stopped broker cannot be
+    /// removed. Reassignments between the remaining brokers keep their throttle.
+    /// </summary>
+    private Task RemoveThrottleAsync(
+        ClusterRun run,
+        KafkaPlacementView placement,
+        ImmutableSortedSet<int> leaving,
+        CancellationToken cancellationToken
+    )
+    {
+        var throttle = new ReplicaThrottle(kafka.For(run.Cluster.Key));
+        return placement.Reassignments.IsEmpty
+            ? throttle.RemoveAsync(
+                [
+                    .. placement
+                        .Partitions.Select(partition => partition.Partition.Topic)
+                        .Distinct(StringComparer.Ordinal),
+                ],
+                cancellationToken
+            )
+            : throttle.RemoveRatesAsync(leaving, cancellationToken);
+    }
+
+    /// <summary>
+    /// Returns whether the machine of a broker is lost: the grace period has expired, Kafka no longer lists the broker,
+    /// and the kubelet has not reported its termination.
+    /// </summary>
+    private bool IsMachineLost(ClusterRun run, ClusterSnapshot snapshot, ClusterNode node) =>
+        node.IsBeingRemoved
+        && !snapshot.Observed.Placements[run.Cluster.Key].Cluster.Brokers.Any(broker => broker.Id == node.NodeId)
+        && snapshot
+            .Observed.Find(new ObjectKey(ResourceType.Pods, run.Desired.Key.Namespace, node.Pod.Name))
+            ?.At("metadata", "deletionTimestamp")
+            ?.GetDateTimeOffset() + KubeletReportTimeout
+            < time.GetUtcNow();
+}

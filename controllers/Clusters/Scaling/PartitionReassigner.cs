@@ -1,0 +1,101 @@
+using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Scaling;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Clusters.Scaling;
+
+/// <summary>
+/// Advances the planned partition reassignments by one step per call. It reports each batch in the audit log, and the
+/// progress in the status every few seconds. Thread-safe.
+/// </summary>
+internal sealed class PartitionReassigner(
+    IKafkaAdminProvider kafka,
+    OutcomeReporter reporter,
+    MoveReporter moveReporter,
+    WorkTracker workTracker,
+    TimeProvider time
+)
+{
+    /// <returns>The result of the step; null if all replicas are on their target brokers.</returns>
+    /// <exception cref="KafkaAdminException">A request to Kafka failed.</exception>
+    public async Task<ClusterStepResult?> AdvanceAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        ClusterEffect.MovePartitions moves,
+        CancellationToken cancellationToken
+    )
+    {
+        if (moves.Plan is not { } plan || !snapshot.Observed.Placements.TryGetValue(run.Cluster.Key, out var placement))
+            return new ClusterStepResult.Wait("Kafka to report the placement of its partitions");
+        // Reassignments that are in progress continue without the absent brokers.
+        if (!moves.UnavailableBrokers.IsEmpty && placement.Reassignments.IsEmpty)
+            return new ClusterStepResult.Wait(
+                $"{ScalingText.DescribeBrokers(moves.UnavailableBrokers)} to be up before partitions are moved"
+            );
+        if (moves is { Scaling: null, Request.IsRebalance: true } && run.WriteMeter.Rates is null)
+        {
+            run.WriteMeter.AddSample(placement, time);
+            // Reassignments that another worker started need no write rates, but they must still be monitored.
+            if (placement.Reassignments.IsEmpty)
+                return new ClusterStepResult.Wait("the write rate of partitions to be measured");
+        }
+
+        var statistics = RemainingMoves.Of(placement, plan);
+        run.Mover ??= new ReplicaMover(kafka.For(run.Cluster.Key), MoveThrottle.RateLimit(run.Cluster.Spec.Rebalance));
+        var (step, errors) = await run.Mover.TakeStepAsync(
+            placement,
+            plan,
+            moves.Request,
+            mayCancel: !run.Moves.HasCanceledMoves,
+            cancellationToken
+        );
+        switch (step)
+        {
+            case MoveStep.Finish:
+                return null;
+            case MoveStep.Cancel cancel:
+                run.Moves.HasCanceledMoves = true;
+                run.CompletedSteps.Add($"cancel {Print.Count(cancel.Partitions.Length, "obsolete reassignment")}");
+                return new ClusterStepResult.Replan();
+            case MoveStep.Begin begin when errors.Length < begin.Batch.Moves.Length:
+                // The batch has started, so report it even if the process is stopping. Otherwise the audit log would
+                // lack it.
+                await moveReporter.ReportBatchStartedAsync(
+                    run,
+                    snapshot.Observed.Find(run.Desired.Manifest.Key),
+                    ScalingText.DescribeStep(moves.Request),
+                    statistics,
+                    begin.Batch.ExceptFailed(errors),
+                    CancellationToken.None
+                );
+                return new ClusterStepResult.Replan();
+            case MoveStep.Begin:
+                return new ClusterStepResult.Wait($"Kafka to move {errors[0].Partition}: {errors[0].Message}");
+            default:
+                await moveReporter.ReportCopyProgressAsync(
+                    run,
+                    ScalingText.DescribeStep(moves.Request),
+                    statistics,
+                    cancellationToken
+                );
+                var text = run.Moves.Describe(statistics, time);
+                if (reporter.IsReportDue(run))
+                    workTracker.Set(run.Request.Resource, new Work(text));
+                return new ClusterStepResult.Wait(
+                    moves.UnavailableBrokers.IsEmpty
+                        ? "replicas to be copied"
+                        : "replicas to be copied, and for "
+                            + $"{ScalingText.DescribeBrokers(moves.UnavailableBrokers)} to be up"
+                )
+                {
+                    Progress = $"{statistics.Partitions} {statistics.Bytes}",
+                };
+        }
+    }
+}

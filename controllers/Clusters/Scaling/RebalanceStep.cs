@@ -1,0 +1,43 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Clusters.Scaling;
+
+/// <summary>
+/// Moves a share of the partitions to new brokers when all nodes are ready, and cancels the remaining moves of a
+/// reverted scale-in. It also performs the rebalances that users request.
+/// </summary>
+internal sealed class RebalanceStep(PartitionReassigner reassigner, ScalingAnnotationWriter annotations) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            snapshot.FindEffect<ClusterEffect.MovePartitions>()
+            is not { Scaling: null or { Leaving.IsEmpty: true } } moves
+        )
+            return new ClusterStepResult.Continue(snapshot);
+        try
+        {
+            if (await reassigner.AdvanceAsync(run, snapshot, moves, cancellationToken) is { } result)
+                return result;
+        }
+        // A requested rebalance can be withdrawn, so it also waits if Kafka rejects the request.
+        catch (KafkaAdminException failure) when (!failure.IsRejection || moves.Scaling is null)
+        {
+            return new ClusterStepResult.Wait($"Kafka to respond ({failure.Message})");
+        }
+
+        var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
+        await (
+            moves.Scaling is null
+                ? annotations.CompleteRebalanceAsync(live, cancellationToken)
+                : annotations.WriteAsync(live, value: null, cancellationToken)
+        );
+        return new ClusterStepResult.Replan();
+    }
+}

@@ -1,0 +1,27 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Controllers.Clusters.Scaling;
+
+/// <summary>
+/// Records the broker counts of a scaling operation in an annotation before any other write, because they could not be
+/// derived after a crash.
+/// </summary>
+internal sealed class ScalingAnnotationStep(ScalingAnnotationWriter annotations) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (snapshot.FindEffect<ClusterEffect.MovePartitions>() is not { Scaling: { IsRecorded: false } scaling })
+            return new ClusterStepResult.Continue(snapshot);
+        await annotations.WriteAsync(
+            snapshot.Observed.Find(run.Desired.Manifest.Key)!,
+            scaling.AnnotationValue,
+            cancellationToken
+        );
+        return new ClusterStepResult.Replan();
+    }
+}

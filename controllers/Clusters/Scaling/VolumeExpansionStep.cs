@@ -1,0 +1,93 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Clusters.Scaling;
+
+/// <summary>
+/// Expands the volumes of a running cluster. It raises the storage request of each PVC and waits until all are
+/// expanded. It then deletes the StatefulSets one at a time without their pods, so that they are recreated with the new
+/// size and adopt the pods.
+/// </summary>
+internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, OutcomeReporter reporter) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (snapshot.FindEffect<ClusterEffect.ExpandVolumes>() is { } expansion)
+            return await ExpandAsync(run, expansion, snapshot.Observed, cancellationToken);
+        var replacements = snapshot.Change?.Effects.OfType<Effect.ReplaceObject>().ToList() ?? [];
+        if (replacements.Find(effect => snapshot.Observed.Find(effect.Desired.Key)!.IsTerminating) is { } terminating)
+            return new ClusterStepResult.Wait($"{terminating.Desired.Key} to orphan its pods");
+        return replacements.Count == 0
+            ? new ClusterStepResult.Continue(snapshot)
+            : await ReplaceAsync(run, replacements[0], cancellationToken);
+    }
+
+    private async Task<ClusterStepResult> ExpandAsync(
+        ClusterRun run,
+        ClusterEffect.ExpandVolumes expansion,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var toExpand = expansion.Pvcs.Where(pvc => pvc.NeedsResizeRequest).ToList();
+        foreach (var pvc in toExpand)
+        {
+            var requests = new JsonObject { ["storage"] = pvc.Desired.ToString() };
+            var expanded = observed
+                .Find(pvc.Pvc)!
+                .ToApplyPatch("spec", new JsonObject { ["resources"] = new JsonObject { ["requests"] = requests } });
+            await kubernetes.ApplyAsync(expanded, ObjectWriter.Options, cancellationToken);
+            run.CompletedSteps.Add($"expand PVC {pvc}");
+        }
+
+        var progress = expansion.DescribeProgress();
+        if (run.LastExpansionProgress != progress)
+            await reporter.ReportProgressAsync(
+                run.Request,
+                observed.Find(run.Desired.Manifest.Key),
+                [ToProgressEvent(run, expansion)],
+                progress,
+                cancellationToken
+            );
+        run.LastExpansionProgress = progress;
+        return toExpand.Count > 0
+            ? new ClusterStepResult.Replan()
+            : new ClusterStepResult.Wait(progress) { Progress = progress };
+    }
+
+    /// <summary>
+    /// Deletes a StatefulSet and orphans its pods. Nothing replaces a lost pod from then on, so the run must continue
+    /// until the StatefulSet is recreated.
+    /// </summary>
+    private async Task<ClusterStepResult> ReplaceAsync(
+        ClusterRun run,
+        Effect.ReplaceObject effect,
+        CancellationToken cancellationToken
+    )
+    {
+        run.IsRecreatingStatefulSet = true;
+        await kubernetes.DeleteAndOrphanAsync(effect.Desired.Key, effect.Uid, cancellationToken);
+        run.CompletedSteps.Add(effect.Describe());
+        return new ClusterStepResult.Replan();
+    }
+
+    private static PlatformEvent.ChangeProgressed ToProgressEvent(
+        ClusterRun run,
+        ClusterEffect.ExpandVolumes expansion
+    ) =>
+        new(
+            run.Request.ChangeId,
+            run.Request.Resource,
+            "expand volumes",
+            expansion.Pvcs.Count(pvc => pvc.IsExpanded),
+            expansion.Pvcs.Length
+        );
+}

@@ -1,0 +1,78 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Controllers.Clusters.Upgrades;
+
+/// <summary>
+/// Queries the metadata version before a downgrade, and in every pass until all nodes run the older release. A node
+/// that cannot read the metadata never starts, and the status may not show yet that the version was raised. When it
+/// does, the planner blocks the change. With ZooKeeper, the status is always updated first.
+/// </summary>
+internal sealed class DowngradeGuard(IKafkaAdminProvider kafka, MetadataFactsCache metadataCache) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            run.Cluster.Spec.Zookeeper is not null
+            || KafkaVersions.Find(run.Cluster.Spec.Version) is not { } target
+            || !snapshot.Nodes.Nodes.Any(node => IsNewer(node.Pod, target))
+        )
+            return new ClusterStepResult.Continue(snapshot);
+        try
+        {
+            return await FindWaitReasonAsync(run, snapshot, target, cancellationToken) is { } reason
+                ? new ClusterStepResult.Wait(reason)
+                : new ClusterStepResult.Continue(snapshot);
+        }
+        catch (KafkaAdminException exception)
+        {
+            return ShouldRespond(snapshot.Nodes)
+                ? new ClusterStepResult.Wait($"Kafka to report its metadata version ({exception.Message})")
+                : new ClusterStepResult.Continue(snapshot);
+        }
+    }
+
+    /// <returns>The reason to wait; null if the target release can read the metadata.</returns>
+    private async Task<string?> FindWaitReasonAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        KafkaVersion target,
+        CancellationToken cancellationToken
+    )
+    {
+        if (snapshot.Observed.Find(run.Desired.Manifest.Key) is not { } live)
+            return null;
+        var admin = kafka.For(run.Cluster.Key);
+        if (
+            (await admin.DescribeClusterAsync(cancellationToken)).ClusterId
+            != ClusterRenderer.ClusterId(run.Cluster, live.Uid)
+        )
+            return "the cluster's address to reach this cluster (a different Kafka cluster responds there)";
+        var features = await admin.DescribeFeaturesAsync(cancellationToken);
+        var level = features.Finalized.GetValueOrDefault(MetadataVersions.Feature);
+        if (MetadataSupport.IsKnownToSupport(target, level, ObservedReleases.Of(live)))
+            return null;
+        metadataCache.Set(live.Uid, features, snapshot.Nodes);
+        var cannot = target.IsKnown ? "cannot" : "is not known to";
+        return $"the status to report metadata version {MetadataVersions.NameOf(level)}, which Kafka "
+            + $"{target.Text} {cannot} read";
+    }
+
+    /// <summary>Compares release lines, because all patch releases of a line read the same metadata.</summary>
+    private static bool IsNewer(PodView pod, KafkaVersion target) =>
+        pod.Version is { } version && KafkaVersions.IsOlder(target.Line, KafkaVersions.LineOf(version));
+
+    /// <summary>
+    /// Returns whether the cluster is healthy enough to wait for its response. Otherwise the older release may be what
+    /// repairs it, and nodes that are down cannot get worse.
+    /// </summary>
+    private static bool ShouldRespond(ClusterNodes nodes) =>
+        nodes.Nodes.Any(node => node is { IsBroker: true, Pod.IsReady: true })
+        && nodes.Nodes.All(node => node.Pod.FailureReason is null);
+}

@@ -1,0 +1,63 @@
+using System.Diagnostics;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Clusters.Upgrades;
+
+/// <summary>
+/// Finalizes the upgrade of a ZooKeeper-based cluster by recording the new inter-broker protocol version in the status.
+/// The broker configuration derives from the status, so the change continues with a rolling restart, and downgrades are
+/// blocked before the first broker restarts.
+/// </summary>
+internal sealed class FinalizeProtocolStep(
+    UncachedObserver observer,
+    MetadataFactsCache metadataCache,
+    TimeProvider time
+) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (snapshot.FindEffect<ClusterEffect.Finalize>() is not { IsProtocolUpgrade: true } effect)
+            return new ClusterStepResult.Continue(snapshot);
+        if (!run.IsFinalizing)
+        {
+            if (
+                run.Cluster.Spec.Upgrade.Soak is { } soak
+                && FinalizeReadiness.WaitReason(snapshot.Nodes, DurationText.Parse(soak), time.GetUtcNow())
+                    is { } soakWait
+            )
+                return new ClusterStepResult.Wait(soakWait) { IsIntentional = true };
+            if (await FindWaitReasonAsync(run, snapshot, cancellationToken) is { } reason)
+                return new ClusterStepResult.Wait(reason) { Progress = reason };
+            metadataCache.Set(snapshot.Observed.Find(run.Desired.Manifest.Key)!.Uid, effect.To);
+            run.IsFinalizing = true;
+            run.CompletedSteps.Add(effect.Describe());
+        }
+
+        return new ClusterStepResult.Wait($"the status to report protocol version {effect.To}");
+    }
+
+    private async Task<string?> FindWaitReasonAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    ) =>
+        await observer.ObserveHealthAsync(run.Cluster, cancellationToken) switch
+        {
+            Observed<KafkaHealthView>.Known known => FinalizeReadiness.WaitReason(
+                run.Cluster,
+                snapshot.Nodes,
+                known.Value
+            ),
+            Observed<KafkaHealthView>.Unknown unknown => $"Kafka to respond ({unknown.Reason})",
+            _ => throw new UnreachableException(),
+        };
+}

@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Controllers.Clusters.Upgrades;
+
+/// <summary>
+/// Raises the feature levels of a cluster after an upgrade in one request, like <c>kafka-features.sh upgrade
+/// --release-version</c>. It completes only when the status shows the new version, because the next change may be a
+/// downgrade and is validated against the status.
+/// </summary>
+internal sealed class FinalizeUpgradeStep(
+    IKafkaAdminProvider kafka,
+    MetadataFactsCache metadataCache,
+    TimeProvider time
+) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (snapshot.FindEffect<ClusterEffect.Finalize>() is not { IsProtocolUpgrade: false } effect)
+            return new ClusterStepResult.Continue(snapshot);
+        try
+        {
+            return await RaiseFeaturesAsync(run, snapshot, effect, cancellationToken);
+        }
+        catch (KafkaAdminException exception) when (!exception.IsRejection)
+        {
+            // This includes a node that does not support a level, because its registration may only be late.
+            return new ClusterStepResult.Wait($"Kafka to respond ({exception.Message})");
+        }
+    }
+
+    private async Task<ClusterStepResult> RaiseFeaturesAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        ClusterEffect.Finalize effect,
+        CancellationToken cancellationToken
+    )
+    {
+        var admin = kafka.For(run.Cluster.Key);
+        if (
+            (await admin.DescribeClusterAsync(cancellationToken)).ClusterId
+            != ClusterRenderer.ClusterId(run.Cluster, snapshot.Observed.Find(run.Desired.Manifest.Key)!.Uid)
+        )
+            return new ClusterStepResult.Wait(
+                "the cluster's address to reach this cluster (a different Kafka cluster responds there)"
+            );
+        var features = await admin.DescribeFeaturesAsync(cancellationToken);
+        var version = KafkaVersions.Find(run.Cluster.Spec.Version)!;
+        var levels = FinalizeReadiness.FeaturesToRaise(version, MetadataVersions.LevelOf(effect.To)!.Value, features);
+        if (levels.IsEmpty)
+        {
+            run.IsFinalizing = true;
+            metadataCache.Set(snapshot.Observed.Find(run.Desired.Manifest.Key)!.Uid, features, snapshot.Nodes);
+            return new ClusterStepResult.Wait($"the status to report metadata version {effect.To}");
+        }
+
+        if (
+            run.Cluster.Spec.Upgrade.Soak is { } soak
+            && FinalizeReadiness.WaitReason(snapshot.Nodes, DurationText.Parse(soak), time.GetUtcNow()) is { } soakWait
+        )
+            return new ClusterStepResult.Wait(soakWait) { IsIntentional = true };
+        if (
+            FinalizeReadiness.WaitReason(
+                run.Cluster,
+                snapshot.Nodes,
+                levels,
+                features,
+                await admin.DescribeHealthAsync(hasQuorum: true, cancellationToken)
+            ) is
+            { } reason
+        )
+            return new ClusterStepResult.Wait(reason) { Progress = reason };
+        await admin.UpgradeFeaturesAsync(levels, validateOnly: false, cancellationToken);
+        run.IsFinalizing = true;
+        run.CompletedSteps.Add($"{effect.Describe()}; {Describe(levels)}");
+        return new ClusterStepResult.Replan();
+    }
+
+    private static string Describe(ImmutableSortedDictionary<string, int> levels) =>
+        string.Join(", ", levels.Select(level => $"{level.Key}={level.Value}"));
+}

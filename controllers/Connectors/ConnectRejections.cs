@@ -1,0 +1,66 @@
+using System.Net;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Connectors;
+
+/// <summary>
+/// Decides whether Connect's rejection of a connector is final. A Connect worker validates with its own plugins and
+/// Secrets, so during a rollout an old worker rejects what the new ones accept. Thread-safe.
+/// </summary>
+internal sealed class ConnectRejections(UncachedObserver observer, TimeProvider time)
+{
+    /// <summary>How long the KafkaConnect of the same commit may take to be applied and to begin its rollout.</summary>
+    private static readonly TimeSpan MissingPluginGrace = TimeSpan.FromSeconds(10);
+
+    /// <summary>Returns the reason to wait and try again, or null if the rejection is final.</summary>
+    public async Task<NotReadyException?> FindReasonToWaitAsync(
+        ChangeRun run,
+        ResourceKey connect,
+        KafkaAdminException rejection,
+        CancellationToken cancellationToken
+    )
+    {
+        if (rejection.Code != (int)HttpStatusCode.BadRequest)
+            return null;
+        if (await IsRollingOutAsync(connect, cancellationToken))
+        {
+            // An old worker may reject the connector just before the rollout ends, so the grace period starts again.
+            run.RejectedAt = null;
+            var message = $"waiting for the rollout of {connect} to finish: {rejection.Message}";
+            return new NotReadyException("ConnectRollingOut", message, rejection);
+        }
+
+        run.RejectedAt ??= time.GetTimestamp();
+        var isWithinGrace = time.GetElapsedTime(run.RejectedAt.Value) < MissingPluginGrace;
+        return isWithinGrace && NamesMissingClass(rejection.Message)
+            ? new NotReadyException("PluginNotFound", rejection.Message, rejection)
+            : null;
+    }
+
+    private async Task<bool> IsRollingOutAsync(ResourceKey key, CancellationToken cancellationToken)
+    {
+        if (
+            await observer.GetLiveAsync(key, cancellationToken) is not { } live
+            || ResourceJson.TryRead<KafkaConnect>(live.Json) is not { } connect
+        )
+        {
+            return false;
+        }
+
+        var observed = await observer.ObserveConnectAsync(connect, cancellationToken);
+        var isStatusBehind = connect.Status is { } status && status.ObservedGeneration != live.Generation;
+        return isStatusBehind
+            || !ConnectStatus.AreRolledOut(connect, observed.Find(ConnectRenderer.StatefulSetKeyOf(key)));
+    }
+
+    /// <summary>
+    /// Matches Connect's messages for a missing connector class, and for a missing converter or transform.
+    /// </summary>
+    private static bool NamesMissingClass(string message) =>
+        message.Contains("Failed to find any class", StringComparison.Ordinal)
+        || message.Contains("could not be found", StringComparison.Ordinal);
+}

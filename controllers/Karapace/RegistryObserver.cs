@@ -1,0 +1,93 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Karapace;
+
+/// <summary>
+/// Observes schema registries, their subjects and REST proxies directly from the servers. Thread-safe.
+/// </summary>
+internal sealed class RegistryObserver(IKubernetesApi kubernetes, IKafkaAdminProvider kafka)
+{
+    /// <summary>
+    /// Adds the generated objects of a SchemaRegistry or RestProxy, and the resources that it references.
+    /// </summary>
+    public async Task<ObservedState> WithRelatedObjectsAsync(
+        ObservedState observed,
+        Resource resource,
+        CancellationToken cancellationToken
+    )
+    {
+        var referencedKeys = KarapaceRenderer.ReferencedBy(resource).Select(ResourceKinds.ObjectOf).ToList();
+        var referenced = await Task.WhenAll(referencedKeys.Select(key => kubernetes.GetAsync(key, cancellationToken)));
+        var generated = await Task.WhenAll(
+            ClusterRenderer.Types.Select(type =>
+                kubernetes.ListAsync(
+                    type,
+                    resource.Metadata.Namespace,
+                    KarapaceRenderer.SelectorOf(resource),
+                    cancellationToken
+                )
+            )
+        );
+        var found = referenced
+            .OfType<KubeObject>()
+            .Concat(generated.SelectMany(list => list.Items))
+            .ToLookup(live => live.Key.Type);
+        var types = referencedKeys.Select(key => key.Type).Concat(ClusterRenderer.Types);
+        return observed with
+        {
+            Objects = observed.Objects.SetItems(
+                types.Select(type => KeyValuePair.Create(type, found[type].ToImmutableDictionary(live => live.Key)))
+            ),
+        };
+    }
+
+    /// <summary>
+    /// Adds the subject of a schema from its registry, and the version under which the schema is registered.
+    /// </summary>
+    /// <exception cref="KafkaAdminException">The request to the registry failed.</exception>
+    public async Task<ObservedState> WithSubjectAsync(
+        ObservedState observed,
+        Schema schema,
+        CancellationToken cancellationToken
+    ) =>
+        observed with
+        {
+            Registries = observed.Registries.SetItem(
+                schema.RegistryKey,
+                await kafka.ForRegistry(schema.RegistryKey).FindAsync(schema, cancellationToken)
+            ),
+        };
+
+    /// <summary>
+    /// Adds the state of a registry, or leaves it unknown if the registry does not respond, because its pods may not
+    /// exist yet.
+    /// </summary>
+    public async Task<ObservedState> WithRegistryIfKnownAsync(
+        ObservedState observed,
+        ResourceKey registry,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return observed with
+            {
+                Registries = observed.Registries.SetItem(
+                    registry,
+                    await kafka.ForRegistry(registry).DescribeAsync([], cancellationToken)
+                ),
+            };
+        }
+        catch (KafkaAdminException)
+        {
+            return observed;
+        }
+    }
+}

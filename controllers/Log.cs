@@ -1,0 +1,246 @@
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers;
+
+internal static partial class Log
+{
+    [LoggerMessage(2001, LogLevel.Information, "{Operation} of {ResourceKey} started, {Origin}")]
+    public static partial void ChangeStarted(
+        this ILogger logger,
+        ChangeOperation operation,
+        ResourceKey resourceKey,
+        string origin
+    );
+
+    [LoggerMessage(
+        2002,
+        LogLevel.Information,
+        "Change of {ResourceKey} ended: {Outcome} {Explanation} after {ElapsedMs} ms"
+    )]
+    public static partial void ChangeEnded(
+        this ILogger logger,
+        ResourceKey resourceKey,
+        string outcome,
+        string explanation,
+        long elapsedMs
+    );
+
+    [LoggerMessage(2003, LogLevel.Warning, "Failed to record Kubernetes event {Reason}")]
+    public static partial void KubernetesEventFailed(this ILogger logger, Exception exception, string reason);
+
+    [LoggerMessage(
+        2005,
+        LogLevel.Warning,
+        "Failed to annotate {Pod} with its rack and addresses, so it cannot start; "
+            + "retrying (a repeated error is logged once per hour)"
+    )]
+    public static partial void PodAnnotationFailed(this ILogger logger, Exception exception, string pod);
+
+    [LoggerMessage(
+        2017,
+        LogLevel.Warning,
+        "Failed to record that the quorum of {ResourceKey} has formed; "
+            + "retrying (a repeated error is logged once per hour)"
+    )]
+    public static partial void FormedQuorumWriteFailed(
+        this ILogger logger,
+        Exception exception,
+        ResourceKey resourceKey
+    );
+
+    [LoggerMessage(
+        2006,
+        LogLevel.Warning,
+        "{Pod} is waiting for its rack, because node {Node} has no label {Label}; set the label or remove spec.rack"
+    )]
+    public static partial void NodeHasNoRack(this ILogger logger, string pod, string node, string label);
+
+    [LoggerMessage(
+        2004,
+        LogLevel.Warning,
+        "Failed to update the status of {ResourceKey}; retrying (a repeated error is logged once per hour)"
+    )]
+    public static partial void StatusUpdateFailed(this ILogger logger, Exception exception, string resourceKey);
+
+    [LoggerMessage(
+        2016,
+        LogLevel.Warning,
+        "Skipped {ResourceKey}, because it does not match the current schema; correct the resource and apply it again"
+    )]
+    public static partial void ClusterUnreadable(this ILogger logger, ResourceKey resourceKey);
+
+    [LoggerMessage(2007, LogLevel.Information, "Certificates of {ResourceKey}: {Step}")]
+    public static partial void CertificateStepDone(this ILogger logger, ResourceKey resourceKey, string step);
+
+    [LoggerMessage(2008, LogLevel.Information, "Requested a certificate reload from broker {Broker} of {ResourceKey}")]
+    public static partial void CertificateReloadRequested(this ILogger logger, ResourceKey resourceKey, int broker);
+
+    [LoggerMessage(
+        2009,
+        LogLevel.Warning,
+        "Failed to request a certificate reload from broker {Broker} of {ResourceKey}; retrying"
+    )]
+    public static partial void CertificateReloadFailed(
+        this ILogger logger,
+        Exception exception,
+        ResourceKey resourceKey,
+        int broker
+    );
+
+    [LoggerMessage(
+        2010,
+        LogLevel.Warning,
+        "Failed to reconcile the certificates of {ResourceKey}; retrying (a repeated error is logged once per hour)"
+    )]
+    public static partial void CertificateReconcileFailed(
+        this ILogger logger,
+        Exception exception,
+        ResourceKey resourceKey
+    );
+
+    [LoggerMessage(2011, LogLevel.Warning, "Certificates of {ResourceKey}: {Warning}")]
+    public static partial void CertificateWarning(this ILogger logger, ResourceKey resourceKey, string warning);
+
+    [LoggerMessage(2012, LogLevel.Information, "Requested a restart of {Pod} of {ResourceKey} to load its certificate")]
+    public static partial void CertificateRestartRequested(this ILogger logger, string pod, ResourceKey resourceKey);
+
+    [LoggerMessage(
+        2015,
+        LogLevel.Warning,
+        "Failed to record the drift of a Secret of {ResourceKey} in the audit log; repairing the Secret anyway"
+    )]
+    public static partial void SecretDriftPublishFailed(
+        this ILogger logger,
+        Exception exception,
+        ResourceKey resourceKey
+    );
+
+    [LoggerMessage(2013, LogLevel.Information, "{ResourceKey} is being deleted: {Step}")]
+    public static partial void TeardownStageStarted(this ILogger logger, ResourceKey resourceKey, string step);
+
+    [LoggerMessage(
+        2014,
+        LogLevel.Warning,
+        "Failed to tear down {ResourceKey}; retrying (a repeated error is logged once per hour)"
+    )]
+    public static partial void TeardownFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
+
+    [LoggerMessage(
+        2040,
+        LogLevel.Warning,
+        "Failed to elect the preferred leaders of {ResourceKey}; the brokers will elect them later"
+    )]
+    public static partial void LeaderElectionFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
+
+    [LoggerMessage(
+        2041,
+        LogLevel.Information,
+        "Removed the replication throttle of {ResourceKey}, because no reassignment is in progress"
+    )]
+    public static partial void ThrottleRemoved(this ILogger logger, ResourceKey resourceKey);
+
+    [LoggerMessage(2042, LogLevel.Debug, "Failed to check the replication throttle of {ResourceKey}; retrying")]
+    public static partial void ThrottleQueryFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
+
+    [LoggerMessage(
+        2030,
+        LogLevel.Information,
+        "Health of {ResourceKey}: {Condition} is {Status}, {Reason}: {Explanation}"
+    )]
+    public static partial void HealthChanged(
+        this ILogger logger,
+        ResourceKey resourceKey,
+        string condition,
+        string status,
+        string reason,
+        string explanation
+    );
+
+    [LoggerMessage(2031, LogLevel.Debug, "Failed to query the health of {ResourceKey}; retrying")]
+    public static partial void HealthQueryFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
+
+    [LoggerMessage(
+        2032,
+        LogLevel.Information,
+        "Updated PodDisruptionBudget {Budget} of {ResourceKey} to maxUnavailable {MaxUnavailable}"
+    )]
+    public static partial void DisruptionBudgetUpdated(
+        this ILogger logger,
+        string budget,
+        ResourceKey resourceKey,
+        int maxUnavailable
+    );
+
+    [LoggerMessage(
+        2033,
+        LogLevel.Warning,
+        "Failed to update a PodDisruptionBudget of {ResourceKey}; retrying (a repeated error is logged once per hour)"
+    )]
+    public static partial void DisruptionBudgetUpdateFailed(
+        this ILogger logger,
+        Exception exception,
+        ResourceKey resourceKey
+    );
+
+    [LoggerMessage(
+        2021,
+        LogLevel.Debug,
+        "Failed to query the metadata version and the voters of {ResourceKey}; retrying"
+    )]
+    public static partial void QuorumQueryFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
+
+    [LoggerMessage(
+        2022,
+        LogLevel.Warning,
+        "Failed to add a controller of {ResourceKey} as a voter; retrying (a repeated error is logged once per hour)"
+    )]
+    public static partial void VoterRestoreFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
+
+    [LoggerMessage(
+        2020,
+        LogLevel.Warning,
+        "Failed to query the cluster id of {ResourceKey}; retrying (a repeated error is logged once per hour)"
+    )]
+    public static partial void ClusterIdQueryFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
+
+    [LoggerMessage(
+        2050,
+        LogLevel.Warning,
+        "Failed to finalize the deletion of {ResourceKey}; retrying (a repeated error is logged once per hour)"
+    )]
+    public static partial void ResourceRemovalFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
+
+    [LoggerMessage(2052, LogLevel.Debug, "Failed to query the connectors of {ResourceKey}; retrying")]
+    public static partial void ConnectorQueryFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
+
+    [LoggerMessage(
+        2053,
+        LogLevel.Information,
+        "Restarted the failed connector or tasks of {ResourceKey} (consecutive restarts: {Restarts})"
+    )]
+    public static partial void ConnectorRestarted(this ILogger logger, ResourceKey resourceKey, int restarts);
+
+    [LoggerMessage(
+        2054,
+        LogLevel.Warning,
+        "Failed to restart the connector or tasks of {ResourceKey}; retrying (a repeated error is logged once per hour)"
+    )]
+    public static partial void ConnectorRestartFailed(
+        this ILogger logger,
+        Exception exception,
+        ResourceKey resourceKey
+    );
+
+    [LoggerMessage(
+        2051,
+        LogLevel.Warning,
+        "Failed to reconcile the user Secrets of {ResourceKey}; retrying (a repeated error is logged once per hour)"
+    )]
+    public static partial void UserSecretReconcileFailed(
+        this ILogger logger,
+        Exception exception,
+        ResourceKey resourceKey
+    );
+}

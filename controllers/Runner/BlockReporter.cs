@@ -1,0 +1,96 @@
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Status;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>
+/// Reports on a resource that one of its changes is blocked. It sets a condition for the duration of the block, and
+/// records a Kubernetes event when the block starts, changes its reason or ends. It does not rewrite a block that is
+/// already reported. Thread-safe; the caller keeps the events of one resource in order.
+/// </summary>
+internal sealed class BlockReporter(
+    UncachedObserver observer,
+    StatusWriter status,
+    KubernetesEventRecorder events,
+    ILogger<BlockReporter> logger
+)
+{
+    /// <param name="notification">A blocked or unblocked event.</param>
+    /// <param name="supersededToken">
+    /// Canceled when a later event for the same resource is queued, because only the last one matters.
+    /// </param>
+    public async Task ReportAsync(
+        PlatformEvent notification,
+        CancellationToken supersededToken,
+        CancellationToken stoppingToken
+    )
+    {
+        if (
+            notification is PlatformEvent.ChangeBlocked { Resource: var resource, Reason: var reason }
+            && !ReportedBlock.BelongsInStatus(resource, reason)
+        )
+            return;
+        // A resource that does not exist has no status. The block then appears only in the audit log.
+        if (
+            await observer.GetLiveAsync(notification.About, stoppingToken) is not { } live
+            || supersededToken.IsCancellationRequested
+        )
+            return;
+        try
+        {
+            if (notification is PlatformEvent.ChangeBlocked blocked)
+                await ReportAsync(live, ReportedBlock.Of(live), blocked, stoppingToken);
+            else if (
+                ReportedBlock.Of(live) is { } reported
+                && notification is PlatformEvent.ChangeUnblocked unblocked
+                && reported.Since == unblocked.Since
+            )
+                await ClearAsync(live, reported, stoppingToken);
+        }
+        catch (KubernetesApiException rejection) when (rejection.IsRejection)
+        {
+            // A retry would block the offset, and with it all other changes. The reconciler repeats the event while the
+            // block lasts.
+            logger.StatusUpdateFailed(rejection, $"{live}");
+        }
+    }
+
+    private async Task ReportAsync(
+        KubeObject live,
+        ReportedBlock? reported,
+        PlatformEvent.ChangeBlocked blocked,
+        CancellationToken stoppingToken
+    )
+    {
+        if (reported?.Reason == blocked.Reason)
+            return;
+        await status.WriteBlockAsync(
+            live,
+            Conditions.Blocked(reported, blocked.Reason, live.Generation, status.Now),
+            stoppingToken
+        );
+        await events.RecordAsync(
+            live,
+            "ChangeBlocked",
+            $"{blocked.Operation} {blocked.Cause.Origin}: {blocked.Reason.Explanation} [{blocked.Reason.Code}]",
+            isWarning: true,
+            stoppingToken
+        );
+    }
+
+    private async Task ClearAsync(KubeObject live, ReportedBlock reported, CancellationToken stoppingToken)
+    {
+        await status.WriteBlockAsync(live, null, stoppingToken);
+        await events.RecordAsync(
+            live,
+            "ChangeUnblocked",
+            $"the change is no longer blocked [{reported.Reason.Code}]",
+            isWarning: false,
+            stoppingToken
+        );
+    }
+}

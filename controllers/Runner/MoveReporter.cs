@@ -1,0 +1,86 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>
+/// Reports partition reassignments. It reports the start of each batch in the audit log, in the status and as a
+/// Kubernetes event, and the progress of the batch in the audit log. Thread-safe.
+/// </summary>
+internal sealed class MoveReporter(OutcomeReporter reporter, TimeProvider time)
+{
+    /// <summary>
+    /// The maximum number of moves in one event. An event is limited to 1 MB, and a batch of leader changes may have
+    /// thousands of moves.
+    /// </summary>
+    private const int MaxMovesPerEvent = 100;
+
+    /// <summary>
+    /// The interval between progress events. With the poll interval of <see cref="ProgressDeadlineFactory"/> and
+    /// Kafka's response time, the audit log lags by at most 5 s.
+    /// </summary>
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
+
+    /// <param name="live">The live resource that the change belongs to.</param>
+    /// <param name="step">The description of the step that the moves belong to.</param>
+    /// <param name="moves">The moves that have started; never empty.</param>
+    public async Task ReportBatchStartedAsync(
+        ChangeRun run,
+        KubeObject? live,
+        string step,
+        RemainingMoves statistics,
+        ImmutableArray<PartitionMove> moves,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!run.CompletedSteps.Contains(step))
+            run.CompletedSteps.Add(step);
+        // A move that copies data has only started. A move that copies nothing is already complete.
+        var isCopying = !moves[0].Added.IsEmpty;
+        var text = isCopying
+            ? run.Moves.Describe(statistics, time)
+            : $"{(moves[0].Removed.IsEmpty ? "changed the leader" : "removed replicas")} of "
+                + $"{Print.Count(moves.Length, "partition")}";
+        var (done, total) = isCopying
+            ? (run.Moves.Total - statistics.Partitions, run.Moves.Total)
+            : (moves.Length, moves.Length);
+        PlatformEvent[] events =
+        [
+            .. moves
+                .Chunk(MaxMovesPerEvent)
+                .Select(chunk => new PlatformEvent.ChangeProgressed(
+                    run.Request.ChangeId,
+                    run.Request.Resource,
+                    step,
+                    done,
+                    total
+                )
+                {
+                    Moves = [.. chunk],
+                }),
+        ];
+        run.Moves.ReportedAt = time.GetTimestamp();
+        await reporter.ReportProgressAsync(run.Request, live, events, $"{step}: {text}", cancellationToken);
+    }
+
+    /// <summary>
+    /// Reports the copy progress if the interval has elapsed. Call it in each pass while replicas are copied.
+    /// </summary>
+    /// <inheritdoc cref="ReportBatchStartedAsync"/>
+    public async Task ReportCopyProgressAsync(
+        ChangeRun run,
+        string step,
+        RemainingMoves statistics,
+        CancellationToken cancellationToken
+    )
+    {
+        if (statistics.Moving.IsEmpty || time.GetElapsedTime(run.Moves.ReportedAt) < Interval)
+            return;
+        run.Moves.ReportedAt = time.GetTimestamp();
+        var (done, copying) = run.Moves.Measure(statistics, time);
+        await reporter.ReportCopyProgressAsync(run.Request, step, done, run.Moves.Total, copying, cancellationToken);
+    }
+}

@@ -1,0 +1,130 @@
+using System.Net;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>
+/// Writes the objects of a plan with server-side apply. It forces conflicts, because Git is the source of truth for
+/// every field that it sets.
+/// </summary>
+internal sealed class ObjectWriter(IKubernetesApi kubernetes)
+{
+    public static ApplyOptions Options { get; } = new(MetadataKeys.FieldManager);
+
+    /// <exception cref="ArgumentException">The effect does not write an object.</exception>
+    public Task WriteAsync(Effect effect, CancellationToken cancellationToken) =>
+        effect switch
+        {
+            Effect.ApplyObject apply => ApplyAsync(apply, cancellationToken),
+            Effect.DeleteObject delete => kubernetes.DeleteAsync(delete.Key, delete.Uid, cancellationToken),
+            _ => throw new ArgumentException(
+                $"{effect.Describe()}: this effect does not write an object",
+                nameof(effect)
+            ),
+        };
+
+    /// <summary>Writes an effect of a plan that may contain both a resource and its generated objects.</summary>
+    /// <returns>
+    /// False when the remaining effects must be planned again: the resource was created and its objects need its UID,
+    /// or mutating admission changed its pod settings.
+    /// </returns>
+    public async Task<bool> WriteAndContinueAsync(Effect effect, CancellationToken cancellationToken)
+    {
+        if (effect is not Effect.ApplyObject { Desired.Key.Type.Group: ResourceKinds.Group } apply)
+        {
+            await WriteAsync(effect, cancellationToken);
+            return true;
+        }
+
+        var response = await ApplyAsync(apply, cancellationToken);
+        return apply.Exists && !MutatedResource.IsMutated(apply.Desired, response);
+    }
+
+    /// <exception cref="KubernetesApiException">
+    /// The API server rejected the object, or another owner has an object with that name.
+    /// </exception>
+    /// <exception cref="NotReadyException">
+    /// The object is a GitOpsKafka resource that admission does not allow yet.
+    /// </exception>
+    public async Task<KubeObject> ApplyAsync(Effect.ApplyObject effect, CancellationToken cancellationToken)
+    {
+        if (!effect.Exists && effect.Desired.Label(MetadataKeys.Cluster) is { } cluster)
+            await ThrowIfNameTakenAsync(effect.Desired, cluster, cancellationToken);
+        if (effect.TakesOwnership)
+            await TakeOverAsync(effect.Desired.Key, cancellationToken);
+        try
+        {
+            var response = await kubernetes.ApplyAsync(
+                effect.Desired,
+                new ApplyOptions(effect.FieldManager),
+                cancellationToken
+            );
+            return await RecordMutationsAsync(effect, response, cancellationToken);
+        }
+        catch (KubernetesApiException rejection)
+            when (rejection.Status == HttpStatusCode.UnprocessableEntity
+                && effect.Desired.Key.Type.Group == ResourceKinds.Group
+            )
+        {
+            // The commit as a whole is valid. The webhook validates each resource against the live ones, and other
+            // resources of the same commit may not be applied yet.
+            throw new NotReadyException(rejection.Reason, rejection.Message, rejection);
+        }
+    }
+
+    /// <summary>
+    /// Records on a generated object what mutating admission changed in it. The whole object is applied again, because
+    /// a patch would pass the mutated values through a policy that may not be idempotent.
+    /// </summary>
+    private async Task<KubeObject> RecordMutationsAsync(
+        Effect.ApplyObject effect,
+        KubeObject response,
+        CancellationToken cancellationToken
+    )
+    {
+        var isGenerated =
+            effect.FieldManager == MetadataKeys.FieldManager && effect.Desired.Label(MetadataKeys.Cluster) is not null;
+        if (!isGenerated || AdmissionMutations.Record(effect.Desired, response) is not { } recorded)
+            return response;
+        return await kubernetes.ApplyAsync(recorded, Options, cancellationToken);
+    }
+
+    /// <summary>
+    /// Takes ownership of the fields that other managers added to a StatefulSet, so that the next apply removes them.
+    /// If the process stops in between, the fields are owned and still differ, so the next plan removes them.
+    /// </summary>
+    private async Task TakeOverAsync(ObjectKey key, CancellationToken cancellationToken)
+    {
+        if (
+            await kubernetes.GetAsync(key, cancellationToken) is { } live
+            && StatefulSetTakeover.Of(live) is { } managedFields
+        )
+            await kubernetes.SetManagedFieldsAsync(live, managedFields, cancellationToken);
+    }
+
+    /// <summary>
+    /// Fails if an object with the same name belongs to another owner. The worker lists objects by label, so it does
+    /// not see an unlabeled one. Adopting that object would overwrite its fields and delete it with the cluster.
+    /// </summary>
+    private async Task ThrowIfNameTakenAsync(KubeObject desired, string cluster, CancellationToken cancellationToken)
+    {
+        if (
+            await kubernetes.GetAsync(desired.Key, cancellationToken) is not { } live
+            || live.Label(MetadataKeys.Cluster) == cluster
+        )
+            return;
+        if (
+            desired.At("metadata", "ownerReferences") is not { } owners
+            || !live.IsOwnedBy(owners[0].GetProperty("uid").GetString()!)
+        )
+            throw new KubernetesApiException(
+                HttpStatusCode.Forbidden,
+                "NameTaken",
+                $"{desired.Key} already exists and does not belong to this cluster; delete it or rename the cluster"
+            );
+    }
+}

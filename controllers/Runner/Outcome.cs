@@ -1,0 +1,27 @@
+using System.Collections.Immutable;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>The outcome of a change. A closed hierarchy. Immutable.</summary>
+internal abstract record Outcome
+{
+    private Outcome() { }
+
+    /// <summary>The live state now matches the request.</summary>
+    /// <param name="Effects">The steps that this run completed, one line each.</param>
+    /// <param name="IsResumed">Whether an earlier, interrupted run applied some or all of the change.</param>
+    public sealed record Applied(ImmutableArray<string> Effects, bool IsResumed) : Outcome;
+
+    public sealed record Unchanged : Outcome;
+
+    /// <summary>A newer change replaced the request.</summary>
+    /// <param name="NewerSequence">The sequence number of the newer commit; 0 if it is unknown.</param>
+    public sealed record Superseded(long NewerSequence) : Outcome;
+
+    /// <summary>The change could not be applied.</summary>
+    /// <param name="IsRetried">
+    /// If true, the reconciler requests the change again while the live state differs. Otherwise it needs manual action
+    /// or a new commit.
+    /// </param>
+    public sealed record Failed(string Reason, string Message, bool IsRetried) : Outcome;
+}

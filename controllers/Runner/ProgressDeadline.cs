@@ -1,0 +1,50 @@
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>
+/// The progress deadline of one piece of work. It expires only when the work makes no progress. The total time is
+/// unlimited, because log recovery may take an hour. Not thread-safe.
+/// </summary>
+/// <param name="timeout">The maximum time without progress.</param>
+/// <param name="getVersion">Returns the current version of the watch caches.</param>
+/// <param name="waitForChange">Completes when the caches pass the given version, or after the poll interval.</param>
+internal sealed class ProgressDeadline(
+    TimeProvider time,
+    TimeSpan timeout,
+    Func<long> getVersion,
+    Func<long, CancellationToken, Task> waitForChange
+)
+{
+    private string _fingerprint = "";
+    private long _lastProgressAt = time.GetTimestamp();
+    private long _observedVersion;
+
+    public TimeSpan Timeout => timeout;
+
+    /// <summary>
+    /// Whether the deadline cannot expire, because another component limits the work in progress. The time still
+    /// counts, so work that restarts repeatedly must succeed within the timeout.
+    /// </summary>
+    public bool IsSuspended { get; set; }
+
+    /// <summary>
+    /// Records the version of the watch caches. Call it before each observation, so that a later change ends the next
+    /// wait.
+    /// </summary>
+    public void BeginObservation() => _observedVersion = getVersion();
+
+    /// <summary>Restarts the timeout.</summary>
+    public void Renew() => _lastProgressAt = time.GetTimestamp();
+
+    /// <summary>Waits until the next observation is due.</summary>
+    /// <param name="fingerprint">A value that changes when the work makes progress.</param>
+    /// <returns>False if the deadline has expired.</returns>
+    public async Task<bool> WaitAsync(string fingerprint, CancellationToken cancellationToken)
+    {
+        if (fingerprint != _fingerprint)
+            (_fingerprint, _lastProgressAt) = (fingerprint, time.GetTimestamp());
+        if (!IsSuspended && time.GetElapsedTime(_lastProgressAt) > timeout)
+            return false;
+        await waitForChange(_observedVersion, cancellationToken);
+        return true;
+    }
+}

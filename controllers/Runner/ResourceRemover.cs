@@ -1,0 +1,85 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>
+/// Removes the user or connector of a terminating resource from its cluster, and then removes the finalizer.
+/// Thread-safe.
+/// </summary>
+internal abstract class ResourceRemover(IKubernetesApi kubernetes, UncachedObserver observer)
+{
+    private const string UnprotectHint =
+        "to allow the deletion, run kubectl patch --type=merge -p '{\"spec\":{\"deletionProtection\":false}}'";
+
+    /// <param name="cached">The cached resource. A newer resource with the same name is not touched.</param>
+    /// <returns>False if the removal must be retried.</returns>
+    public async Task<bool> RemoveAsync(KubeObject cached, ResourceKey cluster, CancellationToken cancellationToken)
+    {
+        if (
+            await kubernetes.GetAsync(cached.Key, cancellationToken) is not { IsTerminating: true } live
+            || live.Uid != cached.Uid
+        )
+            return true;
+        if (Teardown.IsProtected(live) && await observer.ExistsAsync(cluster, cancellationToken))
+        {
+            await ReportHealthAsync(
+                live,
+                new Health.Stalled(
+                    "DeletionProtected",
+                    $"spec.deletionProtection is true, so nothing is deleted; {UnprotectHint}"
+                ),
+                cancellationToken
+            );
+            return true;
+        }
+
+        if (await TryRemoveFromClusterAsync(live, cluster, cancellationToken) is { } error)
+        {
+            await ReportHealthAsync(
+                live,
+                new Health.Retrying("Deleting", $"failed to remove the resource from {cluster}: {error}"),
+                cancellationToken
+            );
+            return false;
+        }
+
+        await kubernetes.RemoveFinalizerAsync(live, MetadataKeys.TeardownFinalizer, cancellationToken);
+        return true;
+    }
+
+    /// <summary>Removes the user or connector from the cluster. It succeeds if there is nothing to remove.</summary>
+    protected abstract Task RemoveFromClusterAsync(
+        KubeObject live,
+        ResourceKey cluster,
+        CancellationToken cancellationToken
+    );
+
+    protected abstract Task ReportHealthAsync(KubeObject live, Health health, CancellationToken cancellationToken);
+
+    /// <summary>
+    /// Tries the removal. If the cluster does not exist or is terminating, the removal counts as done, because its
+    /// contents are deleted with it.
+    /// </summary>
+    /// <returns>The error message; null if the removal is done.</returns>
+    private async Task<string?> TryRemoveFromClusterAsync(
+        KubeObject live,
+        ResourceKey cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            if (await observer.ExistsAsync(cluster, cancellationToken))
+                await RemoveFromClusterAsync(live, cluster, cancellationToken);
+            return null;
+        }
+        catch (KafkaAdminException failure)
+        {
+            return await observer.IsBeingDeletedAsync(cluster, cancellationToken) ? null : failure.Message;
+        }
+    }
+}

@@ -1,0 +1,36 @@
+using System.Collections.Concurrent;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>
+/// Tracks what this worker is doing for each resource, for the status. It is only informational: no decision depends on
+/// it, and it is held only in memory. Thread-safe.
+/// </summary>
+internal sealed class WorkTracker
+{
+    private readonly ConcurrentDictionary<ResourceKey, Work> _workByResource = new();
+
+    /// <summary>Raised after each update, on the thread that made the update.</summary>
+    public event Action? Changed;
+
+    public Work? Get(ResourceKey key) => _workByResource.GetValueOrDefault(key);
+
+    /// <param name="work">The current work; null if there is neither work nor a failure.</param>
+    public void Set(ResourceKey key, Work? work)
+    {
+        if (work is null)
+            _workByResource.TryRemove(key, out _);
+        else
+            _workByResource[key] = work;
+        Changed?.Invoke();
+    }
+
+    /// <summary>Removes the entry, unless other work has replaced it.</summary>
+    public void Remove(ResourceKey key, Work work)
+    {
+        if (_workByResource.TryRemove(KeyValuePair.Create(key, work)))
+            Changed?.Invoke();
+    }
+}

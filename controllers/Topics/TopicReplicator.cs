@@ -1,0 +1,201 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Scaling;
+
+namespace GitOpsKafka.Controllers.Topics;
+
+/// <summary>
+/// Changes the replication factor of a topic, one step per call. It takes turns with other reassignments in the same
+/// cluster. Thread-safe.
+/// </summary>
+internal sealed class TopicReplicator(
+    IKafkaAdminProvider admins,
+    UncachedObserver observer,
+    MoveReporter reporter,
+    TimeProvider time
+)
+{
+    /// <param name="observed">Contains the state of the topic in Kafka.</param>
+    /// <param name="mustWaitForMoves">
+    /// Whether the caller has work that must wait until no replica of the topic is moving.
+    /// </param>
+    /// <returns>
+    /// True if something changed and the topic must be planned again; false if there is nothing to do.
+    /// </returns>
+    /// <exception cref="NotReadyException">Replicas are moving, or something blocks their move.</exception>
+    /// <exception cref="KafkaAdminException">A request to Kafka failed.</exception>
+    public async Task<bool> AdvanceAsync(
+        ChangeRun run,
+        ObservedState observed,
+        bool mustWaitForMoves,
+        CancellationToken cancellationToken
+    )
+    {
+        var topic = (KafkaTopic)run.Desired.Value;
+        if (
+            observed.Topics[topic.ClusterKey].GetValueOrDefault(topic.TopicName) is not { } view
+            || (!TopicReplicas.AreMoving(view) && TopicReplicas.FindMismatchedCount(topic, view) is null)
+        )
+            return false;
+        var (cluster, kafka) = (await GetClusterAsync(topic, cancellationToken), admins.For(topic.ClusterKey));
+        var placement = await kafka.DescribePlacementAsync(cancellationToken);
+        switch (ReplicationStep.Next(topic, cluster, view, placement))
+        {
+            case ReplicationStep.Move move:
+                var limit = MoveThrottle.RateLimit(cluster.Spec.Rebalance);
+                // The cluster's throttle may change during a copy that takes hours. A new mover applies the new limit
+                // immediately.
+                if (run.Mover is not { } mover || mover.BytesPerSecond != limit)
+                    run.Mover = mover = new ReplicaMover(kafka, limit);
+                await PinMinIsrAsync(kafka, topic, placement, move.Plan, cancellationToken);
+                await MoveAsync(run, mover, observed, placement, move, cancellationToken);
+                return true;
+            case ReplicationStep.Cancel obsolete:
+                await CancelMovesAsync(run, kafka, obsolete.Partitions, cancellationToken);
+                return true;
+            case ReplicationStep.RemoveThrottle:
+                await RemoveThrottleAsync(kafka, topic, placement, cancellationToken);
+                return true;
+            case ReplicationStep.Wait wait:
+                throw new NotReadyException(wait.Reason, wait.Explanation);
+            case ReplicationStep.OtherMovesInProgress when mustWaitForMoves:
+                throw new NotReadyException(
+                    "PartitionsMoving",
+                    $"waiting for the reassignment of partitions of topic {topic.TopicName} to finish"
+                );
+            default:
+                return false;
+        }
+    }
+
+    private async Task<KafkaCluster> GetClusterAsync(KafkaTopic topic, CancellationToken cancellationToken) =>
+        await observer.GetLiveAsync(topic.ClusterKey, cancellationToken) is { } live
+        && ResourceJson.TryRead<KafkaCluster>(live.Json) is { } cluster
+            ? cluster
+            : throw new NotReadyException("ClusterNotFound", $"{topic.ClusterKey} does not exist or cannot be parsed");
+
+    /// <summary>
+    /// Sets <c>min.insync.replicas</c> to 1 before a single replica is copied. Kafka counts replicas that are still
+    /// being copied, so producers that needed only one replica would wait for the second. After the copy, the next pass
+    /// detects the changed value and restores it.
+    /// </summary>
+    private static async Task PinMinIsrAsync(
+        IKafkaAdmin kafka,
+        KafkaTopic topic,
+        KafkaPlacementView placement,
+        MovePlan plan,
+        CancellationToken cancellationToken
+    )
+    {
+        if (placement.Reassignments.IsEmpty && plan.Moves.Any(move => move.From.Length == 1 && !move.Added.IsEmpty))
+            await kafka.AlterTopicConfigAsync(
+                topic.TopicName,
+                new Dictionary<string, string?> { [MoveThrottle.MinInSyncReplicas] = "1" },
+                cancellationToken
+            );
+    }
+
+    private async Task MoveAsync(
+        ChangeRun run,
+        ReplicaMover mover,
+        ObservedState observed,
+        KafkaPlacementView placement,
+        ReplicationStep.Move move,
+        CancellationToken cancellationToken
+    )
+    {
+        var topic = (KafkaTopic)run.Desired.Value;
+        // Replicas move only toward a factor that the manifest sets.
+        var step = ScalingText.DescribeStep(topic.TopicName, topic.Spec.ReplicationFactor!.Value);
+        var statistics = RemainingMoves.Of(placement with { Reassignments = move.InProgress }, move.Plan);
+        var (moveStep, errors) = await mover.TakeStepAsync(
+            placement,
+            move.Plan,
+            BalanceRequest.Rebalance,
+            mayCancel: false,
+            cancellationToken
+        );
+        if (moveStep is MoveStep.Begin begin)
+        {
+            if (errors.Length == begin.Batch.Moves.Length)
+                throw new NotReadyException(
+                    "PartitionsNotMoved",
+                    $"Kafka rejected the reassignment of {errors[0].Partition}: {errors[0].Message}"
+                );
+            // The batch has started, so report it even if the process is stopping. Otherwise the audit log would lack
+            // it.
+            await reporter.ReportBatchStartedAsync(
+                run,
+                observed.Find(run.Desired.Manifest.Key),
+                step,
+                statistics,
+                begin.Batch.ExceptFailed(errors),
+                CancellationToken.None
+            );
+            return;
+        }
+
+        await reporter.ReportCopyProgressAsync(run, step, statistics, cancellationToken);
+        var allMoves = RemainingMoves.Of(placement, move.Plan);
+        var otherMovesText = move.InProgress.IsEmpty
+            ? $"; waiting for other reassignments to finish: {allMoves.MovingSummary}"
+            : "";
+        throw new NotReadyException("Progressing", $"{step}: {run.Moves.Describe(statistics, time)}{otherMovesText}")
+        {
+            Progress = $"{allMoves.Partitions} {allMoves.Bytes}",
+        };
+    }
+
+    /// <summary>
+    /// Cancels obsolete reassignments. Kafka rejects the cancellation while only the new replicas are in sync. The
+    /// change then waits, as it does for any other rejection.
+    /// </summary>
+    private static async Task CancelMovesAsync(
+        ChangeRun run,
+        IKafkaAdmin kafka,
+        ImmutableArray<PartitionId> obsolete,
+        CancellationToken cancellationToken
+    )
+    {
+        var errors = await kafka.CancelReassignmentsAsync(obsolete, cancellationToken);
+        if (errors.Length == obsolete.Length)
+            throw new NotReadyException(
+                "PartitionsNotMoved",
+                $"Kafka did not cancel the reassignment of {errors[0].Partition}: {errors[0].Message}"
+            );
+        run.CompletedSteps.Add($"cancel {Print.Count(obsolete.Length - errors.Length, "obsolete reassignment")}");
+    }
+
+    /// <summary>
+    /// Removes the throttle of the topic. If other reassignments are in progress, the broker rates stay until those
+    /// finish.
+    /// </summary>
+    private static Task RemoveThrottleAsync(
+        IKafkaAdmin kafka,
+        KafkaTopic topic,
+        KafkaPlacementView placement,
+        CancellationToken cancellationToken
+    )
+    {
+        var throttle = new ReplicaThrottle(kafka);
+        return placement.Reassignments.IsEmpty
+            ? throttle.RemoveAsync(
+                [
+                    .. placement
+                        .Partitions.Select(partition => partition.Partition.Topic)
+                        .Distinct(StringComparer.Ordinal),
+                ],
+                cancellationToken
+            )
+            : throttle.SetThrottledReplicasAsync([topic.TopicName], [], cancellationToken);
+    }
+}

@@ -1,0 +1,34 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Users;
+
+/// <summary>
+/// Removes the user of a terminating KafkaUser from Kafka. Its Secret is deleted with the resource. Thread-safe.
+/// </summary>
+internal sealed class UserRemover(
+    IKubernetesApi kubernetes,
+    UncachedObserver observer,
+    UserWriter users,
+    StatusWriter status
+) : ResourceRemover(kubernetes, observer)
+{
+    protected override Task RemoveFromClusterAsync(
+        KubeObject live,
+        ResourceKey cluster,
+        CancellationToken cancellationToken
+    ) => users.RemoveAsync(cluster, UserNameOf(live), cancellationToken);
+
+    protected override Task ReportHealthAsync(KubeObject live, Health health, CancellationToken cancellationToken) =>
+        status.WriteAsync(live, UserStatus.Of(live, health, status.Now), cancellationToken);
+
+    /// <summary>
+    /// Returns the name under which the user was created in Kafka, regardless of later changes to the spec.
+    /// </summary>
+    private static string UserNameOf(KubeObject live) =>
+        live.At("status", "userName")?.GetString() ?? live.At("spec", "userName")?.GetString() ?? live.Key.Name;
+}

@@ -1,0 +1,24 @@
+using System.ComponentModel.DataAnnotations;
+
+namespace GitOpsKafka.Controllers;
+
+/// <summary>Configures the identity and the timeouts of this worker.</summary>
+public sealed class WorkerOptions
+{
+    public const string Section = "Worker";
+
+    internal static readonly TimeSpan DefaultDependencyTimeout = TimeSpan.FromMinutes(2);
+
+    /// <summary>The name of the worker in the audit log.</summary>
+    /// <value>Default: the host name.</value>
+    [Required, MaxLength(253)]
+    public string Name { get; set; } = Environment.MachineName;
+
+    /// <summary>
+    /// How long a change waits for Kafka, Connect, a registry or another resource before it fails and is left to the
+    /// reconciler to retry.
+    /// </summary>
+    /// <value>Default 2 minutes, 1 second to 1 hour.</value>
+    [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
+    public TimeSpan DependencyTimeout { get; set; } = DefaultDependencyTimeout;
+}

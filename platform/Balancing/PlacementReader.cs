@@ -1,0 +1,78 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Platform.Balancing;
+
+/// <summary>Converts the state that the brokers report into the placement that the balancer plans with. Pure.</summary>
+public static class PlacementReader
+{
+    /// <summary>
+    /// The fraction of each disk that no plan uses, because segments roll and indexes grow while replicas are copied.
+    /// </summary>
+    private const double ReservedDiskFraction = 0.1;
+
+    /// <summary>
+    /// Builds the placement. A moving partition counts as already being on its target brokers. The size of a partition
+    /// is that of its largest replica, because the others may still be catching up. A broker that did not report its
+    /// disks has no capacity limit.
+    /// </summary>
+    public static Placement Read(KafkaPlacementView view)
+    {
+        var moving = view.Reassignments.ToDictionary(move => move.Partition, move => move.TargetReplicas);
+        var sizes = ReplicaSizes(view)
+            .GroupBy(replica => replica.Partition)
+            .ToDictionary(group => group.Key, group => group.Max(replica => replica.Bytes));
+        return new Placement(
+            [
+                .. view.Cluster.Brokers.Select(broker => new PlacementBroker(broker.Id, broker.Rack)
+                {
+                    Capacity = Capacity(view.LogDirs.GetValueOrDefault(broker.Id)),
+                }),
+            ],
+            [
+                .. view.Partitions.Select(placed => new PlacedPartition(
+                    placed.Partition.Topic,
+                    placed.Partition.Number,
+                    moving.GetValueOrDefault(placed.Partition, placed.Replicas)
+                )
+                {
+                    Bytes = sizes.TryGetValue(placed.Partition, out var bytes) ? bytes : null,
+                    BytesPerSecond = view.WriteRates.TryGetValue(placed.Partition, out var rate) ? rate : null,
+                }),
+            ]
+        );
+    }
+
+    /// <summary>Returns the brokers that did not report their disks, with the reason, ordered by ID.</summary>
+    public static IEnumerable<(int Broker, string Reason)> BrokersWithUnknownDisks(KafkaPlacementView view) =>
+        from logDirs in view.LogDirs
+        where logDirs.Value is Observed<ImmutableArray<LogDirContents>>.Unknown
+        select (logDirs.Key, ((Observed<ImmutableArray<LogDirContents>>.Unknown)logDirs.Value).Reason);
+
+    private static IEnumerable<ReplicaSize> ReplicaSizes(KafkaPlacementView view) =>
+        view
+            .LogDirs.Values.OfType<Observed<ImmutableArray<LogDirContents>>.Known>()
+            .SelectMany(logDirs => logDirs.Value)
+            .SelectMany(directory => directory.Replicas)
+            .Where(replica => !replica.IsFuture);
+
+    /// <summary>
+    /// Returns the space that replicas use plus the free space, minus the reserve. A failed disk holds nothing. If all
+    /// its disks have failed, the broker is about to terminate.
+    /// </summary>
+    private static long? Capacity(Observed<ImmutableArray<LogDirContents>>? logDirs)
+    {
+        var directories = logDirs is Observed<ImmutableArray<LogDirContents>>.Known known
+            ? known.Value.Where(directory => !directory.LogDir.IsOffline).ToList()
+            : [];
+        if (directories.Count == 0 || directories.Exists(directory => directory.LogDir.UsedRatio is null))
+            return null;
+        var free = directories.Sum(directory =>
+            directory.LogDir.UsableBytes - (long)(directory.LogDir.TotalBytes * ReservedDiskFraction)
+        );
+        return Math.Max(
+            0,
+            free + directories.SelectMany(directory => directory.Replicas).Sum(replica => replica.Bytes)
+        );
+    }
+}

@@ -1,0 +1,95 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Events;
+
+/// <summary>
+/// Groups the audit log by change: its request, the workers that started it, and its outcome. A change that is
+/// requested again after its outcome is open again. Adding an event returns a new projection. Immutable.
+/// </summary>
+public sealed class AuditLogProjection
+{
+    private readonly ImmutableDictionary<ResourceKey, string> _lastRequested;
+
+    /// <param name="lastRequested">The id of the most recently requested change of each resource.</param>
+    private AuditLogProjection(
+        ImmutableSortedDictionary<string, ChangeHistory> changes,
+        ImmutableDictionary<ResourceKey, string> lastRequested
+    ) => (Changes, _lastRequested) = (changes, lastRequested);
+
+    public static AuditLogProjection Empty { get; } =
+        new(
+            ImmutableSortedDictionary.Create<string, ChangeHistory>(StringComparer.Ordinal),
+            ImmutableDictionary<ResourceKey, string>.Empty
+        );
+
+    /// <summary>The history of each change, by change id.</summary>
+    public ImmutableSortedDictionary<string, ChangeHistory> Changes { get; }
+
+    /// <summary>The requested changes that have no outcome, oldest request first.</summary>
+    public ImmutableArray<ChangeHistory> Open =>
+        [
+            .. Changes
+                .Values.Where(change => change.IsOpen)
+                .OrderBy(change => change.Requested!.Time)
+                .ThenBy(change => change.ChangeId, StringComparer.Ordinal),
+        ];
+
+    /// <summary>Builds the projection of the events.</summary>
+    /// <param name="events">The events of each resource must be in topic order. Resources may be interleaved.</param>
+    public static AuditLogProjection Of(IEnumerable<EventEnvelope> events) => Empty.With(events);
+
+    public AuditLogProjection With(EventEnvelope envelope) => With([envelope]);
+
+    private AuditLogProjection With(IEnumerable<EventEnvelope> events)
+    {
+        var (changes, lastRequested) = (Changes.ToBuilder(), _lastRequested.ToBuilder());
+        foreach (var envelope in events)
+        {
+            if (envelope.Data is PlatformEvent.ChangeRequested request)
+            {
+                // A change that a worker abandoned is requested again, under a new id if anything has changed since. No
+                // worker continues the earlier change, so the new request closes it.
+                if (
+                    lastRequested.TryGetValue(request.Resource, out var previousId)
+                    && previousId != request.ChangeId
+                    && changes[previousId] is { LastFailure: not null, Outcome: null } abandoned
+                )
+                    changes[previousId] = abandoned with { Outcome = envelope };
+                lastRequested[request.Resource] = request.ChangeId;
+            }
+
+            Add(changes, envelope);
+        }
+
+        return new AuditLogProjection(changes.ToImmutable(), lastRequested.ToImmutable());
+    }
+
+    private static void Add(ImmutableSortedDictionary<string, ChangeHistory>.Builder changes, EventEnvelope envelope)
+    {
+        // Drift does not start a change. The request that may follow it does.
+        if (envelope.Data is PlatformEvent.DriftDetected || ChangeHistory.IdOf(envelope.Data) is not { } id)
+            return;
+        var history = changes.TryGetValue(id, out var existing) ? existing : EmptyHistory(id, envelope.Subject);
+        changes[id] = envelope.Data switch
+        {
+            PlatformEvent.ChangeRequested => history with
+            {
+                Requested = envelope,
+                Blocked = null,
+                Progress = null,
+                Outcome = null,
+                LastFailure = null,
+            },
+            PlatformEvent.ChangeBlocked => history with { Blocked = envelope },
+            PlatformEvent.ChangeStarted => history with { Started = history.Started.Add(envelope) },
+            PlatformEvent.ChangeProgressed => history with { Progress = envelope },
+            PlatformEvent.ChangeFailed { IsRetried: true } => history with { LastFailure = envelope },
+            PlatformEvent.ChangeFailed => history with { LastFailure = envelope, Outcome = envelope },
+            _ => history with { Outcome = envelope },
+        };
+    }
+
+    private static ChangeHistory EmptyHistory(string id, ResourceKey resource) =>
+        new(id, resource, null, null, [], null, null, null);
+}

@@ -1,0 +1,40 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>
+/// Derives the addresses at which external clients reach one broker from what Kubernetes assigned to its Services.
+/// Pure.
+/// </summary>
+internal static class AdvertisedAddresses
+{
+    /// <returns>
+    /// The addresses in the format of Kafka's <c>advertised.listeners</c>. Empty if there are no external listeners,
+    /// and null while an address is not known.
+    /// </returns>
+    public static string? Of(KafkaCluster cluster, PodView pod, ObservedState observed)
+    {
+        var identity = new ClusterIdentity(cluster, "");
+        var addresses = identity
+            .Listeners.Where(listener => listener.IsExternal)
+            .Select(listener => AddressOf(listener, pod, observed))
+            .ToList();
+        return addresses.Contains(null) ? null : string.Join(',', addresses);
+    }
+
+    private static string? AddressOf(ListenerView listener, PodView pod, ObservedState observed)
+    {
+        var service = observed.Find(listener.Identity.Key(ResourceType.Services, listener.BrokerName(pod.Ordinal)));
+        var host = listener.BrokerHost(listener.Identity.Brokers.IdOffset + pod.Ordinal);
+        // The internal address is not used as a temporary value, because the broker would have to restart for the final
+        // one.
+        var nodeAddress = pod.AnnotatedHostAddresses is null
+            ? null
+            : HostAddresses.Choose(listener, pod.AnnotatedHostAddresses, pod.HostAddress);
+        return ExternalAddress.Of(listener, service, host, nodeAddress) is { } address
+            ? $"{listener.Name}://{address}"
+            : null;
+    }
+}

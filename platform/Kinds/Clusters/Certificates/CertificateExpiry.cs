@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Certificates;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+
+/// <summary>The expiry time of one certificate of a cluster. Immutable.</summary>
+/// <param name="Name">
+/// <c>cluster-ca</c>, <c>clients-ca</c>, a pod name, the name of a listener with its own certificate, or
+/// <c>gitopskafka-operator</c>.
+/// </param>
+/// <param name="IsExpiringSoon">Whether the renewal is long overdue, or the user must provide a replacement.</param>
+public sealed record CertificateExpiry(string Name, DateTimeOffset NotAfter, bool IsExpiringSoon)
+{
+    /// <summary>
+    /// Returns the expiry of every certificate in use, soonest first. A CA is included even if it can no longer issue
+    /// certificates.
+    /// </summary>
+    public static ImmutableArray<CertificateExpiry> All(
+        CertificateState state,
+        CertificateTimes times,
+        DateTimeOffset now
+    )
+    {
+        var caExpiries = new[] { CaKind.Cluster, CaKind.Clients }
+            .Where(kind => state.Of(kind).Certificate is not null)
+            .Select(kind => Of($"{CertificateSecrets.KindName(kind)}-ca", state.Of(kind).Certificate!));
+        var leafExpiries = state
+            .Leaves.Values.SelectMany(leaves => leaves.Pods.Concat(leaves.Listeners))
+            .Select(leaf => Of(leaf.Key, leaf.Value.Certificate));
+        return
+        [
+            .. caExpiries
+                .Concat(leafExpiries)
+                .OrderBy(expiry => expiry.NotAfter)
+                .ThenBy(expiry => expiry.Name, StringComparer.Ordinal),
+        ];
+
+        CertificateExpiry Of(string name, Certificate certificate) =>
+            new(name, certificate.NotAfter, times.WarnAt(certificate) <= now);
+    }
+}

@@ -1,0 +1,12 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Certificates;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+
+/// <summary>The health of a cluster's certificates. Immutable.</summary>
+/// <param name="Expiries">The result of <see cref="CertificateExpiry.All"/>.</param>
+/// <param name="Problems">The problems of the <see cref="CertificatePlan"/>.</param>
+public sealed record CertificateHealth(
+    ImmutableArray<CertificateExpiry> Expiries,
+    ImmutableArray<CertificateProblem> Problems
+);

@@ -1,0 +1,309 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text;
+using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Rendering;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+
+/// <summary>
+/// Renders the Secret that a certificate step writes. New keys come from the system's random number generator, and
+/// everything else comes from the arguments. A CA key is always saved by an earlier step than anything that it signs.
+/// </summary>
+/// <param name="cluster">The cluster that owns the Secrets.</param>
+/// <param name="uid">The UID of the live KafkaCluster.</param>
+public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, DesiredCertificates desired)
+{
+    private readonly ClusterIdentity _identity = new(cluster, uid);
+
+    public SecretWrite Render(CertificateStep step, CertificateState state, DateTimeOffset now) =>
+        step switch
+        {
+            CertificateStep.MakeAuthority make => RenderKeySecret(
+                make.Kind,
+                "",
+                CaFiles(make.UserProvided ?? CreateCa(make.Kind, 1, state.Of(make.Kind), now)),
+                next: null,
+                crossSigned: null,
+                generation: 1,
+                request: null
+            ),
+            CertificateStep.NoteLostKey note => RenderKeySecret(
+                note.Kind,
+                "",
+                CaFiles(note.Certificate.Pem, key: null),
+                next: null,
+                crossSigned: null,
+                generation: 1,
+                request: null
+            ),
+            CertificateStep.PrepareAuthority prepare => RenderPreparedCa(prepare, state.Of(prepare.Kind), now),
+            CertificateStep.PromoteAuthority promote => RenderPromotedCa(promote.Kind, state.Of(promote.Kind), now),
+            CertificateStep.ForgetRequest forget => RenderWithoutRequest(forget.Kind, state.Of(forget.Kind)),
+            CertificateStep.PublishTrust publish => RenderTrustSecret(publish, state.Of(publish.Kind), now),
+            CertificateStep.IssueLeaves issue => RenderLeafSecret(issue.StatefulSet, issue.Leaves, state, now),
+            CertificateStep.HandOutTrust trust => RenderLeafSecret(trust.StatefulSet, [], state, now),
+            CertificateStep.TakeCertificates take => RenderLeafSecret(take.StatefulSet, [], state, now),
+            _ => throw new System.Diagnostics.UnreachableException(),
+        };
+
+    private SecretWrite RenderPreparedCa(CertificateStep.PrepareAuthority step, LiveCa live, DateTimeOffset now)
+    {
+        var next = step.UserProvided ?? CreateCa(step.Kind, live.Generation + 1, live, now);
+        var request = step.Request ?? live.HandledRequest;
+        // If no certificate of an unusable CA is in use, for example because the CA has expired, a phased rotation
+        // would protect nothing.
+        return live.UsableCa is null && live.OrphanedCertificates.IsEmpty
+            ? RenderKeySecret(
+                step.Kind,
+                live.KeyVersion,
+                CaFiles(next),
+                next: null,
+                crossSigned: null,
+                live.Generation + 1,
+                request
+            )
+            : RenderKeySecret(
+                step.Kind,
+                live.KeyVersion,
+                CaFiles(live),
+                next,
+                live.CrossSigned,
+                live.Generation,
+                request
+            );
+    }
+
+    private SecretWrite RenderPromotedCa(CaKind kind, LiveCa live, DateTimeOffset now) =>
+        RenderKeySecret(
+            kind,
+            live.KeyVersion,
+            CaFiles(live.Next!),
+            next: null,
+            live.UsableCa?.CrossSign(live.Next!, now),
+            live.Generation + 1,
+            live.HandledRequest
+        );
+
+    private SecretWrite RenderWithoutRequest(CaKind kind, LiveCa live) =>
+        RenderKeySecret(
+            kind,
+            live.KeyVersion,
+            CaFiles(live),
+            live.Next,
+            live.CrossSigned,
+            live.Generation,
+            request: null
+        );
+
+    /// <summary>
+    /// Returns the files of the current CA unchanged, even if the CA is unusable, because a user may still fix it.
+    /// </summary>
+    private static Dictionary<string, string> CaFiles(LiveCa live) => CaFiles(live.CertificateText, live.Key);
+
+    private static Dictionary<string, string> CaFiles(CertificateAuthority ca) => CaFiles(ca.CertificatesPem, ca.Key);
+
+    private static Dictionary<string, string> CaFiles(string certificates, PrivateKeyPem? key)
+    {
+        var files = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            [CertificateSecrets.CertificateFile] = certificates,
+        };
+        if (key is not null)
+            files[CertificateSecrets.KeyFile] = key.Reveal();
+        return files;
+    }
+
+    private SecretWrite RenderKeySecret(
+        CaKind kind,
+        string version,
+        Dictionary<string, string> files,
+        CertificateAuthority? next,
+        Certificate? crossSigned,
+        int generation,
+        string? request
+    )
+    {
+        if (next is not null)
+            (files[CertificateSecrets.NextCertificateFile], files[CertificateSecrets.NextKeyFile]) = (
+                next.CertificatesPem,
+                next.Key.Reveal()
+            );
+        if (crossSigned is not null)
+            files[CertificateSecrets.CrossSignedFile] = crossSigned.Pem;
+        var annotations = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            [CertificateAnnotations.Generation] = generation.ToString(CultureInfo.InvariantCulture),
+        };
+        if (request is not null)
+            annotations[CertificateAnnotations.HandledRequest] = request;
+        return new SecretWrite(
+            BuildSecret(CertificateSecrets.KeySecretName(desired.Cluster, kind), null, version, annotations, files),
+            IsNew: version.Length == 0
+        );
+    }
+
+    private SecretWrite RenderTrustSecret(CertificateStep.PublishTrust step, LiveCa live, DateTimeOffset now)
+    {
+        var isAdded = step.Certificates.Except(live.Trust ?? []).Any();
+        var since = isAdded ? now : live.TrustedSince;
+        return new SecretWrite(
+            BuildSecret(
+                CertificateSecrets.TrustSecretName(desired.Cluster, step.Kind),
+                null,
+                live.TrustVersion,
+                new(StringComparer.Ordinal)
+                {
+                    [CertificateAnnotations.TrustedSince] = CertificateAnnotations.FormatTime(since),
+                },
+                new(StringComparer.Ordinal)
+                {
+                    [CertificateSecrets.CertificateFile] = string.Concat(
+                        step.Certificates.Select(certificate => certificate.Pem)
+                    ),
+                }
+            ),
+            IsNew: false
+        );
+    }
+
+    private SecretWrite RenderLeafSecret(
+        string statefulSet,
+        ImmutableArray<LeafRequest> requests,
+        CertificateState state,
+        DateTimeOffset now
+    )
+    {
+        var live = state.Leaves[statefulSet];
+        // A node that is being removed keeps its certificate until it expires, because the node may restart once more.
+        // While no certificate can be issued, all nodes keep theirs.
+        var leaves = requests.IsEmpty
+            ? live.Pods
+            : live.Pods.RemoveRange(
+                live.Pods.Where(leaf => leaf.Value.Certificate.NotAfter <= now).Select(leaf => leaf.Key)
+            );
+        foreach (var leafRequest in requests)
+            leaves = leaves.SetItem(
+                leafRequest.Node.Pod,
+                Issue(leafRequest.Node, statefulSet == desired.Operator?.StatefulSet, state.Cluster, now)
+            );
+        var files = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            [CertificateSecrets.ClusterTrustFile] = state.Cluster.TrustPem,
+            [CertificateSecrets.ClientsTrustFile] = state.Clients.TrustPem,
+        };
+        foreach (var (pod, leaf) in leaves)
+        {
+            (files[CertificateSecrets.KeystoreFile(pod)], files[CertificateSecrets.ChainFile(pod)]) = (
+                leaf.RevealKeystore(),
+                leaf.ChainPem
+            );
+            if (PreviousCertificatesPem(pod, leaf, live, now) is { Length: > 0 } previous)
+                files[CertificateSecrets.PreviousCertificatesFile(pod)] = previous;
+        }
+
+        foreach (
+            var (listener, certificate) in ListenerCertificates.Effective(
+                desired.AllGroups.Single(nodes => nodes.StatefulSet == statefulSet),
+                state
+            )
+        )
+            files[CertificateSecrets.ListenerFile(listener)] = certificate.RevealKeystore();
+        var since =
+            live.ClusterTrust != state.Cluster.TrustPem ? now
+            : live.TrustedSince > state.Cluster.TrustedSince ? live.TrustedSince
+            : state.Cluster.TrustedSince;
+        var annotations = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            [CertificateAnnotations.TrustedSince] = CertificateAnnotations.FormatTime(since),
+        };
+        return new SecretWrite(
+            BuildSecret(
+                CertificateSecrets.LeafSecretName(statefulSet),
+                RoleOf(statefulSet),
+                live.Version,
+                annotations,
+                files
+            ),
+            IsNew: false
+        );
+    }
+
+    /// <summary>
+    /// Returns the previous certificates to keep for a node. They are needed only with internal TLS. See
+    /// <see cref="CertificateRestarts"/>.
+    /// </summary>
+    private string PreviousCertificatesPem(
+        string pod,
+        IssuedCertificate leaf,
+        LiveLeafCertificates live,
+        DateTimeOffset now
+    )
+    {
+        if (desired.Operator is null || pod == Principals.Operator || !live.Pods.TryGetValue(pod, out var last))
+            return "";
+        IEnumerable<Certificate> replaced = last.Certificate == leaf.Certificate ? [] : [last.Certificate];
+        return string.Concat(
+            replaced
+                .Concat(live.Previous[pod])
+                .Where(certificate => certificate.NotAfter > now)
+                .Take(CertificateRestarts.MaxPreviousCertificates)
+                .Select(certificate => certificate.Pem)
+        );
+    }
+
+    private IssuedCertificate Issue(NodeNames holder, bool isOperator, LiveCa ca, DateTimeOffset now) =>
+        isOperator
+            ? CertificateIssuer.ForClient(ca.UsableCa!, ca.CrossSigned, holder.Pod, desired.Times.LeafLifetime, now)
+            : CertificateIssuer.ForNode(ca.UsableCa!, ca.CrossSigned, holder, desired.Times.LeafLifetime, now);
+
+    /// <summary>
+    /// Generates a CA. A number in the name distinguishes the CAs of one cluster, because a cross-signed certificate
+    /// between two CAs with the same name would be mistaken for a root. The number is the generation, or higher if the
+    /// generation was lost with the key.
+    /// </summary>
+    private CertificateAuthority CreateCa(CaKind kind, int generation, LiveCa live, DateTimeOffset now)
+    {
+        var name = DistinguishedNames.Shorten(
+            desired.Cluster,
+            $" {CertificateSecrets.KindName(kind)} CA v{generation}"
+        );
+        return live.LastTrust.Any(ca => ca.Subject == DistinguishedNames.FromCommonName(name).Name)
+            ? CreateCa(kind, generation + 1, live, now)
+            : CertificateAuthority.Create(name, desired.Times.CaLifetime, now);
+    }
+
+    private string? RoleOf(string statefulSet) =>
+        _identity.Roles.FirstOrDefault(role => role.Name == statefulSet)?.Label;
+
+    private KubeObject BuildSecret(
+        string name,
+        string? role,
+        string version,
+        Dictionary<string, string>? annotations,
+        Dictionary<string, string> files
+    )
+    {
+        var metadata = _identity.Metadata(name, role);
+        metadata.Annotations = annotations;
+        metadata.ResourceVersion = version.Length == 0 ? null : version;
+        return Rendered.Object(
+            ResourceType.Secrets,
+            new V1Secret
+            {
+                ApiVersion = "v1",
+                Kind = "Secret",
+                Metadata = metadata,
+                Type = "Opaque",
+                Data = files.ToDictionary(
+                    file => file.Key,
+                    file => Encoding.UTF8.GetBytes(file.Value),
+                    StringComparer.Ordinal
+                ),
+            }
+        );
+    }
+}

@@ -1,0 +1,152 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+
+/// <summary>
+/// Derives the desired certificates of a KafkaCluster and the endpoints on which its nodes serve them. Pure.
+/// </summary>
+public static class ClusterCertificates
+{
+    /// <summary>The annotation on a KafkaCluster that names the Secret with a user-provided cluster CA.</summary>
+    public const string ClusterSecretAnnotation = MetadataKeys.Prefix + "cluster-ca-secret";
+
+    /// <summary>The annotation on a KafkaCluster that names the Secret with a user-provided clients CA.</summary>
+    public const string ClientsSecretAnnotation = MetadataKeys.Prefix + "clients-ca-secret";
+
+    /// <param name="observed">
+    /// The live state, including Services and pods, which have the addresses that Kubernetes assigns.
+    /// </param>
+    /// <returns>Null if the cluster does not use TLS.</returns>
+    public static DesiredCertificates? Desired(KafkaCluster cluster, ObservedState observed, CertificateTimes times)
+    {
+        var identity = new ClusterIdentity(cluster, "");
+        ImmutableArray<CertificateGroup> nodes =
+        [
+            .. identity.Roles.Where(role => role.HasCertificates).Select(role => DesiredGroup(role, observed)),
+        ];
+        return nodes.IsEmpty
+            ? null
+            : new DesiredCertificates(cluster.Metadata.Name, cluster.Metadata.Namespace, nodes)
+            {
+                Times = times,
+                Operator = cluster.Spec.InternalTls
+                    ? new CertificateGroup(
+                        CertificateSecrets.OperatorGroupName(cluster.Metadata.Name),
+                        [new NodeNames(Principals.Operator, [])]
+                    )
+                    : null,
+                Rotations = RotationRequests.Parse(
+                    cluster.Metadata.Annotations.GetValueOrDefault(RotationRequests.Annotation)
+                ),
+                UserProvidedCaSecrets = UserProvidedCaSecrets(cluster),
+            };
+    }
+
+    /// <summary>Returns the nodes that serve certificates, with controllers before brokers.</summary>
+    public static ImmutableArray<TlsNode> TlsNodes(KafkaCluster cluster) =>
+        [
+            .. from role in new ClusterIdentity(cluster, "").Roles
+            where role.HasCertificates
+            from pod in Pods(role)
+            from sameCertificate in TlsListeners(role)
+                .GroupBy(
+                    listener => listener.HasOwnCertificate ? TlsNode.NameOf(pod.Name, listener.Name) : pod.Name,
+                    StringComparer.Ordinal
+                )
+            select new TlsNode(
+                sameCertificate.Key,
+                role.Host(pod.Name),
+                role.IsBroker ? role.IdOffset + pod.Ordinal : null,
+                [.. sameCertificate]
+            ),
+        ];
+
+    /// <summary>Returns the value for <see cref="CertificateState.StartTimes"/>.</summary>
+    /// <param name="observed">The live state, including pods.</param>
+    public static ImmutableDictionary<string, DateTimeOffset> StartTimes(
+        KafkaCluster cluster,
+        ObservedState observed
+    ) =>
+        [
+            .. from pod in observed.OfType(ResourceType.Pods).Values
+            where
+                pod.Key.Namespace == cluster.Metadata.Namespace
+                && pod.Label(MetadataKeys.Cluster) == cluster.Metadata.Name
+                && !pod.IsTerminating
+            let started = StartedAt(pod)
+            where started is not null
+            select KeyValuePair.Create(pod.Key.Name, started.Value),
+        ];
+
+    private static DateTimeOffset? StartedAt(KubeObject pod) =>
+        pod.At("status", "containerStatuses") is not { } containers
+            ? null
+            : (
+                from container in containers.EnumerateArray()
+                where container.GetProperty("name").ValueEquals(ReservedPodNames.Container)
+                where
+                    container.TryGetProperty("state", out var state)
+                    && state.TryGetProperty("running", out var running)
+                    && running.TryGetProperty("startedAt", out _)
+                select (DateTimeOffset?)
+                    container.GetProperty("state").GetProperty("running").GetProperty("startedAt").GetDateTimeOffset()
+            ).SingleOrDefault();
+
+    private static CertificateGroup DesiredGroup(NodeRoleView role, ObservedState observed) =>
+        new(
+            role.Name,
+            [
+                .. Pods(role)
+                    .Select(pod => new NodeNames(
+                        pod.Name,
+                        [.. NodeAddresses.Of(role, pod.Name, pod.Ordinal, observed)]
+                    )),
+            ]
+        )
+        {
+            RequiresRestartToReload = role.Identity.Cluster.Spec.InternalTls && role.IsVoter,
+            Listeners = role
+                .ClientListeners.Where(listener => listener.OwnCertificate is not null)
+                .ToImmutableSortedDictionary(
+                    listener => listener.Spec.Name,
+                    listener => listener.OwnCertificate!,
+                    StringComparer.Ordinal
+                ),
+            HasUnobservableCertificates = TlsListeners(role).All(listener => listener.HasOwnCertificate),
+        };
+
+    private static IEnumerable<(string Name, int Ordinal)> Pods(NodeRoleView role) =>
+        Enumerable.Range(0, role.Spec.Replicas).Select(ordinal => ($"{role.Name}-{ordinal}", ordinal));
+
+    private static IEnumerable<TlsListener> TlsListeners(NodeRoleView role)
+    {
+        var hasInternalTls = role.Identity.Cluster.Spec.InternalTls;
+        // The replication listener comes first, because a reload is requested through a broker's first listener, and
+        // the controller listener cannot reload.
+        if (hasInternalTls && role.IsBroker)
+            yield return new TlsListener("replication", NodeRoleView.ReplicationPort);
+        if (hasInternalTls && role.IsVoter)
+            yield return new TlsListener("controller", NodeRoleView.ControllerPort);
+        foreach (var listener in role.ClientListeners.Where(listener => listener.Spec.Tls))
+            yield return new TlsListener(
+                listener.Name.ToLowerInvariant(),
+                listener.Spec.Port,
+                listener.OwnCertificate is not null
+            );
+    }
+
+    private static ImmutableDictionary<CaKind, string> UserProvidedCaSecrets(KafkaCluster cluster)
+    {
+        var secrets = ImmutableDictionary<CaKind, string>.Empty;
+        if (cluster.Metadata.Annotations.TryGetValue(ClusterSecretAnnotation, out var clusterSecret))
+            secrets = secrets.Add(CaKind.Cluster, clusterSecret);
+        return cluster.Metadata.Annotations.TryGetValue(ClientsSecretAnnotation, out var clientsSecret)
+            ? secrets.Add(CaKind.Clients, clientsSecret)
+            : secrets;
+    }
+}

@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+
+/// <summary>The desired certificates of a cluster. Immutable.</summary>
+/// <param name="Cluster">The name of the KafkaCluster.</param>
+/// <param name="Nodes">The nodes that use TLS, grouped by StatefulSet.</param>
+public sealed record DesiredCertificates(string Cluster, string Namespace, ImmutableArray<CertificateGroup> Nodes)
+{
+    public CertificateTimes Times { get; init; } = new();
+
+    /// <summary>
+    /// The client certificate of the worker and the reconciler, or null if the nodes do not require one.
+    /// </summary>
+    public CertificateGroup? Operator { get; init; }
+
+    /// <summary>
+    /// The names of the Secrets with the <c>ca.crt</c> and <c>ca.key</c> of user-provided CAs. A CA without an entry is
+    /// generated.
+    /// </summary>
+    public ImmutableDictionary<CaKind, string> UserProvidedCaSecrets { get; init; } =
+        ImmutableDictionary<CaKind, string>.Empty;
+
+    /// <summary>The rotation requests in the annotation <see cref="RotationRequests.Annotation"/>.</summary>
+    public ImmutableDictionary<CaKind, string> Rotations { get; init; } = ImmutableDictionary<CaKind, string>.Empty;
+
+    /// <summary>
+    /// Every group that has a certificate Secret. The operator comes first, because it must trust the certificates that
+    /// nodes are about to serve, and its own certificate is from a CA that the nodes already trust.
+    /// </summary>
+    internal IEnumerable<CertificateGroup> AllGroups =>
+        Operator is { } operatorGroup ? Nodes.Prepend(operatorGroup) : Nodes;
+}
+
+/// <summary>The nodes of one StatefulSet, whose certificates share one Secret. Immutable.</summary>
+public sealed record CertificateGroup(string StatefulSet, ImmutableArray<NodeNames> Nodes)
+{
+    /// <summary>Whether the nodes are controllers with TLS, which cannot reload certificates while they run.</summary>
+    public bool RequiresRestartToReload { get; init; }
+
+    /// <summary>The source of the user-provided certificate of each listener that has one.</summary>
+    public ImmutableSortedDictionary<string, CertificateAndKey> Listeners { get; init; } =
+        ImmutableSortedDictionary.Create<string, CertificateAndKey>(StringComparer.Ordinal);
+
+    /// <summary>
+    /// Whether all TLS listeners of the nodes have user-provided certificates. The worker then cannot check whether the
+    /// nodes have loaded their own certificates, and does not need to.
+    /// </summary>
+    public bool HasUnobservableCertificates { get; init; }
+}

@@ -1,0 +1,83 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Certificates;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+
+/// <summary>Determines which nodes need new certificates, and whether the operator needs one. Pure.</summary>
+internal static class LeafPlanning
+{
+    /// <returns>Null if no certificate is needed, or none can be issued now.</returns>
+    public static CertificateStep? Next(DesiredCertificates desired, CertificateState state, DateTimeOffset now)
+    {
+        if (state.Cluster.Trust is null || state.Clients.Trust is null)
+            return null;
+        if (state.Cluster.UsableCa is not { } ca)
+            return PlanTrustUpdate(desired, state);
+        return desired
+            .AllGroups.Select(nodes => new CertificateStep.IssueLeaves(
+                nodes.StatefulSet,
+                Requests(nodes, state, ca, now)
+            ))
+            .FirstOrDefault(step => !step.Leaves.IsEmpty);
+
+        ImmutableArray<LeafRequest> Requests(
+            CertificateGroup nodes,
+            CertificateState state,
+            CertificateAuthority ca,
+            DateTimeOffset now
+        )
+        {
+            var leaves = state.Leaves[nodes.StatefulSet];
+            // Every new truststore comes with new certificates. Only the certificate is visible from outside the node,
+            // so it proves that both were loaded.
+            var hasTrustChanged = HasTrustChanged(leaves, state);
+            return
+            [
+                .. from node in nodes.Nodes
+                let reason = ReissueReason(node, leaves, hasTrustChanged, ca, desired.Times, now)
+                where reason is not null
+                select new LeafRequest(node, reason),
+            ];
+        }
+    }
+
+    private static CertificateStep.HandOutTrust? PlanTrustUpdate(DesiredCertificates desired, CertificateState state) =>
+        desired
+            .AllGroups.Where(nodes =>
+                state.Leaves[nodes.StatefulSet] is { Pods.IsEmpty: false } leaves && HasTrustChanged(leaves, state)
+            )
+            .Select(nodes => new CertificateStep.HandOutTrust(nodes.StatefulSet))
+            .FirstOrDefault();
+
+    public static bool HasTrustChanged(LiveLeafCertificates leaves, CertificateState state) =>
+        leaves.ClusterTrust != state.Cluster.TrustPem || leaves.ClientsTrust != state.Clients.TrustPem;
+
+    private static string? ReissueReason(
+        NodeNames node,
+        LiveLeafCertificates leaves,
+        bool hasTrustChanged,
+        CertificateAuthority ca,
+        CertificateTimes times,
+        DateTimeOffset now
+    )
+    {
+        if (!leaves.Pods.TryGetValue(node.Pod, out var leaf))
+            return "missing";
+        // An obsolete name stays until the next renewal. A host address disappears while its broker is pending, and
+        // clients may still connect through it.
+        if (CertificateIssuer.NormalizeNames(node.Names).Except(leaf.Certificate.Names, StringComparer.Ordinal).Any())
+            return "names changed";
+        if (leaf.Certificate.IssuerKeyId != ca.Certificate.KeyId)
+            return "CA changed";
+        if (hasTrustChanged)
+            return "truststore changed";
+        // Do not renew if the CA's expiry would make the new certificate expire just as early.
+        var newExpiry =
+            now + times.LeafLifetime < ca.Certificate.NotAfter ? now + times.LeafLifetime : ca.Certificate.NotAfter;
+        return
+            CertificateTimes.RenewAt(leaf.Certificate) <= now
+            && newExpiry - leaf.Certificate.NotAfter >= TimeSpan.FromSeconds(1)
+            ? "due for renewal"
+            : null;
+    }
+}

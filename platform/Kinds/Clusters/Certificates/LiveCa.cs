@@ -1,0 +1,123 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+
+/// <summary>The live state of one CA of a cluster, as read from its Secrets. Immutable.</summary>
+public sealed record LiveCa
+{
+    /// <summary>The issuing CA, or null if its Secret does not exist.</summary>
+    public CaReadResult? Current { get; internal init; }
+
+    /// <summary>The CA that takes over after every node trusts it. Null unless a rotation is in progress.</summary>
+    public CertificateAuthority? Next { get; private init; }
+
+    /// <summary>
+    /// The certificate with which the previous CA cross-signed the current CA, or null if there is none.
+    /// </summary>
+    public Certificate? CrossSigned { get; private init; }
+
+    /// <summary>The CA in the user-provided Secret, or null if that Secret does not exist.</summary>
+    public CaReadResult? UserProvided { get; private init; }
+
+    /// <summary>The published trusted CAs, or null if none are published.</summary>
+    public ImmutableArray<Certificate>? Trust { get; private init; }
+
+    /// <summary>
+    /// The most recently trusted CAs. This is <see cref="Trust"/>, unless its Secret was deleted or edited manually, in
+    /// which case it is the truststore that the nodes received.
+    /// </summary>
+    public ImmutableArray<Certificate> LastTrust { get; internal init; } = [];
+
+    /// <summary>
+    /// The valid certificates that depend on a CA whose key is lost: node certificates, or the certificates of clients
+    /// CAs. Empty if the current CA can issue certificates, or if replacing the CA could not break anything.
+    /// </summary>
+    public ImmutableArray<Certificate> OrphanedCertificates { get; internal init; } = [];
+
+    /// <summary>When a CA was last added to <see cref="Trust"/>.</summary>
+    public DateTimeOffset TrustedSince { get; private init; }
+
+    public int Generation { get; private init; }
+
+    public string? HandledRequest { get; private init; }
+
+    /// <summary>The resource version of the key Secret, or empty if the Secret does not exist.</summary>
+    public string KeyVersion { get; private init; } = "";
+
+    /// <summary>The resource version of the trust Secret, or empty if the Secret does not exist.</summary>
+    public string TrustVersion { get; private init; } = "";
+
+    public CertificateAuthority? UsableCa => (Current as CaReadResult.Usable)?.Ca;
+
+    /// <summary>
+    /// The certificate of the current CA, even if the CA is unusable. Null if no certificate can be read.
+    /// </summary>
+    public Certificate? Certificate =>
+        Current is CaReadResult.Unusable unusable ? unusable.Certificates.FirstOrDefault() : UsableCa?.Certificate;
+
+    /// <summary>The current CA exactly as it appears in its Secret, even if it is unusable.</summary>
+    internal string CertificateText { get; private init; } = "";
+
+    /// <inheritdoc cref="CertificateText"/>
+    internal PrivateKeyPem? Key { get; private init; }
+
+    /// <summary>Whether another field manager wrote the published trusted CAs.</summary>
+    internal bool IsTrustModifiedExternally { get; private init; }
+
+    internal string TrustPem => string.Concat((Trust ?? []).Select(certificate => certificate.Pem));
+
+    /// <param name="secret">Returns the Secret with the given name, or null if it does not exist.</param>
+    internal static LiveCa FromSecrets(
+        DesiredCertificates desired,
+        CaKind kind,
+        Func<string, KubeObject?> secret,
+        DateTimeOffset now
+    )
+    {
+        var keySecret = secret(CertificateSecrets.KeySecretName(desired.Cluster, kind));
+        var trustSecret = secret(CertificateSecrets.TrustSecretName(desired.Cluster, kind));
+        var provided = desired.UserProvidedCaSecrets.TryGetValue(kind, out var name) ? secret(name) : null;
+        return new LiveCa
+        {
+            Current = Read(keySecret, CertificateSecrets.CertificateFile, CertificateSecrets.KeyFile, now),
+            CertificateText = SecretText.Read(keySecret, CertificateSecrets.CertificateFile) ?? "",
+            Key = SecretText.ReadPrivateKey(keySecret, CertificateSecrets.KeyFile),
+            Next = (
+                Read(keySecret, CertificateSecrets.NextCertificateFile, CertificateSecrets.NextKeyFile, now)
+                as CaReadResult.Usable
+            )?.Ca,
+            CrossSigned = Certificate
+                .ReadAllOrEmpty(SecretText.Read(keySecret, CertificateSecrets.CrossSignedFile))
+                .FirstOrDefault(),
+            UserProvided = Read(provided, CertificateSecrets.CertificateFile, CertificateSecrets.KeyFile, now),
+            Trust = trustSecret is null
+                ? null
+                : Certificate.ReadAllOrEmpty(SecretText.Read(trustSecret, CertificateSecrets.CertificateFile)),
+            IsTrustModifiedExternally =
+                trustSecret is not null
+                && !FieldOwners
+                    .Of(trustSecret, [new FieldDelta($"data[{CertificateSecrets.CertificateFile}]", null, null)])
+                    .IsEmpty,
+            TrustedSince = CertificateAnnotations.ReadTrustedSince(trustSecret),
+            Generation = int.TryParse(keySecret?.Annotation(CertificateAnnotations.Generation), out var generation)
+                ? generation
+                : 1,
+            HandledRequest = keySecret?.Annotation(CertificateAnnotations.HandledRequest),
+            KeyVersion = keySecret?.ResourceVersion ?? "",
+            TrustVersion = trustSecret?.ResourceVersion ?? "",
+        };
+    }
+
+    private static CaReadResult? Read(KubeObject? secret, string certificates, string key, DateTimeOffset now) =>
+        secret is null
+            ? null
+            : CertificateAuthority.Read(
+                SecretText.Read(secret, certificates),
+                SecretText.ReadPrivateKey(secret, key),
+                now
+            );
+}

@@ -1,0 +1,101 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+
+/// <summary>Lists every name and address by which clients or other nodes may connect to one node. Pure.</summary>
+internal static class NodeAddresses
+{
+    public static IEnumerable<string> Of(NodeRoleView role, string pod, int ordinal, ObservedState observed)
+    {
+        var podNames = WithClusterDomain(role.Host(pod));
+        return role.IsBroker
+            ?
+            [
+                .. podNames,
+                .. BootstrapNames(role),
+                .. role
+                    .ClientListeners.Where(listener => listener is { IsExternal: true, Spec.Tls: true })
+                    .SelectMany(listener => ExternalNames(listener, ordinal, observed)),
+            ]
+            : podNames;
+    }
+
+    private static IEnumerable<string> BootstrapNames(NodeRoleView role)
+    {
+        var (name, @namespace) = (role.Identity.BootstrapName, role.Identity.Namespace);
+        return [name, $"{name}.{@namespace}", .. WithClusterDomain($"{name}.{@namespace}.svc")];
+    }
+
+    private static IEnumerable<string> ExternalNames(ListenerView listener, int ordinal, ObservedState observed)
+    {
+        var (identity, brokers) = (listener.Identity, listener.Identity.Brokers);
+        string?[] configuredHosts =
+        [
+            listener.Spec.External?.BootstrapHost,
+            listener.BrokerHost(brokers.IdOffset + ordinal),
+        ];
+        return
+        [
+            .. configuredHosts.OfType<string>(),
+            .. WithClusterDomain($"{listener.BootstrapName}.{identity.Namespace}.svc"),
+            .. WithClusterDomain($"{listener.BrokerName(ordinal)}.{identity.Namespace}.svc"),
+            .. LoadBalancerAddresses(identity, listener.BootstrapName, observed),
+            .. LoadBalancerAddresses(identity, listener.BrokerName(ordinal), observed),
+            .. listener.Spec.Type is ListenerType.NodePort ? NodePortAddresses(listener, observed) : [],
+        ];
+    }
+
+    /// <summary>
+    /// Returns a Service name with and without the default cluster domain. A Kubernetes cluster may use another domain,
+    /// which the API does not expose, but its resolvers also accept the name without a domain.
+    /// </summary>
+    private static IEnumerable<string> WithClusterDomain(string name) => [name, $"{name}.cluster.local"];
+
+    private static IEnumerable<string> LoadBalancerAddresses(
+        ClusterIdentity identity,
+        string service,
+        ObservedState observed
+    ) =>
+        observed.Find(identity.Key(ResourceType.Services, service))?.At("status", "loadBalancer", "ingress")
+            is { } ingresses
+            ? ingresses
+                .EnumerateArray()
+                .SelectMany(ingress => new[] { ReadString(ingress, "hostname"), ReadString(ingress, "ip") })
+                .OfType<string>()
+            : [];
+
+    /// <summary>
+    /// Returns the addresses of all Kubernetes nodes that run brokers, because a node port routes from any Kubernetes
+    /// node to any broker.
+    /// </summary>
+    private static IEnumerable<string> NodePortAddresses(ListenerView listener, ObservedState observed) =>
+        observed
+            .OfType(ResourceType.Pods)
+            .Values.Where(pod =>
+                pod.Key.Namespace == listener.Identity.Namespace
+                && pod.Label(MetadataKeys.Cluster) == listener.Identity.Name
+                && pod.Label(MetadataKeys.Role) == listener.Identity.Brokers.Label
+            )
+            .SelectMany(pod => HostAddressesOf(listener, pod, pod.At("status", "hostIP")?.GetString()))
+            .OfType<string>();
+
+    /// <summary>
+    /// Includes the internal address, because clients inside Kubernetes may bootstrap from it regardless of the
+    /// advertised address.
+    /// </summary>
+    private static IEnumerable<string?> HostAddressesOf(
+        ListenerView listener,
+        KubeObject pod,
+        string? internalAddress
+    ) =>
+        [
+            internalAddress,
+            HostAddresses.Choose(listener, pod.Annotation(NodeRuntimeAnnotations.HostAddresses), internalAddress),
+        ];
+
+    private static string? ReadString(System.Text.Json.JsonElement ingress, string name) =>
+        ingress.TryGetProperty(name, out var value) ? value.GetString() : null;
+}

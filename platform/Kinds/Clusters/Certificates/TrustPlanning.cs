@@ -1,0 +1,57 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Certificates;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+
+/// <summary>Determines the trusted certificates for one CA of a cluster. Pure.</summary>
+internal static class TrustPlanning
+{
+    /// <summary>
+    /// Returns the issuing CA, the next CA, and each previous CA whose certificates may still be in use.
+    /// </summary>
+    public static ImmutableArray<Certificate> DesiredTrust(
+        CaKind kind,
+        DesiredCertificates desired,
+        CertificateState state,
+        bool isLoaded,
+        DateTimeOffset now
+    )
+    {
+        var live = state.Of(kind);
+        var needed = TrustAnchors(kind, live.UsableCa).Concat(TrustAnchors(kind, live.Next)).ToList();
+        var isRotationComplete = IsRotationComplete(kind, desired, state, isLoaded, now);
+        // Keep the order in which the CAs were added, so that reordering never causes a truststore change.
+        var kept = live.LastTrust.Where(certificate =>
+            needed.Contains(certificate) || (!isRotationComplete && certificate.NotAfter > now)
+        );
+        return [.. kept.Concat(needed).Distinct()];
+    }
+
+    /// <summary>
+    /// Returns the certificates to trust for a CA. Non-Java clients need the root of the cluster CA, but nodes do not
+    /// need the root of the clients CA. A user-provided clients CA may be below a shared root, so only the CA itself is
+    /// trusted. Otherwise nodes would accept every certificate under that root.
+    /// </summary>
+    private static ImmutableArray<Certificate> TrustAnchors(CaKind kind, CertificateAuthority? ca) =>
+        ca is null ? []
+        : kind == CaKind.Cluster ? ca.Certificates
+        : ca.Certificates[..1];
+
+    private static bool IsRotationComplete(
+        CaKind kind,
+        DesiredCertificates desired,
+        CertificateState state,
+        bool isLoaded,
+        DateTimeOffset now
+    )
+    {
+        var live = state.Of(kind);
+        if (live.Next is not null || live.UsableCa is not { } current || !isLoaded)
+            return false;
+        return kind == CaKind.Cluster
+            ? state.Leaves.Values.All(leaves =>
+                leaves.Pods.Values.All(leaf => leaf.Certificate.IssuerKeyId == current.Certificate.KeyId)
+            )
+            : live.TrustedSince + desired.Times.ClientsGrace <= now;
+    }
+}

@@ -1,0 +1,145 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Scaling;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>
+/// An effect on a KafkaCluster. The name of each case is stored in events, so it must not change. A closed hierarchy.
+/// Immutable.
+/// </summary>
+public abstract record ClusterEffect : Effect
+{
+    private ClusterEffect() { }
+
+    /// <summary>Expands volumes while they are in use.</summary>
+    /// <param name="Pvcs">All PVCs of the volumes that are being expanded, including those that are complete.</param>
+    public sealed record ExpandVolumes(ImmutableArray<PvcExpansion> Pvcs) : ClusterEffect
+    {
+        public override string Describe() => $"expand volumes: {string.Join(", ", Pvcs.Where(pvc => !pvc.IsExpanded))}";
+
+        public string DescribeProgress() => VolumeExpansion.Describe(Pvcs);
+    }
+
+    /// <summary>Changes the number of nodes of one role.</summary>
+    /// <param name="Role"><c>brokers</c>, <c>controllers</c> or <c>ZooKeeper servers</c>.</param>
+    public sealed record ScaleNodes(string Role, int From, int To) : ClusterEffect
+    {
+        public override string Describe() => $"scale {Role} {From} → {To}";
+
+        public override RiskClass Risk => To < From ? RiskClass.DataLoss : RiskClass.Safe;
+    }
+
+    /// <summary>
+    /// Moves replicas off brokers before they are removed, onto brokers that were added, or as a rebalance request
+    /// specifies.
+    /// </summary>
+    /// <param name="Request">The goal of the moves.</param>
+    /// <param name="Plan">The remaining moves; null while the replica placement is unknown.</param>
+    public sealed record MovePartitions(BalanceRequest Request, MovePlan? Plan) : ClusterEffect
+    {
+        /// <summary>The brokers that are added or removed; null for a requested rebalance.</summary>
+        public BrokerScaling? Scaling { get; init; }
+
+        /// <summary>
+        /// The brokers that should host replicas but are not known to be running. No new move starts without them.
+        /// </summary>
+        public ImmutableSortedSet<int> UnavailableBrokers { get; init; } = [];
+
+        /// <summary>
+        /// Whether Kafka has confirmed that the brokers to be removed have no replicas, and that none are being moved
+        /// to them.
+        /// </summary>
+        public bool IsDrained { get; init; }
+
+        /// <summary>Whether no other broker can take the replicas of the brokers to be removed.</summary>
+        public bool CannotDrain { get; init; }
+
+        public override string Describe() => ScalingText.Of(this);
+    }
+
+    /// <summary>Removes brokers, but only after they are drained.</summary>
+    /// <param name="StatefulSet">The StatefulSet without those brokers.</param>
+    public sealed record EndBrokers(ImmutableSortedSet<int> Brokers, KubeObject StatefulSet) : ClusterEffect
+    {
+        public override string Describe() =>
+            $"remove {ScalingText.DescribeBrokers(Brokers)} once {(Brokers.Count == 1 ? "it is" : "they are")} drained";
+    }
+
+    /// <summary>Adds or removes KRaft voters, one at a time. The description is part of the change id.</summary>
+    /// <param name="ToAdd">The ids of the controllers to add, in order.</param>
+    /// <param name="ToRemove">The ids of the controllers to remove, in order.</param>
+    public sealed record ChangeVoters(ImmutableArray<int> ToAdd, ImmutableArray<int> ToRemove) : ClusterEffect
+    {
+        public override string Describe() =>
+            string.Join(
+                "; ",
+                new[] { ("add to the quorum:", ToAdd), ("remove from the quorum:", ToRemove) }
+                    .Where(part => !part.Item2.IsEmpty)
+                    .Select(part =>
+                        $"{part.Item1} {(part.Item2.Length == 1 ? "controller" : "controllers")} "
+                        + $"{string.Join(", ", part.Item2)}"
+                    )
+            );
+    }
+
+    public sealed record UpgradeVersion(string From, string To) : ClusterEffect
+    {
+        public override string Describe() => $"upgrade Kafka {From} → {To}";
+
+        public override RiskClass Risk => RiskClass.Restart;
+    }
+
+    /// <summary>Finalizes an upgrade by raising the metadata version and all other features of the release.</summary>
+    /// <param name="From">The current metadata version, such as <c>4.2-IV1</c>.</param>
+    public sealed record Finalize(string From, string To) : ClusterEffect
+    {
+        /// <summary>
+        /// Whether the version is that of the inter-broker protocol. This is the case with ZooKeeper, and the brokers
+        /// restart for it.
+        /// </summary>
+        public bool IsProtocolUpgrade { get; init; }
+
+        public override string Describe() =>
+            IsProtocolUpgrade
+                ? $"finalize the upgrade: {MetadataVersions.ProtocolSetting} {From} → {To}, which restarts "
+                    + "the brokers and prevents a downgrade"
+                : $"finalize the upgrade: metadata version {From} → {To}, which prevents a downgrade";
+
+        public override RiskClass Risk => IsProtocolUpgrade ? RiskClass.Restart : RiskClass.Safe;
+    }
+
+    /// <summary>Performs a rolling restart of the nodes, in the given order.</summary>
+    /// <param name="Reasons">The fields that require the restart of at least one node.</param>
+    public sealed record RestartNodes(ImmutableArray<string> Pods, ImmutableArray<string> Reasons) : ClusterEffect
+    {
+        /// <summary>
+        /// The reasons that each pod itself reveals, by pod name. They are empty if only the template is newer.
+        /// </summary>
+        public ImmutableDictionary<string, ImmutableArray<string>> ReasonsByPod { get; init; } =
+            ImmutableDictionary<string, ImmutableArray<string>>.Empty;
+
+        public override string Describe() =>
+            $"restart {string.Join(", ", Pods)} because of {string.Join(", ", Reasons)}";
+
+        public override RiskClass Risk => RiskClass.Restart;
+    }
+
+    /// <summary>Changes the configuration of running brokers without a restart.</summary>
+    public sealed record Reconfigure(ImmutableArray<SettingChange> Changes) : ClusterEffect
+    {
+        public override string Describe() => $"reconfigure without restart: {string.Join(", ", Changes)}";
+    }
+}

@@ -1,0 +1,88 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>The nodes of a cluster as Kubernetes reports them, together with the desired counts. Immutable.</summary>
+/// <param name="Nodes">The controllers or ZooKeeper servers and then the brokers, each sorted by ordinal.</param>
+/// <param name="Roles">One entry for each role. Brokers that are being removed are not counted.</param>
+public sealed record ClusterNodes(ImmutableArray<ClusterNode> Nodes, ImmutableArray<RoleNodes> Roles)
+{
+    /// <summary>Whether every desired node exists, is ready and was created from the newest template.</summary>
+    public bool IsSettled => Roles.All(role => role.IsSettled);
+
+    public static ClusterNodes Of(KafkaCluster cluster, ObservedState observed)
+    {
+        var nodes = ImmutableArray.CreateBuilder<ClusterNode>();
+        var roles = ImmutableArray.CreateBuilder<RoleNodes>();
+        foreach (var role in new ClusterIdentity(cluster, "").Roles)
+        {
+            var statefulSet = observed.Find(
+                new ObjectKey(ResourceType.StatefulSets, cluster.Metadata.Namespace, role.Name)
+            );
+            ImmutableArray<PodView> pods = statefulSet is null ? [] : [.. PodView.Of(statefulSet, observed)];
+            // The limit applies only to brokers, because the step that removes brokers waits for them to terminate.
+            var replicaLimit = role.IsBroker
+                ? Math.Max(role.Spec.Replicas, statefulSet?.At("spec", "replicas")?.GetInt32() ?? 0)
+                : int.MaxValue;
+            nodes.AddRange(
+                pods.Select(pod => new ClusterNode(pod, role.IdOffset + pod.Ordinal, role.IsBroker)
+                {
+                    IsVoter = role.IsVoter,
+                    IsBeingRemoved = IsBeingRemoved(pod, replicaLimit),
+                })
+            );
+            roles.Add(RoleNodes.Of(role, statefulSet, [.. pods.Where(pod => !IsBeingRemoved(pod, replicaLimit))]));
+        }
+
+        return new ClusterNodes(nodes.ToImmutable(), roles.ToImmutable());
+    }
+
+    private static bool IsBeingRemoved(PodView pod, int replicaLimit) =>
+        pod.IsTerminating && pod.Ordinal >= replicaLimit;
+}
+
+/// <summary>The state of the nodes of one role. Immutable.</summary>
+/// <param name="Ready">The number of pods that are ready and not terminating.</param>
+/// <param name="IsObserved">
+/// Whether the StatefulSet controller has observed the newest template, so that a deleted pod is recreated from it.
+/// </param>
+/// <param name="IsCurrent">
+/// Whether the StatefulSet controller has observed the newest template and all pods were created from it.
+/// </param>
+public sealed record RoleNodes(
+    bool IsBroker,
+    int Desired,
+    int Existing,
+    int Ready,
+    bool IsObserved,
+    bool IsCurrent,
+    ImmutableArray<string> Unready
+)
+{
+    public bool IsSettled => IsCurrent && Existing == Desired && Ready == Desired;
+
+    internal static RoleNodes Of(NodeRoleView role, KubeObject? statefulSet, ImmutableArray<PodView> pods) =>
+        new(
+            role.IsBroker,
+            role.Spec.Replicas,
+            pods.Length,
+            pods.Count(IsReady),
+            IsGenerationObserved(statefulSet),
+            IsGenerationObserved(statefulSet) && pods.All(pod => pod.IsCurrent(statefulSet!)),
+            [
+                .. Enumerable
+                    .Range(0, role.Spec.Replicas)
+                    .Select(ordinal => $"{role.Name}-{ordinal}")
+                    .Where(name => !pods.Any(pod => pod.Name == name && IsReady(pod))),
+            ]
+        );
+
+    private static bool IsGenerationObserved(KubeObject? statefulSet) =>
+        statefulSet?.At("status", "observedGeneration")?.GetInt64() == statefulSet?.Generation
+        && statefulSet is not null;
+
+    private static bool IsReady(PodView pod) => pod.IsReady && !pod.IsTerminating;
+}

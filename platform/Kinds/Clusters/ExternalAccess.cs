@@ -1,0 +1,76 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>Configures how clients outside the Kubernetes cluster reach a listener. Immutable.</summary>
+public sealed record ExternalAccess
+{
+    /// <summary>The placeholder for the broker ID in <see cref="BrokerHost"/> and <see cref="Annotations"/>.</summary>
+    public const string IdPlaceholder = "{id}";
+
+    [MaxLength(253)]
+    [Description(
+        "Bootstrap host name, reported in the status and added to the brokers' certificates. "
+            + "Required for ingress. Defaults to the address that Kubernetes assigns."
+    )]
+    public string? BootstrapHost { get; init; }
+
+    [MaxLength(253)]
+    [Description(
+        "Host name of each broker, where {id} is the broker ID, such as broker-{id}.kafka.example.com. "
+            + "Required for ingress. Defaults to the address that Kubernetes assigns."
+    )]
+    public string? BrokerHost { get; init; }
+
+    [Range(1, 65535)]
+    [Description(
+        "Port that is advertised to clients. "
+            + "Defaults to 443 for ingress, and otherwise to the port that Kubernetes assigns."
+    )]
+    public int? AdvertisedPort { get; init; }
+
+    [Range(1, 65535)]
+    [Description("Node port of the bootstrap Service of a nodeport listener. If omitted, Kubernetes assigns a port.")]
+    public int? NodePort { get; init; }
+
+    [Range(1, 65535)]
+    [Description(
+        "Node port of the first broker of a nodeport listener. "
+            + "The other brokers use the following ports in order. If omitted, Kubernetes assigns the ports."
+    )]
+    public int? BrokerNodePort { get; init; }
+
+    [Description(
+        "Type of Kubernetes node address that a nodeport listener advertises: ExternalIP, ExternalDNS, "
+            + "InternalIP, InternalDNS or Hostname. Defaults to ExternalIP. "
+            + "If a node has no address of this type, its internal address is used."
+    )]
+    public NodeAddressType? AddressType { get; init; }
+
+    [MaxLength(253), Description("Load balancer class or ingress class. The load balancer class is immutable.")]
+    public string? Class { get; init; }
+
+    [MaxLength(64), Description("CIDR ranges from which the load balancers accept connections, such as 10.0.0.0/8.")]
+    public IReadOnlyList<string> SourceRanges { get; init; } = [];
+
+    [MaxLength(64)]
+    [Description(
+        "Annotations of the Services or Ingresses. In a value, {id} is replaced with the broker ID; "
+            + "the bootstrap Service or Ingress does not get such an annotation."
+    )]
+    public IReadOnlyDictionary<string, string> Annotations { get; init; } = new Dictionary<string, string>();
+
+    [MaxLength(64)]
+    [Description(
+        "Annotations of the bootstrap Service or Ingress only. " + "They override entries in the annotations field."
+    )]
+    public IReadOnlyDictionary<string, string> BootstrapAnnotations { get; init; } = new Dictionary<string, string>();
+
+    [Description(
+        "Server certificate to use instead of those issued by the cluster CA, such as a certificate from a "
+            + "public CA. Requires tls."
+    )]
+    public CertificateAndKey? CertificateAndKey { get; init; }
+}

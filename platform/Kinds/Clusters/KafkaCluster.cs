@@ -1,0 +1,279 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>A Kafka cluster, which consists of brokers and their metadata quorum. Immutable.</summary>
+[Description(
+    "A Kafka cluster, consisting of brokers and the KRaft controllers or ZooKeeper ensemble that store "
+        + "the cluster metadata."
+)]
+public sealed record KafkaCluster : Resource
+{
+    public const string KindName = "KafkaCluster";
+
+    [Required]
+    public KafkaClusterSpec Spec { get; init; } = new();
+
+    public KafkaClusterStatus? Status { get; init; }
+}
+
+public sealed record KafkaClusterSpec
+{
+    [
+        Required,
+        MaxLength(32),
+        RegularExpression(@"^[0-9]+\.[0-9]+\.[0-9]+$", ErrorMessage = "must be a full version such as 4.2.1")
+    ]
+    [Description("Apache Kafka version, such as 4.2.1. Must be 3.9.0 or later. Determines the default image.")]
+    public string Version { get; init; } = "";
+
+    [MaxLength(512), Description("Container image with a fixed tag or digest. Defaults to apache/kafka:<version>.")]
+    public string? Image { get; init; }
+
+    [Description(
+        "Dedicated KRaft controllers. If omitted in a KRaft cluster, every broker is also a controller, which "
+            + "is intended for development. Cannot be added or removed after creation."
+    )]
+    public NodeRole? Controllers { get; init; }
+
+    [Description(
+        "A ZooKeeper ensemble to use instead of KRaft, for Kafka versions before 4.0. "
+            + "Cannot be added or removed after creation."
+    )]
+    public ZooKeeperNodes? Zookeeper { get; init; }
+
+    [Required, Description("Configuration of the broker nodes.")]
+    public NodeRole Brokers { get; init; } = new();
+
+    [Description(
+        "Enables rack awareness, which spreads brokers across racks and sets broker.rack. " + "Disabled by default."
+    )]
+    public RackAwareness? Rack { get; init; }
+
+    [MaxLength(16), Description("Client listeners. Defaults to one internal listener named \"plain\" on port 9092.")]
+    public IReadOnlyList<Listener> Listeners { get; init; } = [];
+
+    [Description("Enables authorization with ACLs. If omitted, all clients are allowed all operations.")]
+    public Authorization? Authorization { get; init; }
+
+    [DefaultValue(false)]
+    [Description(
+        "If true, traffic between brokers and controllers is encrypted, and only nodes of this cluster can "
+            + "connect to the internal listeners. Immutable."
+    )]
+    public bool InternalTls { get; init; }
+
+    [Description(
+        "Broker and controller configuration (server.properties). " + "Keys that the operator manages are rejected."
+    )]
+    public IReadOnlyDictionary<string, ConfigValue> Config { get; init; } = new Dictionary<string, ConfigValue>();
+
+    [Description("Configures rolling restarts.")]
+    public RollingPolicy Rolling { get; init; } = new();
+
+    [Description("Configures when a Kafka version upgrade starts and how it is finalized.")]
+    public UpgradePolicy Upgrade { get; init; } = new();
+
+    [Description("Configures partition rebalancing when brokers are added or removed.")]
+    public RebalancePolicy Rebalance { get; init; } = new();
+
+    [Description("Configures Prometheus metrics for the nodes. Disabled by default.")]
+    public Metrics? Metrics { get; init; }
+
+    [Description("Exempts fields of the generated Kubernetes objects from drift detection.")]
+    public DriftDetection? DriftDetection { get; init; }
+
+    [DefaultValue(false), Description("If true, the cluster cannot be deleted.")]
+    public bool DeletionProtection { get; init; }
+
+    [Description(
+        "Validation profile: development or production. A profile turns some warnings about the cluster and "
+            + "its topics into errors, and production is the stricter one. If omitted, warnings remain warnings."
+    )]
+    public ClusterProfile? Profile { get; init; }
+
+    [MaxLength(16), Description("Temporary exceptions from validation rules for this cluster.")]
+    public IReadOnlyList<RuleException> Exceptions { get; init; } = [];
+}
+
+/// <summary>Configures the nodes that have one role, such as the brokers.</summary>
+public record NodeRole
+{
+    [Required, Range(1, 1000), DefaultValue(3), Description("Number of nodes, from 1 to 1000.")]
+    public int Replicas { get; init; } = 3;
+
+    [Description(
+        "Persistent storage for the nodes. If omitted, storage is ephemeral, which is intended for "
+            + "development. Cannot be added or removed after creation."
+    )]
+    public Storage? Storage { get; init; }
+
+    [Description("CPU and memory requests and limits of each node.")]
+    public ComputeResources? Resources { get; init; }
+
+    [Description("JVM options of each node.")]
+    public JvmOptions? Jvm { get; init; }
+
+    [Description("Customizes the pods of the nodes. Values that the operator manages are rejected.")]
+    public PodTemplate? Template { get; init; }
+}
+
+public sealed record Storage
+{
+    [Required, MinLength(1), MaxLength(32)]
+    [Description("Data volumes of each node (JBOD). Each volume must have a unique ID.")]
+    public IReadOnlyList<Volume> Volumes { get; init; } = [];
+
+    [Range(0, 999)]
+    [Description(
+        "ID of the volume that stores the KRaft metadata log in addition to partition data. "
+            + "Defaults to the lowest ID. Immutable."
+    )]
+    public int? MetadataVolume { get; init; }
+
+    [DefaultValue(ReclaimPolicy.Retain)]
+    [Description("Whether the PVCs are retained or deleted when a node is permanently removed.")]
+    public ReclaimPolicy ReclaimPolicy { get; init; } = ReclaimPolicy.Retain;
+}
+
+public enum ReclaimPolicy
+{
+    Retain,
+    Delete,
+}
+
+public sealed record Volume
+{
+    [ListKey, Required, Range(0, 999)]
+    [Description("Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name.")]
+    public int Id { get; init; }
+
+    [Required, MaxLength(32), Description("Size as a Kubernetes quantity, such as 100Gi. Cannot be decreased.")]
+    public Quantity Size { get; init; } = Quantity.Zero;
+
+    [MaxLength(253)]
+    [Description("StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. Immutable.")]
+    public string? Class { get; init; }
+
+    [Description("Label selector for existing PersistentVolumes to bind to, as in a PersistentVolumeClaim. Immutable.")]
+    public LabelSelector? Selector { get; init; }
+}
+
+public sealed record ComputeResources
+{
+    [Description("Minimum CPU and memory that are reserved for each pod.")]
+    public ResourceAmounts? Requests { get; init; }
+
+    [Description("Maximum CPU and memory that each pod can use.")]
+    public ResourceAmounts? Limits { get; init; }
+}
+
+public sealed record ResourceAmounts
+{
+    [MaxLength(32), Description("CPU cores as a Kubernetes quantity, for example 500m.")]
+    public Quantity? Cpu { get; init; }
+
+    [MaxLength(32), Description("Memory as a Kubernetes quantity, for example 4Gi.")]
+    public Quantity? Memory { get; init; }
+}
+
+public sealed record JvmOptions
+{
+    [MaxLength(32), Description("Heap size (Xms and Xmx) as a Kubernetes quantity, for example 2Gi.")]
+    public Quantity? Heap { get; init; }
+}
+
+public sealed record RollingPolicy
+{
+    [Description(
+        "Maximum number of brokers in one rack that can restart concurrently, if their partitions stay "
+            + "available. Either a number, or rack for all brokers in the rack. Defaults to 1. "
+            + "Controllers always restart one at a time."
+    )]
+    public ConfigValue? MaxUnavailable { get; init; }
+
+    [
+        DefaultValue("10m"),
+        MinLength(2),
+        MaxLength(16),
+        RegularExpression(DurationText.Pattern, ErrorMessage = "must be a duration such as 10m or 1h30m")
+    ]
+    [Description(
+        "Progress deadline for the restart of one node, such as 10m. "
+            + "If there is no progress for this long, the rolling restart is reported as failed."
+    )]
+    public string DeadlinePerNode { get; init; } = "10m";
+
+    [MaxLength(16)]
+    [Description(
+        "Maintenance windows in which nodes can restart. Nodes that are down can restart at any time. "
+            + "If omitted, restarts are always allowed."
+    )]
+    public IReadOnlyList<RollingWindow> Windows { get; init; } = [];
+}
+
+public sealed record KafkaClusterStatus
+{
+    [Description("The metadata.generation that this status is based on.")]
+    public long ObservedGeneration { get; init; }
+
+    [Description("The kstatus conditions Ready, Reconciling and Stalled, and the results of health checks.")]
+    public IReadOnlyList<Condition> Conditions { get; init; } = [];
+
+    [Description("Number of desired brokers that are ready.")]
+    public int ReadyBrokers { get; init; }
+
+    [Description("Number of desired controllers that are ready.")]
+    public int ReadyControllers { get; init; }
+
+    [Description("Number of desired ZooKeeper servers that are ready. Set only in ZooKeeper mode.")]
+    public int? ReadyZookeeper { get; init; }
+
+    [Description("Current number of brokers. Used by the scale subresource.")]
+    public int Replicas { get; init; }
+
+    [Description("Label selector for the broker pods. Used by the scale subresource.")]
+    public string? Selector { get; init; }
+
+    [Description(
+        "Lowest Kafka version that any node runs. If the version that the brokers report conflicts with "
+            + "spec.version and the image tag, only the release line is shown, such as 4.2."
+    )]
+    public string? Version { get; init; }
+
+    [Description(
+        "Release information that the brokers report for each image in use, and for earlier releases that "
+            + "have no catalog. Set only in KRaft mode."
+    )]
+    public IReadOnlyList<ObservedRelease>? Releases { get; init; }
+
+    [Description(
+        "Metadata version, such as 4.2-IV1, or the inter-broker protocol version in ZooKeeper mode. "
+            + "The cluster cannot be downgraded below this version."
+    )]
+    public string? MetadataVersion { get; init; }
+
+    [Description(
+        "KRaft protocol version (kraft.version). " + "With version 1 or later, controllers can be added and removed."
+    )]
+    public int? QuorumVersion { get; init; }
+
+    [Description("Node IDs of the voters in the metadata quorum.")]
+    public IReadOnlyList<int>? Voters { get; init; }
+
+    [Description("The commit that was last applied.")]
+    public string? Commit { get; init; }
+
+    [Description("Kafka cluster ID, which is also stored on the cluster's volumes.")]
+    public string? ClusterId { get; init; }
+
+    [Description("Bootstrap addresses of each listener.")]
+    public IReadOnlyList<ListenerStatus> Listeners { get; init; } = [];
+
+    [Description(
+        "Status of each node. Controllers or ZooKeeper servers are listed before " + "brokers, in numerical order."
+    )]
+    public IReadOnlyList<NodeStatus> Nodes { get; init; } = [];
+}

@@ -1,0 +1,18 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>Determines the Kafka cluster id that belongs to a KafkaCluster. Pure.</summary>
+public static class KnownClusterId
+{
+    /// <param name="uid">The uid of the live KafkaCluster.</param>
+    /// <returns>
+    /// With KRaft, the id that GitOpsKafka generates. With ZooKeeper, the id that Kafka reported and the status
+    /// records, or null until Kafka has reported it.
+    /// </returns>
+    public static string? Of(KafkaCluster cluster, string uid, ObservedState observed) =>
+        ClusterRenderer.ClusterId(cluster, uid)
+        ?? observed.Find(ResourceKinds.ObjectOf(cluster.Key))?.At("status", "clusterId")?.GetString();
+}

@@ -1,0 +1,48 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>A port on which the brokers accept client connections. Immutable.</summary>
+public sealed record Listener
+{
+    /// <summary>The default listener of a cluster that defines no listeners.</summary>
+    public static Listener Plain { get; } = new() { Name = "plain", Port = 9092 };
+
+    [
+        ListKey,
+        Required,
+        MaxLength(11),
+        RegularExpression(
+            "^[a-z][a-z0-9]{0,10}$",
+            ErrorMessage = "must be a lowercase letter followed by up to 10 lowercase letters or digits, such as external"
+        )
+    ]
+    [Description("Name of the listener, which is used in Service names. Must be unique in the list.")]
+    public string Name { get; init; } = "";
+
+    [Required, Range(9092, 65535), Description("Port on the brokers, from 9092 to 65535. Must be unique in the list.")]
+    public int Port { get; init; }
+
+    [DefaultValue(ListenerType.Internal)]
+    [Description("How the listener is exposed: internal, nodeport, loadbalancer or ingress.")]
+    public ListenerType Type { get; init; }
+
+    [DefaultValue(false)]
+    [Description("If true, connections are encrypted with TLS, using certificates issued by the cluster CA.")]
+    public bool Tls { get; init; }
+
+    [Description("Client authentication. If omitted, clients are anonymous.")]
+    public ListenerAuthentication? Authentication { get; init; }
+
+    [Description("Options for a listener that is exposed outside the Kubernetes cluster.")]
+    public ExternalAccess? External { get; init; }
+
+    [MaxLength(64)]
+    [Description(
+        "Sources that are allowed to connect, as in a NetworkPolicy. A client must match at least one entry. "
+            + "If omitted, all sources are allowed."
+    )]
+    public IReadOnlyList<NetworkPolicyPeer> NetworkPolicyPeers { get; init; } = [];
+}

@@ -1,0 +1,15 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>The bootstrap addresses of a listener. Immutable.</summary>
+public sealed record ListenerStatus
+{
+    [ListKey, Required, Description("Name of the listener.")]
+    public string Name { get; init; } = "";
+
+    [Description("Value for the bootstrap.servers client property. Not set until Kubernetes assigns an address.")]
+    public string? BootstrapServers { get; init; }
+}

@@ -1,0 +1,25 @@
+using System.Text.Json.Serialization;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>Specifies how a listener is exposed.</summary>
+public enum ListenerType
+{
+    /// <summary>The listener is reachable only inside the Kubernetes cluster.</summary>
+    [JsonStringEnumMemberName("internal")]
+    Internal,
+
+    /// <summary>The listener is exposed on a port of every Kubernetes node.</summary>
+    [JsonStringEnumMemberName("nodeport")]
+    NodePort,
+
+    /// <summary>The listener is exposed through one load balancer per broker.</summary>
+    [JsonStringEnumMemberName("loadbalancer")]
+    LoadBalancer,
+
+    /// <summary>
+    /// The listener is exposed through an ingress controller with TLS passthrough, which routes by host name.
+    /// </summary>
+    [JsonStringEnumMemberName("ingress")]
+    Ingress,
+}

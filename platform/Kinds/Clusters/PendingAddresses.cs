@@ -1,0 +1,41 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>A scheduled broker pod that waits for its load balancers to get an address. Immutable.</summary>
+/// <param name="Services">The names of the load balancer Services, separated by commas.</param>
+public sealed record PendingAddresses(KubeObject Pod, string Services)
+{
+    public static IEnumerable<PendingAddresses> Of(KafkaCluster cluster, ObservedState observed)
+    {
+        var identity = new ClusterIdentity(cluster, "");
+        if (observed.Find(identity.Key(ResourceType.StatefulSets, identity.Brokers.Name)) is not { } statefulSet)
+            return [];
+        return from pod in PodView.Of(statefulSet, observed)
+            where pod is { NodeName: not null, IsTerminating: false, Advertised: null }
+            let services = string.Join(
+                ", ",
+                identity
+                    .Listeners.Where(listener => IsPending(listener, pod.Ordinal, observed))
+                    .Select(listener => listener.BrokerName(pod.Ordinal))
+            )
+            where services.Length > 0
+            select new PendingAddresses(observed.Find(identity.Key(ResourceType.Pods, pod.Name))!, services);
+    }
+
+    /// <summary>
+    /// Returns whether a load balancer lacks an address. If the manifest sets the host, no address is needed.
+    /// </summary>
+    private static bool IsPending(ListenerView listener, int ordinal, ObservedState observed) =>
+        listener.Spec.Type is ListenerType.LoadBalancer
+        && listener.Spec.External?.BrokerHost is null
+        && !(
+            observed
+                .Find(listener.Identity.Key(ResourceType.Services, listener.BrokerName(ordinal)))
+                ?.At("status", "loadBalancer", "ingress")
+                is { } ingress
+            && ingress.GetArrayLength() > 0
+        );
+}

@@ -1,0 +1,172 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Rules;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
+
+/// <summary>
+/// Blocks the changes of a cluster that would lose data or that Kubernetes would reject, so that they are never partly
+/// applied.
+/// </summary>
+internal static class ClusterGuards
+{
+    /// <summary>Returns the reason why the change is blocked, or null if it is allowed.</summary>
+    /// <param name="previous">
+    /// The previous spec of the cluster; null if there is none. Voters are counted from this spec, because the replica
+    /// count of the StatefulSet may be drift, and reverting drift is allowed.
+    /// </param>
+    public static BlockReason? Check(
+        KafkaCluster cluster,
+        ClusterObjects objects,
+        ObservedState observed,
+        KafkaCluster? previous
+    )
+    {
+        var identity = new ClusterIdentity(cluster, "");
+        return CheckStorageChange(objects.Outdated)
+            ?? CheckVolumeExpansion(objects.Pvcs, observed)
+            ?? CheckMetadataMove(cluster, previous)
+            ?? CheckModeChange(identity, previous)
+            ?? CheckInternalTlsChange(cluster, previous)
+            ?? CheckVoterCount(identity, previous, observed)
+            ?? CheckDowngrade(cluster, observed);
+    }
+
+    /// <summary>Allows only an increase in size for the PVCs of an existing StatefulSet.</summary>
+    private static BlockReason? CheckStorageChange(ImmutableArray<ChildDifference> children) =>
+        children
+            .Where(child => child.RequiresReplacement)
+            .SelectMany(child => child.Deltas)
+            .FirstOrDefault(delta =>
+                ChildDifference.IsInVolumeClaimTemplates(delta) && !VolumeExpansion.IsExpansion(delta)
+            )
+            is { } delta
+            ? new BlockReason(
+                "StorageChange",
+                $"{delta}: the volumes of a running cluster can only be expanded, and other storage changes "
+                    + "are not supported yet; revert the change to spec.*.storage"
+            )
+            : null;
+
+    /// <summary>
+    /// Blocks an expansion that the storage class does not allow. If the storage class was not observed, Kubernetes
+    /// rejects the expansion instead.
+    /// </summary>
+    private static BlockReason? CheckVolumeExpansion(ImmutableArray<PvcExpansion> pvcs, ObservedState observed)
+    {
+        if (pvcs.FirstOrDefault(pvc => pvc.NeedsResizeRequest && CannotExpand(pvc, observed)) is not { } notExpandable)
+            return null;
+        return notExpandable.StorageClass is { } name
+            ? new BlockReason(
+                "VolumesCannotGrow",
+                $"storage class {name} does not allow volume expansion ({notExpandable}): "
+                    + "set allowVolumeExpansion: true on the class if its driver supports it, or revert the change "
+                    + "to spec.*.storage"
+            )
+            : new BlockReason(
+                "VolumesCannotGrow",
+                $"PVC {notExpandable.Pvc.Name} has no storage class, so it cannot be expanded; "
+                    + "revert the change to spec.*.storage"
+            );
+    }
+
+    private static bool CannotExpand(PvcExpansion pvc, ObservedState observed) =>
+        pvc.StorageClass is null || new LiveRelatedResources(observed).AllowsVolumeExpansion(pvc.StorageClass) == false;
+
+    private static BlockReason? CheckMetadataMove(KafkaCluster cluster, KafkaCluster? previous) =>
+        previous is not null && MetadataVolumeRules.CheckVolumeUnchanged(previous, cluster).FirstOrDefault() is { } move
+            ? new BlockReason("MetadataMove", $"{move.Path}: {move.Detail}")
+            : null;
+
+    private static BlockReason? CheckModeChange(ClusterIdentity identity, KafkaCluster? previous) =>
+        previous is not null && previous.Spec.Zookeeper is not null != identity.UsesZooKeeper
+            ? new BlockReason(
+                "ModeChange",
+                $"the cluster stores its metadata in {ModeName(!identity.UsesZooKeeper)}, but the manifest "
+                    + $"specifies {ModeName(identity.UsesZooKeeper)}; metadata cannot be migrated: "
+                    + "revert the change to spec.zookeeper, or create a new cluster"
+            )
+            : null;
+
+    private static string ModeName(bool hasEnsemble) => hasEnsemble ? "ZooKeeper" : "KRaft";
+
+    /// <summary>
+    /// Blocks a change of internal TLS. In a rolling restart, the first restarted node would be cut off from the
+    /// others.
+    /// </summary>
+    private static BlockReason? CheckInternalTlsChange(KafkaCluster cluster, KafkaCluster? previous) =>
+        previous is not null && previous.Spec.InternalTls != cluster.Spec.InternalTls
+            ? new BlockReason(
+                "InternalTlsChange",
+                "nodes with and without internalTls cannot connect to each other: "
+                    + "revert the change to spec.internalTls, or create a new cluster and migrate the data"
+            )
+            : null;
+
+    private static BlockReason? CheckVoterCount(
+        ClusterIdentity identity,
+        KafkaCluster? previous,
+        ObservedState observed
+    )
+    {
+        var desired = identity.Voters.Spec.Replicas;
+        if (
+            previous is null
+            || new ClusterIdentity(previous, "").Voters.Spec.Replicas is var current && current == desired
+        )
+            return null;
+        return identity.UsesZooKeeper
+                ? new BlockReason(
+                    "VoterChange",
+                    $"the ensemble has {current} ZooKeeper servers, but the manifest specifies {desired}; "
+                        + "servers of a running ensemble cannot be added or removed yet"
+                )
+            : identity.Cluster.Spec.Controllers is null
+                ? new BlockReason(
+                    "VoterChange",
+                    $"the quorum has {current} voters, but the manifest specifies {desired}; "
+                        + "only dedicated controllers can be added or removed"
+                )
+            : Math.Min(current, desired) < GitOpsKafka.Platform.Kinds.Clusters.Quorums.VoterChange.InitialVoterCount
+                ? new BlockReason(
+                    "VoterChange",
+                    $"the quorum has {current} voters, but the manifest specifies {desired}; "
+                        + "a quorum cannot be resized from or to fewer than "
+                        + $"{GitOpsKafka.Platform.Kinds.Clusters.Quorums.VoterChange.InitialVoterCount} voters: "
+                        + "revert the change to spec.controllers.replicas, or create a new cluster"
+                )
+            : observed.Find(ResourceKinds.ObjectOf(identity.Cluster.Key))?.At("status", "quorumVersion")?.GetInt32()
+            == 0
+                ? new BlockReason(
+                    "StaticQuorum",
+                    $"kraft.version of the cluster is 0, so its {current} voters form a static quorum and "
+                        + "cannot change; upgrade kraft.version with kafka-features.sh, or revert the change to "
+                        + "spec.controllers.replicas"
+                )
+            : null;
+    }
+
+    /// <summary>
+    /// Blocks a version that cannot read the metadata, because its nodes would not start. The check also runs if the
+    /// version is unchanged, because a worker that resumes a change calls it too.
+    /// </summary>
+    private static BlockReason? CheckDowngrade(KafkaCluster cluster, ObservedState observed)
+    {
+        var live = observed.Find(ResourceKinds.ObjectOf(cluster.Key));
+        var metadata = live?.At("status", "metadataVersion")?.GetString();
+        if (
+            KafkaVersions.Find(cluster.Spec.Version) is not { } desired
+            || !MetadataSupport.IsTooNew(desired, metadata, ObservedReleases.Of(live))
+        )
+            return null;
+        var verb = desired.IsKnown ? "cannot" : "is not known to";
+        return new BlockReason(
+            "MetadataTooNew",
+            $"the metadata version is {metadata}, which Kafka {desired.Text} {verb} read: "
+                + "a finalized upgrade cannot be rolled back; revert the change to spec.version"
+        );
+    }
+}

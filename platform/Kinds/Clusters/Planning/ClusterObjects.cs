@@ -1,0 +1,68 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
+
+/// <summary>The differences between the generated objects of a cluster and the live objects. Immutable.</summary>
+/// <param name="Outdated">The objects that are missing or differ, in apply order.</param>
+/// <param name="Obsolete">The objects that were generated for the cluster and are no longer needed.</param>
+/// <param name="Pvcs">The PVCs of the volumes that are being expanded.</param>
+internal sealed record ClusterObjects(
+    ImmutableArray<ChildDifference> Outdated,
+    ImmutableArray<KubeObject> Obsolete,
+    ImmutableArray<PvcExpansion> Pvcs
+)
+{
+    /// <param name="uid">The uid of the live cluster; empty if it does not exist.</param>
+    public static ClusterObjects Of(KafkaCluster cluster, string uid, ObservedState observed)
+    {
+        var desired = ClusterRenderer.Render(
+            cluster,
+            uid,
+            observed.Find(ResourceKinds.ObjectOf(cluster.Key))?.At("status", "metadataVersion")?.GetString()
+        );
+        desired = ExporterDelivery.Add(desired, cluster.Spec.Metrics, observed);
+        return new ClusterObjects(
+            [
+                .. desired
+                    .Select(child => EvictionHold.KeepHold(child, observed))
+                    .Select(child => ChildDifference.Of(child, observed, cluster.Spec.DriftDetection))
+                    .Where(child => child.MustApply),
+            ],
+            [
+                .. FindObsolete(cluster, uid, desired.Select(child => child.Key).ToHashSet(), observed),
+                .. LeftoverControllerPvcs.Of(cluster, observed),
+            ],
+            VolumeExpansion.Of(cluster, observed)
+        );
+    }
+
+    public bool AreUpToDate => Outdated.IsEmpty && Obsolete.IsEmpty && !NeedVolumeExpansion;
+
+    /// <summary>Whether a volume is smaller than desired.</summary>
+    public bool NeedVolumeExpansion => Pvcs.Any(pvc => !pvc.IsExpanded);
+
+    /// <summary>
+    /// Returns the objects that the cluster owns and no longer needs. StatefulSets are excluded, because removing nodes
+    /// needs more checks. An object with another owner is ignored even if it has the cluster's label.
+    /// </summary>
+    private static IEnumerable<KubeObject> FindObsolete(
+        KafkaCluster cluster,
+        string uid,
+        HashSet<ObjectKey> desired,
+        ObservedState observed
+    ) =>
+        from type in ClusterRenderer.Types
+        where type != ResourceType.StatefulSets
+        from live in observed.OfType(type).Values
+        where
+            live.Key.Namespace == cluster.Metadata.Namespace
+            && live.Label(MetadataKeys.Cluster) == cluster.Metadata.Name
+            && !live.IsTerminating
+        where !desired.Contains(live.Key) && live.IsOwnedBy(uid)
+        orderby live.Key.ToString()
+        select live;
+}

@@ -1,0 +1,125 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
+
+/// <summary>
+/// Plans one cluster: the KafkaCluster resource, its generated objects, the nodes that run an outdated configuration,
+/// and finally its metadata version.
+/// </summary>
+internal static class ClusterPlanning
+{
+    public static Change? Plan(ResourceDifference difference, KafkaCluster cluster, ObservedState observed)
+    {
+        var uid = difference.Live?.Uid ?? "";
+        var scale = ScalePlan.Of(difference, cluster, observed);
+        var objects = ClusterObjects.Of(scale.EffectiveCluster, uid, observed);
+        var children = objects.Outdated;
+        var settings = SettingPlanning.Plan(cluster, uid, observed);
+        var restarts = NodeRestarts.Plan(cluster, uid, children, observed);
+        var voters = VoterChange.Plan(cluster, difference.Live);
+        var isPending = PendingSettings.Exist(cluster, observed);
+        if (
+            !difference.MustApply
+            && objects.AreUpToDate
+            && settings is null
+            && restarts is null
+            && scale.Effects.IsEmpty
+            && voters is null
+        )
+        {
+            // Only a worker can confirm the configuration and remove the record.
+            if (isPending && ClusterNodes.Of(cluster, observed).IsSettled)
+                return difference.ToChange([], ExternalDifferences.None, null);
+            var next = PlanFollowUp(difference, cluster, observed);
+            // A finalization can wait weeks for approval, so it must not delay the status reset.
+            return next is null or { Blocked.Code: FinalizePlanning.NotApproved }
+                ? PlanStatusReset(difference, cluster, observed) ?? next
+                : next;
+        }
+
+        // A pending configuration differs because its change is not complete, which is not drift.
+        var settingDrift = SettingPlanning.Deltas(isPending ? null : settings);
+        return difference.ToChange(
+            [
+                .. ScalingEffects(cluster, observed),
+                .. UpgradeEffects(cluster, difference),
+                .. children.Where(child => !child.RequiresReplacement).Select(child => child.ToEffect()),
+                .. objects.NeedVolumeExpansion
+                    ? [new ClusterEffect.ExpandVolumes(objects.Pvcs)]
+                    : Array.Empty<Effect>(),
+                .. children.Where(child => child.RequiresReplacement).Select(child => child.ToEffect()),
+                .. objects.Obsolete.Select(live => new Effect.DeleteObject(live.Key, live.Uid)),
+                .. settings is null ? Array.Empty<Effect>() : [settings],
+                .. scale.Effects.IsEmpty
+                    ? RebalancePlanning.ConcurrentEffects(difference.Live, cluster, observed)
+                    : scale.Effects,
+                .. new Effect?[] { restarts, voters }.OfType<Effect>(),
+            ],
+            (
+                difference.IsManifestApplied
+                    ? ExternalDifferences
+                        .Of(scale.IsNew ? ClusterObjects.Of(cluster, uid, observed).Outdated : children, observed)
+                        .With([.. VolumeExpansion.Deltas(objects.Pvcs), .. settingDrift])
+                    : ExternalDifferences.None
+            ).With(voters),
+            ClusterGuards.Check(
+                cluster,
+                objects,
+                observed,
+                difference.Previous is { } previous ? ResourceJson.TryRead<KafkaCluster>(previous.Json) : null
+            ) ?? scale.Blocked
+        );
+    }
+
+    /// <summary>
+    /// Plans the finalization or the rebalance, each of which is a change of its own. A finalization that waits for
+    /// approval does not delay a rebalance.
+    /// </summary>
+    private static Change? PlanFollowUp(ResourceDifference difference, KafkaCluster cluster, ObservedState observed) =>
+        FinalizePlanning.Plan(difference, cluster, observed) is var finalization && finalization is { Blocked: null }
+            ? finalization
+            : RebalancePlanning.Plan(difference, cluster, observed) ?? finalization;
+
+    /// <summary>
+    /// Plans an empty change that clears a rejection from the status after the rejected change was reverted. It waits
+    /// until the brokers have reported their configuration, because the rejected setting may still be desired.
+    /// </summary>
+    private static Change? PlanStatusReset(
+        ResourceDifference difference,
+        KafkaCluster cluster,
+        ObservedState observed
+    ) =>
+        difference.WasRejected
+        && observed.Settings.ContainsKey(cluster.Key)
+        && ClusterNodes.Of(cluster, observed).IsSettled
+            ? difference.ToChange([], ExternalDifferences.None, null)
+            : null;
+
+    /// <summary>Returns effects that only describe which of the object updates scale the cluster.</summary>
+    private static IEnumerable<Effect> ScalingEffects(KafkaCluster cluster, ObservedState observed) =>
+        from role in new ClusterIdentity(cluster, "").Roles
+        let live = observed.Find(new ObjectKey(ResourceType.StatefulSets, cluster.Metadata.Namespace, role.Name))
+        let current = live?.At("spec", "replicas")?.GetInt32()
+        where current is not null && current != role.Spec.Replicas
+        select new ClusterEffect.ScaleNodes(
+            role switch
+            {
+                { IsBroker: true } => "brokers",
+                { IsZooKeeper: true } => "ZooKeeper servers",
+                _ => "controllers",
+            },
+            current.Value,
+            role.Spec.Replicas
+        );
+
+    private static IEnumerable<Effect> UpgradeEffects(KafkaCluster cluster, ResourceDifference difference) =>
+        difference.Previous?.At("spec", "version")?.GetString() is { } from && from != cluster.Spec.Version
+            ? [new ClusterEffect.UpgradeVersion(from, cluster.Spec.Version)]
+            : [];
+}

@@ -1,0 +1,98 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
+
+/// <summary>
+/// Decides whether nodes can be evicted safely. A restarted broker is ready long before its replicas have caught up,
+/// and a controller is ready before it votes. While evictions are unsafe, a separate field manager sets the
+/// PodDisruptionBudget to 0. Any other writer takes ownership of the field, so its change counts as drift. Pure.
+/// </summary>
+public static class EvictionHold
+{
+    /// <returns>
+    /// The updates that adjust the budgets to the state of the partitions and the quorum. A budget that is already
+    /// correct is omitted. So is a budget that another writer changed, which the planner handles.
+    /// </returns>
+    public static IEnumerable<Effect.ApplyObject> PlanBudgetUpdates(
+        KafkaCluster cluster,
+        ObservedState observed,
+        KafkaHealthView health
+    ) =>
+        new ClusterIdentity(cluster, "")
+            .Roles.Select(role => PlanBudgetUpdates(role, observed, health))
+            .OfType<Effect.ApplyObject>();
+
+    /// <summary>Keeps a held budget at 0 when its other fields are applied.</summary>
+    internal static KubeObject KeepHold(KubeObject rendered, ObservedState observed)
+    {
+        if (
+            rendered.Key.Type != ResourceType.PodDisruptionBudgets
+            || observed.Find(rendered.Key) is not { } live
+            || !IsHeld(live)
+        )
+            return rendered;
+        var json = rendered.ToNode();
+        json["spec"]!["maxUnavailable"] = 0;
+        return KubeObject.Of(rendered.Key.Type, json);
+    }
+
+    private static Effect.ApplyObject? PlanBudgetUpdates(
+        NodeRoleView role,
+        ObservedState observed,
+        KafkaHealthView health
+    )
+    {
+        var rendered = DisruptionBudgetRenderer.Render(role.Identity, role);
+        if (observed.Find(rendered.Key) is not { } live)
+            return null;
+        var allowedDisruptions = rendered.At("spec", "maxUnavailable")!.Value.GetInt32();
+        return (IsHeld(live), IsEvictionUnsafe(role, health, allowedDisruptions)) switch
+        {
+            (true, false) => SetMaxUnavailable(live, allowedDisruptions),
+            (false, true) when HasMaxUnavailable(live, allowedDisruptions) => SetMaxUnavailable(live, 0),
+            _ => null,
+        };
+    }
+
+    /// <summary>
+    /// Returns whether evicting nodes of the role is unsafe. For combined nodes, both the partitions and the quorum
+    /// count.
+    /// </summary>
+    /// <returns>Null if the state is unknown, and for ZooKeeper servers.</returns>
+    private static bool? IsEvictionUnsafe(NodeRoleView role, KafkaHealthView health, int allowedDisruptions)
+    {
+        bool? isQuorumAtRisk =
+            role.IsVoter && health.Quorum is Observed<QuorumView>.Known { Value: var quorum }
+                ? QuorumSafety.LacksHeadroom(quorum, role.Spec.Replicas, allowedDisruptions)
+                : null;
+        return role.IsBroker
+            ? isQuorumAtRisk == true
+                || health.Partitions.Any(partition => PartitionSafety.LacksHeadroom(partition, allowedDisruptions))
+            : isQuorumAtRisk;
+    }
+
+    /// <summary>
+    /// Returns whether the eviction field manager set the budget to 0. That manager applies no other field, and the API
+    /// server drops managers that own nothing.
+    /// </summary>
+    private static bool IsHeld(KubeObject live) =>
+        HasMaxUnavailable(live, 0)
+        && ManagedFields.Of(live).Any(entry => ManagedFields.IsAppliedBy(entry, MetadataKeys.EvictionManager));
+
+    /// <summary>Compares the value as text, because a user may have written a percentage.</summary>
+    private static bool HasMaxUnavailable(KubeObject live, int maxUnavailable) =>
+        live.At("spec", "maxUnavailable")?.ToString() == $"{maxUnavailable}";
+
+    private static Effect.ApplyObject SetMaxUnavailable(KubeObject live, int maxUnavailable) =>
+        new(live.ToApplyPatch("spec", new JsonObject { ["maxUnavailable"] = maxUnavailable }), Exists: true, [])
+        {
+            FieldManager = MetadataKeys.EvictionManager,
+        };
+}

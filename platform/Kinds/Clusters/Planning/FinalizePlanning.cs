@@ -1,0 +1,97 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
+
+/// <summary>
+/// Plans the finalization of an upgrade. It is a separate change, planned when no other work remains and all nodes run
+/// the new version. Until it is applied, the upgrade can be reverted in Git. Pure.
+/// </summary>
+public static class FinalizePlanning
+{
+    /// <summary>The reason of the blocked change while the finalization is not approved.</summary>
+    internal const string NotApproved = "FinalizeNotApproved";
+
+    /// <summary>The field that reports the metadata version.</summary>
+    internal const string Path = "status.metadataVersion";
+
+    /// <summary>
+    /// Returns whether the deltas describe a finalization that the live status reports as complete, regardless of who
+    /// performed it.
+    /// </summary>
+    public static bool IsDone(IEnumerable<FieldDelta> deltas, KubeObject? live) =>
+        deltas.FirstOrDefault(delta => delta.Path == Path)?.After is { } target
+        && live?.At("status", "metadataVersion") is { } current
+        && JsonElement.DeepEquals(target, current);
+
+    /// <returns>
+    /// Null if there is nothing to finalize, if the status does not report the metadata version yet, or if another
+    /// change is being continued.
+    /// </returns>
+    internal static Change? Plan(ResourceDifference difference, KafkaCluster cluster, ObservedState observed)
+    {
+        if (
+            difference.Live is not { } live
+            || live.At("status", "metadataVersion")?.GetString() is not { } from
+            || KafkaVersions.Find(cluster.Spec.Version) is not { } version
+        )
+            return null;
+        if (TargetMetadataVersion(version, live) is not { } to || !ClusterNodes.Of(cluster, observed).IsSettled)
+            return null;
+        // The id excludes the commit. Otherwise every commit would report the change as blocked again.
+        var id = Planner.Hash(["finalize", difference.Desired.Key.ToString(), live.Uid, from, to]);
+        return difference.ChangeId is { } currentId && currentId != id
+            ? null
+            : new Change(
+                id,
+                difference.Desired.Key,
+                ChangeOperation.Update,
+                difference.DesiredStateCause,
+                difference.Desired,
+                difference.Desired.Manifest.Json,
+                [new FieldDelta(Path, JsonSerializer.SerializeToElement(from), JsonSerializer.SerializeToElement(to))],
+                [
+                    new ClusterEffect.Finalize(from, to) { IsProtocolUpgrade = cluster.Spec.Zookeeper is not null },
+                    .. RebalancePlanning.ConcurrentEffects(live, cluster, observed),
+                ],
+                CheckApproval(cluster, version, live)
+            );
+    }
+
+    /// <summary>
+    /// Returns whether the live cluster has a finalization that is not approved, regardless of any other planned or
+    /// pending change.
+    /// </summary>
+    internal static bool IsAwaitingApproval(KubeObject live) =>
+        ResourceJson.TryRead<KafkaCluster>(live.Json) is { } cluster
+        && KafkaVersions.Find(cluster.Spec.Version) is { } version
+        && TargetMetadataVersion(version, live) is not null
+        && CheckApproval(cluster, version, live) is not null;
+
+    /// <summary>
+    /// Returns the metadata version to finalize, or null if the cluster has it or it is not known yet.
+    /// </summary>
+    private static string? TargetMetadataVersion(KafkaVersion version, KubeObject live)
+    {
+        var current = MetadataVersions.LevelOf(live.At("status", "metadataVersion")?.GetString());
+        return MetadataSupport.HighestLevel(version, ObservedReleases.Of(live)) is { } highest && current < highest
+            ? MetadataVersions.NameOf(highest)
+            : null;
+    }
+
+    private static BlockReason? CheckApproval(KafkaCluster cluster, KafkaVersion version, KubeObject live) =>
+        cluster.Spec.Upgrade.Finalize == FinalizePolicy.Auto || live.Annotation(MetadataKeys.Finalize) == version.Text
+            ? null
+            : new BlockReason(
+                NotApproved,
+                $"all nodes run Kafka {version.Text}, and spec.upgrade.finalize is Manual: "
+                    + "until the upgrade is finalized, you can revert it in Git. "
+                    + $"To finalize it, set the annotation {MetadataKeys.Finalize}: "
+                    + $"\"{version.Text}\" in Git, or run: kubectl annotate kafkacluster {cluster.Metadata.Name} -n "
+                    + $"{cluster.Metadata.Namespace} {MetadataKeys.Finalize}={version.Text}"
+            );
+}

@@ -1,0 +1,98 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rendering;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
+
+/// <summary>Finds the nodes whose pod template is outdated, or will be after the planned change.</summary>
+internal static class NodeRestarts
+{
+    /// <summary>
+    /// Returns the restarts, or null if no node must restart. Controllers and ZooKeeper servers come before brokers.
+    /// Within a role, unready nodes come first.
+    /// </summary>
+    /// <param name="uid">The uid of the live cluster.</param>
+    public static ClusterEffect.RestartNodes? Plan(
+        KafkaCluster cluster,
+        string uid,
+        ImmutableArray<ChildDifference> children,
+        ObservedState observed
+    )
+    {
+        var settingsNeedingRestart = SettingPlanning.FindSettingsNeedingRestart(cluster, uid, observed);
+        var pods = ImmutableArray.CreateBuilder<PodView>();
+        var allReasons = new SortedSet<string>(StringComparer.Ordinal);
+        var reasonsByPod = ImmutableDictionary.CreateBuilder<string, ImmutableArray<string>>();
+        foreach (var role in new ClusterIdentity(cluster, "").Roles)
+        {
+            var key = new ObjectKey(ResourceType.StatefulSets, cluster.Metadata.Namespace, role.Name);
+            if (observed.Find(key) is not { } live)
+                continue;
+            var fields = ChangedTemplateFields(children, key);
+            var hasAdditions = children.Any(child => child.Desired.Key == key && child.Additions.Any(IsInPodTemplate));
+            // A ready node that is being removed needs no new configuration. An unready one may need it in order to be
+            // drained.
+            ImmutableArray<string> ReasonsOf(PodView pod) =>
+                [
+                    .. pod.FindRestartReasons(cluster, live, observed),
+                    .. role.IsBroker
+                        ? settingsNeedingRestart[role.IdOffset + pod.Ordinal].Select(name => $"spec.config[{name}]")
+                        : [],
+                ];
+            var outdated = PodView
+                .Of(live, observed)
+                .Where(pod =>
+                    (pod.Ordinal < role.Spec.Replicas || pod is { IsReady: false, IsTerminating: false })
+                    && (fields.Length > 0 || !ReasonsOf(pod).IsEmpty || IsOutdated(pod, live, hasAdditions))
+                )
+                .ToList();
+            pods.AddRange(outdated.OrderBy(pod => pod.IsReady).ThenBy(pod => pod.Ordinal));
+            reasonsByPod.AddRange(outdated.Select(pod => KeyValuePair.Create(pod.Name, ReasonsOf(pod))));
+            allReasons.UnionWith(fields);
+        }
+
+        allReasons.UnionWith(reasonsByPod.Values.SelectMany(reasons => reasons));
+        return pods.Count == 0
+            ? null
+            : new ClusterEffect.RestartNodes([.. pods.Select(pod => pod.Name)], [.. allReasons])
+            {
+                ReasonsByPod = reasonsByPod.ToImmutable(),
+            };
+    }
+
+    /// <summary>
+    /// Returns whether the pod has an outdated revision. The result is false until the StatefulSet controller has
+    /// observed the template, because until then the status names the revision of the previous template.
+    /// </summary>
+    /// <param name="hasAdditions">
+    /// Whether other field managers added to the newest template. That template will be replaced, so the pods that
+    /// already use it are the outdated ones.
+    /// </param>
+    private static bool IsOutdated(PodView pod, KubeObject statefulSet, bool hasAdditions) =>
+        statefulSet.At("status", "observedGeneration")?.GetInt64() == statefulSet.Generation
+        && pod.IsCurrent(statefulSet) == hasAdditions;
+
+    internal static ImmutableArray<string> ChangedTemplateFields(
+        ImmutableArray<ChildDifference> children,
+        ObjectKey statefulSet
+    ) =>
+        [
+            .. children
+                .Where(child => child.Desired.Key == statefulSet)
+                .SelectMany(child => child.Deltas)
+                .Where(IsInPodTemplate)
+                .Select(DescribeReason)
+                .Distinct(StringComparer.Ordinal),
+        ];
+
+    private static bool IsInPodTemplate(FieldDelta delta) =>
+        delta.Path.StartsWith("spec.template.", StringComparison.Ordinal);
+
+    private static string DescribeReason(FieldDelta delta) =>
+        delta.Path.Contains(NodeAnnotations.Version, StringComparison.Ordinal)
+            ? $"version {delta.Before?.GetString()} → {delta.After?.GetString()}"
+        : delta.Path.Contains(NodeAnnotations.ConfigHash, StringComparison.Ordinal) ? "spec.config"
+        : delta.Path["spec.template.".Length..];
+}

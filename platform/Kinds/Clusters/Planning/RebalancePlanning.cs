@@ -1,0 +1,82 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
+
+/// <summary>
+/// Plans the partition moves that the <see cref="MetadataKeys.Rebalance"/> annotation requests. Pure.
+/// </summary>
+internal static class RebalancePlanning
+{
+    private const string Path = $"metadata.annotations[{MetadataKeys.Rebalance}]";
+
+    /// <summary>
+    /// The length of each half of a change id. The first half identifies the request, and the second half its time.
+    /// </summary>
+    private const int IdPartLength = 20;
+
+    /// <returns>Null if there is no request or it is not recognized.</returns>
+    public static BalanceRequest? RequestOf(KubeObject? live) =>
+        BalanceRequest.Parse(live?.Annotation(MetadataKeys.Rebalance) ?? "");
+
+    /// <summary>Plans the rebalance as a separate change, when no other work remains.</summary>
+    /// <returns>Null if there is no request, or if another change is being continued.</returns>
+    public static Change? Plan(ResourceDifference difference, KafkaCluster cluster, ObservedState observed)
+    {
+        if (difference.Live is not { } live || PlanMoves(live, cluster, observed) is not { } moves)
+            return null;
+        var annotation = live.Annotation(MetadataKeys.Rebalance)!;
+        var requestHash = Planner.Hash(["rebalance", difference.Desired.Key.ToString(), live.Uid, annotation])[
+            ..IdPartLength
+        ];
+        if (difference.ChangeId?.StartsWith(requestHash, StringComparison.Ordinal) == false)
+            return null;
+        return new Change(
+            // Repeating a request is a new change, so the id includes the time of the write. But any write by the same
+            // field manager updates that time, so a change that has started keeps its id.
+            difference.ChangeId
+                ?? requestHash + Planner.Hash([FieldOwners.LastWriteTime(live, Path)])[..IdPartLength],
+            difference.Desired.Key,
+            ChangeOperation.Update,
+            difference.KubectlCause(Path),
+            difference.Desired,
+            difference.Desired.Manifest.Json,
+            [new FieldDelta(Path, null, JsonSerializer.SerializeToElement(annotation))],
+            [moves],
+            PartitionMovePlanning.CheckDrainable(moves)
+        );
+    }
+
+    /// <summary>
+    /// Returns the requested moves as part of another change. That change may deliberately wait for days, but a disk
+    /// that is filling up cannot wait. Blocked moves are omitted, so that they block only their own change.
+    /// </summary>
+    public static IEnumerable<Effect> ConcurrentEffects(
+        KubeObject? live,
+        KafkaCluster cluster,
+        ObservedState observed
+    ) =>
+        PlanMoves(live, cluster, observed) is { } moves && PartitionMovePlanning.CheckDrainable(moves) is null
+            ? [moves]
+            : [];
+
+    private static ClusterEffect.MovePartitions? PlanMoves(
+        KubeObject? live,
+        KafkaCluster cluster,
+        ObservedState observed
+    ) =>
+        RequestOf(live) is { } request
+            ? PartitionMovePlanning.Of(
+                request,
+                request,
+                cluster,
+                ScalePlan.PlacementOf(cluster, live!.Uid, observed),
+                observed
+            )
+            : null;
+}

@@ -1,0 +1,83 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
+
+/// <summary>
+/// The remaining objects of a cluster that is being deleted. A StatefulSet with another owner or no owner is not part
+/// of the cluster, even if it has the cluster's label. Immutable.
+/// </summary>
+internal sealed class TeardownObjects(KubeObject live, ObservedState observed)
+{
+    public ClusterIdentity Identity { get; } = new(ResourceJson.Read<KafkaCluster>(live.Json), live.Uid);
+
+    /// <summary>Returns the step for this stage, or null if none of its objects remain.</summary>
+    public Teardown? PlanNodeDeletion(TeardownStage stage, Func<string, bool> matchesRole)
+    {
+        var statefulSets = FindByRoleLabel(ResourceType.StatefulSets, matchesRole)
+            .Where(statefulSet => statefulSet.IsOwnedBy(live.Uid))
+            .ToImmutableArray();
+        var pods = FindByRoleLabel(ResourceType.Pods, matchesRole)
+            .Where(pod => !ForeignStatefulSets.Any(statefulSet => pod.IsOwnedBy(statefulSet.Uid)))
+            .ToImmutableArray();
+        if (statefulSets.IsEmpty && pods.IsEmpty)
+            return null;
+        var total = Math.Max(
+            pods.Length,
+            Identity.Roles.Where(role => matchesRole(role.Label)).Sum(role => role.Spec.Replicas)
+        );
+        // Pods are deleted with their StatefulSet. Only pods that outlive it are deleted individually.
+        var toDelete = (statefulSets.IsEmpty ? pods : statefulSets).Where(IsNotTerminating).ToImmutableArray();
+        return new Teardown(stage, total - pods.Length, total, toDelete, Names(pods.IsEmpty ? statefulSets : pods));
+    }
+
+    /// <inheritdoc cref="PlanNodeDeletion"/>
+    public Teardown? PlanPvcDeletion()
+    {
+        var pvcs = FindByRoleLabel(ResourceType.PersistentVolumeClaims, ShouldDeletePvcs).ToImmutableArray();
+        if (pvcs.IsEmpty)
+            return null;
+        var total = Math.Max(
+            pvcs.Length,
+            Identity
+                .Roles.Where(role => ShouldDeletePvcs(role.Label))
+                .Sum(role => role.Spec.Replicas * role.Spec.Storage!.Volumes.Count)
+        );
+        return new Teardown(
+            TeardownStage.Claims,
+            total - pvcs.Length,
+            total,
+            [.. pvcs.Where(IsNotTerminating)],
+            Names(pvcs)
+        );
+    }
+
+    /// <summary>
+    /// The labeled StatefulSets that the cluster does not own. Their PVCs are kept, because their current owner needs
+    /// them.
+    /// </summary>
+    private IEnumerable<KubeObject> ForeignStatefulSets =>
+        FindByRoleLabel(ResourceType.StatefulSets, _ => true).Where(statefulSet => !statefulSet.IsOwnedBy(live.Uid));
+
+    private bool ShouldDeletePvcs(string label) =>
+        Identity.Roles.FirstOrDefault(role => role.Label == label)?.Spec.Storage
+            is { ReclaimPolicy: ReclaimPolicy.Delete }
+        && !ForeignStatefulSets.Any(statefulSet => statefulSet.Label(MetadataKeys.Role) == label);
+
+    private IEnumerable<KubeObject> FindByRoleLabel(ResourceType type, Func<string, bool> matchesRole) =>
+        from candidate in observed.OfType(type).Values
+        where
+            candidate.Key.Namespace == live.Key.Namespace
+            && candidate.Label(MetadataKeys.Cluster) == live.Key.Name
+            && matchesRole(candidate.Label(MetadataKeys.Role) ?? "")
+        orderby candidate.Key.Name.Length, candidate.Key.Name
+        select candidate;
+
+    private static bool IsNotTerminating(KubeObject candidate) => !candidate.IsTerminating;
+
+    private static ImmutableArray<string> Names(ImmutableArray<KubeObject> remaining) =>
+        [.. remaining.Select(candidate => $"{candidate.Key.Type.Kind} {candidate.Key.Name}")];
+}

@@ -1,0 +1,173 @@
+using System.Globalization;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>The pod of a node, with the properties that planning and rolling restarts use. Immutable.</summary>
+/// <param name="Revision">The StatefulSet revision that the pod was created from.</param>
+/// <param name="Version">
+/// The <c>spec.version</c> that the pod was created with. The image may contain another release.
+/// </param>
+public sealed record PodView(
+    string Name,
+    string Uid,
+    int Ordinal,
+    bool IsReady,
+    bool IsTerminating,
+    string Revision,
+    string? Version,
+    string? ConfigHash
+)
+{
+    /// <summary>The image of the Kafka container.</summary>
+    public string? Image { get; init; }
+
+    /// <summary>The Kubernetes node that the pod runs on; null until the pod is scheduled.</summary>
+    public string? NodeName { get; private init; }
+
+    /// <summary>The cluster-internal address of the Kubernetes node.</summary>
+    public string? HostAddress { get; private init; }
+
+    /// <inheritdoc cref="NodeRuntimeAnnotations.HostAddresses"/>
+    public string? AnnotatedHostAddresses { get; private init; }
+
+    /// <inheritdoc cref="NodeRuntimeAnnotations.Rack"/>
+    public string? Rack { get; init; }
+
+    /// <inheritdoc cref="NodeRuntimeAnnotations.Advertised"/>
+    public string? Advertised { get; private init; }
+
+    /// <inheritdoc cref="NodeAnnotations.RestartReason"/>
+    public string? RestartFor { get; private init; }
+
+    /// <summary>
+    /// The one-line reason why the node is down; null if it is running or starting. See <see cref="KafkaPodState"/>.
+    /// </summary>
+    public string? FailureReason { get; init; }
+
+    /// <inheritdoc cref="KafkaPodState.IsStarting"/>
+    public bool IsStarting { get; private init; }
+
+    /// <inheritdoc cref="KafkaPodState.HasNeverRun"/>
+    public bool HasNeverRun { get; init; }
+
+    /// <summary>
+    /// Whether Kafka is down or has never started. Replacing such a pod does not reduce availability, and may fix it.
+    /// </summary>
+    public bool IsDownOrNeverStarted => FailureReason is not null || HasNeverRun;
+
+    /// <summary>The time at which the pod became ready or stopped being ready; null if it is not reported.</summary>
+    public DateTimeOffset? ReadyTransitionTime { get; init; }
+
+    /// <summary>Returns the pods of a StatefulSet, sorted by ordinal.</summary>
+    public static IEnumerable<PodView> Of(KubeObject statefulSet, ObservedState observed) =>
+        observed
+            .OfType(ResourceType.Pods)
+            .Values.Where(pod =>
+                pod.Key.Namespace == statefulSet.Key.Namespace
+                && pod.IsOwnedBy(statefulSet.Uid)
+                && IsNamedAfter(statefulSet.Key.Name, pod)
+            )
+            .Select(Of)
+            .OrderBy(pod => pod.Ordinal);
+
+    /// <summary>Returns the pods that are named after the role, regardless of their owner.</summary>
+    internal static IEnumerable<PodView> FindByRole(NodeRoleView role, ObservedState observed) =>
+        from pod in observed.OfType(ResourceType.Pods).Values
+        where
+            pod.Key.Namespace == role.Identity.Namespace
+            && pod.Label(MetadataKeys.Cluster) == role.Identity.Name
+            && IsNamedAfter(role.Name, pod)
+        select Of(pod);
+
+    /// <summary>
+    /// Returns whether the pod was created from the newest template that the StatefulSet controller has observed.
+    /// </summary>
+    public bool IsCurrent(KubeObject statefulSet) =>
+        Revision == statefulSet.At("status", "updateRevision")?.GetString();
+
+    /// <summary>
+    /// Returns the parts of the cluster's spec that the node does not run with yet, and any other reasons to restart
+    /// it.
+    /// </summary>
+    /// <param name="statefulSet">The StatefulSet with the newest template.</param>
+    internal IEnumerable<string> FindRestartReasons(
+        KafkaCluster cluster,
+        KubeObject statefulSet,
+        ObservedState observed
+    )
+    {
+        if (Version is not null && Version != cluster.Spec.Version)
+            yield return $"version {Version} → {cluster.Spec.Version}";
+        if (
+            ConfigHash is not null
+            && statefulSet.At("spec", "template", "metadata", "annotations", NodeAnnotations.ConfigHash) is { } hash
+            && !hash.ValueEquals(ConfigHash)
+        )
+            yield return "spec.config";
+        if (
+            Advertised is not null
+            && AdvertisedAddresses.Of(cluster, this, observed) is { } addresses
+            && addresses != Advertised
+        )
+            yield return $"external address {Advertised} → {addresses}";
+        if (RestartFor is not null)
+            yield return RestartFor;
+    }
+
+    /// <summary>
+    /// Returns whether the pod is named like a pod of the StatefulSet. Labels are not enough, because any pod can have
+    /// the labels of a node.
+    /// </summary>
+    private static bool IsNamedAfter(string statefulSet, KubeObject pod) =>
+        pod.Key.Name.StartsWith($"{statefulSet}-", StringComparison.Ordinal)
+        && int.TryParse(
+            pod.Key.Name.AsSpan(statefulSet.Length + 1),
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out _
+        );
+
+    private static string? ImageOf(KubeObject pod) =>
+        pod.At("spec", "containers")
+            ?.EnumerateArray()
+            .Where(container =>
+                container.TryGetProperty("name", out var name) && name.ValueEquals(ReservedPodNames.Container)
+            )
+            .Select(container => container.TryGetProperty("image", out var image) ? image.GetString() : null)
+            .FirstOrDefault();
+
+    private static PodView Of(KubeObject pod) =>
+        new(
+            pod.Key.Name,
+            pod.Uid,
+            int.Parse(
+                pod.Key.Name.AsSpan(pod.Key.Name.LastIndexOf('-') + 1),
+                NumberStyles.None,
+                CultureInfo.InvariantCulture
+            ),
+            pod.IsConditionTrue("Ready"),
+            pod.IsTerminating,
+            pod.Label("controller-revision-hash") ?? "",
+            pod.Annotation(NodeAnnotations.Version),
+            pod.Annotation(NodeAnnotations.ConfigHash)
+        )
+        {
+            Image = ImageOf(pod),
+            NodeName = pod.At("spec", "nodeName")?.GetString(),
+            HostAddress = pod.At("status", "hostIP")?.GetString(),
+            AnnotatedHostAddresses = pod.Annotation(NodeRuntimeAnnotations.HostAddresses),
+            Rack = pod.Annotation(NodeRuntimeAnnotations.Rack),
+            Advertised = pod.Annotation(NodeRuntimeAnnotations.Advertised),
+            RestartFor = pod.Annotation(NodeAnnotations.RestartReason),
+            FailureReason = KafkaPodState.FailureReasonOf(pod),
+            IsStarting = KafkaPodState.IsStarting(pod),
+            HasNeverRun = KafkaPodState.HasNeverRun(pod),
+            ReadyTransitionTime = pod.ConditionSince("Ready"),
+        };
+}

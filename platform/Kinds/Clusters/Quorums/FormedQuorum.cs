@@ -1,0 +1,52 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+
+/// <summary>
+/// Records in the controllers' ConfigMap that all controllers have become voters. A controller that later starts with
+/// an empty volume has lost its data, and must not vote as if it still had the log (docs/decisions/0017). Pure.
+/// </summary>
+public static class FormedQuorum
+{
+    /// <summary>
+    /// Returns the name of the marker file. It contains the uid of the KafkaCluster, because a recreated cluster may
+    /// find the ConfigMap of its predecessor before it has formed its own quorum.
+    /// </summary>
+    internal static string FileOf(string uid) => $"formed-{uid}";
+
+    /// <summary>
+    /// Creates the marker. Controllers without persistent volumes get none: every restart erases their data, so a node
+    /// drain would remove voters faster than the worker can add them again.
+    /// </summary>
+    /// <returns>The object to apply; null if the quorum has not formed yet or the marker already exists.</returns>
+    public static KubeObject? CreateMarker(KafkaCluster cluster, KubeObject live, ObservedState observed)
+    {
+        var identity = new ClusterIdentity(cluster, live.Uid);
+        return
+            HasFormed(cluster, live, observed)
+            && observed.Find(identity.Key(ResourceType.ConfigMaps, identity.Voters.ConfigMapName)) is { } configMap
+            && configMap.At("data", FileOf(live.Uid)) is null
+            ? configMap.ToApplyPatch(
+                "data",
+                new JsonObject
+                {
+                    [FileOf(live.Uid)] =
+                        "All controllers have voted. One that starts with an empty volume follows until the "
+                        + "worker gives it a vote.\n",
+                }
+            )
+            : null;
+    }
+
+    /// <summary>
+    /// Returns whether the quorum has formed. The initial voters are listed before they start, so readiness is checked
+    /// too: a ready controller has formatted its volume.
+    /// </summary>
+    private static bool HasFormed(KafkaCluster cluster, KubeObject live, ObservedState observed) =>
+        cluster is { Spec.Controllers.Storage: not null, Status: { Voters: not null, QuorumVersion: > 0 } }
+        && VoterChange.Plan(cluster, live) is null
+        && ClusterNodes.Of(cluster, observed).Roles[0].Unready.IsEmpty;
+}

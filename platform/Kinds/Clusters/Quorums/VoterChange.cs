@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+
+/// <summary>
+/// Determines from the quorum in the status which controllers must be added or removed as voters. Pure.
+/// </summary>
+public static class VoterChange
+{
+    /// <summary>
+    /// The number of initial voters, and the smallest quorum that can be resized. In a smaller quorum, all controllers
+    /// are formatted as initial voters, so added controllers could form a second quorum.
+    /// </summary>
+    public const int InitialVoterCount = 3;
+
+    /// <returns>Null if nothing must change, or if the voters are not known.</returns>
+    internal static ClusterEffect.ChangeVoters? Plan(KafkaCluster cluster, KubeObject? live)
+    {
+        if (DesiredVoters(cluster) is not { } desiredIds || ReportedVoters(live) is not { } voters)
+            return null;
+        ImmutableArray<int> toAdd = [.. desiredIds.Except(voters)];
+        ImmutableArray<int> toRemove = [.. voters.Except(desiredIds).OrderDescending()];
+        return toAdd.IsEmpty && toRemove.IsEmpty ? null : new ClusterEffect.ChangeVoters(toAdd, toRemove);
+    }
+
+    /// <summary>
+    /// Returns whether the effect must wait because it would remove controllers. They are kept until Kafka confirms
+    /// that none of them is a voter, because they would otherwise count as failed voters. The status is not enough,
+    /// because it can lag.
+    /// </summary>
+    /// <param name="isRemovalConfirmed">Whether Kafka has confirmed that.</param>
+    public static bool MustDefer(Effect effect, KafkaCluster cluster, ObservedState observed, bool isRemovalConfirmed)
+    {
+        var desired = effect switch
+        {
+            Effect.ApplyObject { Exists: true } apply => apply.Desired,
+            Effect.ReplaceObject replace => replace.Desired,
+            _ => null,
+        };
+        return !isRemovalConfirmed
+            && desired is not null
+            && DesiredVoters(cluster) is not null
+            && desired.Key == StatefulSetKey(cluster)
+            && observed.Find(desired.Key)?.At("spec", "replicas")?.GetInt32() > cluster.Spec.Controllers!.Replicas;
+    }
+
+    /// <summary>
+    /// Returns the ids of the desired voters in ascending order, or null if the cluster has no dedicated controllers.
+    /// </summary>
+    internal static ImmutableArray<int>? DesiredVoters(KafkaCluster cluster) =>
+        cluster.Spec is { Controllers: { } controllers, Zookeeper: null }
+            ? [.. Enumerable.Range(new ClusterIdentity(cluster, "").Voters.IdOffset, controllers.Replicas)]
+            : null;
+
+    private static ObjectKey StatefulSetKey(KafkaCluster cluster) =>
+        new(ResourceType.StatefulSets, cluster.Metadata.Namespace, new ClusterIdentity(cluster, "").Voters.Name);
+
+    private static ImmutableArray<int>? ReportedVoters(KubeObject? live) =>
+        live?.At("status", "voters") is { ValueKind: System.Text.Json.JsonValueKind.Array } voters
+            ? [.. voters.EnumerateArray().Select(voter => voter.GetInt32())]
+            : null;
+}

@@ -1,0 +1,27 @@
+using System.Runtime.CompilerServices;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>
+/// Selects the live KafkaClusters that match their schema. A cluster that does not match bypassed the webhook or
+/// predates the current schema, and it must not block the other clusters. Pure and thread-safe.
+/// </summary>
+public static class ReadableClusters
+{
+    // A live object is immutable, so each one is parsed only once.
+    private static readonly ConditionalWeakTable<KubeObject, StrongBox<bool>> Cache = [];
+
+    /// <exception cref="InvalidOperationException">KafkaClusters were not observed.</exception>
+    public static IEnumerable<KubeObject> Of(ObservedState observed) =>
+        observed.OfType(ResourceKinds.Clusters).Values.Where(Contains);
+
+    public static bool Contains(KubeObject cluster) =>
+        Cache
+            .GetValue(cluster, static live => new StrongBox<bool>(
+                ResourceJson.TryRead<KafkaCluster>(live.Json) is not null
+            ))
+            .Value;
+}

@@ -1,0 +1,29 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>Configures how partitions are reassigned when brokers are added or removed. Immutable.</summary>
+public sealed record RebalancePolicy
+{
+    [DefaultValue(ScaleOutRebalance.Auto)]
+    [Description(
+        "With Auto, partitions are moved to new brokers automatically. "
+            + "With Manual, run gitopskafka rebalance apply to move them."
+    )]
+    public ScaleOutRebalance OnScaleOut { get; init; } = ScaleOutRebalance.Auto;
+
+    [DefaultValue("50Mi"), MaxLength(32)]
+    [Description(
+        "Replication throttle for partition reassignments, in bytes per second that each broker sends and "
+            + "receives, as a Kubernetes quantity such as 50Mi. 0 disables the throttle."
+    )]
+    public Quantity ThrottleBytesPerSecond { get; init; } = Quantity.Parse("50Mi");
+}
+
+public enum ScaleOutRebalance
+{
+    Auto,
+    Manual,
+}

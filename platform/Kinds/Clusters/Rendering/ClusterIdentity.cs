@@ -1,0 +1,163 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+
+/// <summary>The names, IDs and roles that all objects of one cluster share. Immutable.</summary>
+internal sealed class ClusterIdentity
+{
+    /// <summary>The first controller ID. Broker IDs start at 0, so an ID never changes its role.</summary>
+    private const int ControllerIdOffset = 1000;
+
+    /// <summary>ZooKeeper server IDs start at 1 and are independent of Kafka's node IDs.</summary>
+    private const int ZooKeeperIdOffset = 1;
+
+    public ClusterIdentity(KafkaCluster cluster, string uid)
+    {
+        Cluster = cluster;
+        Uid = uid;
+        Roles = cluster.Spec switch
+        {
+            { Zookeeper: { } ensemble } =>
+            [
+                new NodeRoleView(this, "zookeeper", $"{Name}-zookeeper", ensemble, ZooKeeperIdOffset),
+                BrokerRole("broker"),
+            ],
+            { Controllers: { } controllers } =>
+            [
+                new NodeRoleView(this, "controller", $"{Name}-controllers", controllers, ControllerIdOffset),
+                BrokerRole("broker"),
+            ],
+            _ => [BrokerRole("combined")],
+        };
+        NodeRoleView BrokerRole(string label) => new(this, label, $"{Name}-brokers", cluster.Spec.Brokers, 0);
+    }
+
+    public KafkaCluster Cluster { get; }
+
+    public string Uid { get; }
+
+    /// <summary>
+    /// The inter-broker protocol version that ZooKeeper-based brokers use until an upgrade is finalized. Null means the
+    /// default of their release.
+    /// </summary>
+    public string? InterBrokerProtocol { get; init; }
+
+    public string Name => Cluster.Metadata.Name;
+
+    public string Namespace => Cluster.Metadata.Namespace;
+
+    public ImmutableArray<ListenerView> Listeners =>
+        [
+            .. (Cluster.Spec.Listeners is { Count: > 0 } listeners ? listeners : [Listener.Plain]).Select(
+                listener => new ListenerView(this, listener)
+            ),
+        ];
+
+    /// <summary>The DNS name of the Service <see cref="BootstrapName"/>.</summary>
+    public string BootstrapHost => $"{BootstrapName}.{Namespace}.svc";
+
+    public string BootstrapName => $"{Name}-bootstrap";
+
+    /// <summary>
+    /// The roles, with controllers or ZooKeeper servers before brokers. A cluster with neither has one combined role.
+    /// </summary>
+    public ImmutableArray<NodeRoleView> Roles { get; }
+
+    /// <summary>The role whose nodes form the metadata quorum.</summary>
+    public NodeRoleView Voters => Roles[0];
+
+    public NodeRoleView Brokers => Roles[^1];
+
+    /// <summary>Whether the cluster keeps its metadata in ZooKeeper.</summary>
+    public bool UsesZooKeeper => Cluster.Spec.Zookeeper is not null;
+
+    /// <summary>Whether the nodes run the <see cref="JmxExporter"/>.</summary>
+    public bool HasMetrics => Cluster.Spec.Metrics is { JmxExporter: true };
+
+    /// <summary>
+    /// The Kafka cluster ID. It is derived from the namespace and name, so that a recreated KafkaCluster can reuse
+    /// retained volumes. Null with ZooKeeper, where Kafka generates the ID.
+    /// </summary>
+    public string? ClusterId => UsesZooKeeper ? null : KafkaUuid("cluster");
+
+    /// <summary>
+    /// Returns the directory ID of a voter's metadata log. It is stable, so that the quorum recognizes a returning
+    /// voter (KIP-853).
+    /// </summary>
+    public string DirectoryId(int nodeId) => KafkaUuid($"directory {nodeId}");
+
+    /// <summary>Returns the pod name of a Kafka node, whether or not the pod exists.</summary>
+    public string PodOf(int nodeId)
+    {
+        var role = Roles.Where(role => !role.IsZooKeeper && role.IdOffset <= nodeId).MaxBy(role => role.IdOffset)!;
+        return $"{role.Name}-{nodeId - role.IdOffset}";
+    }
+
+    public ObjectKey Key(ResourceType type, string name) => new(type, Namespace, name);
+
+    public V1ObjectMeta Metadata(string name, string? role) =>
+        new()
+        {
+            Name = name,
+            NamespaceProperty = Namespace,
+            Labels = Labels(role),
+            OwnerReferences =
+                Uid.Length == 0
+                    ? null
+                    :
+                    [
+                        new V1OwnerReference
+                        {
+                            ApiVersion = ResourceKinds.ApiVersion,
+                            Kind = KafkaCluster.KindName,
+                            Name = Name,
+                            Uid = Uid,
+                            Controller = true,
+                        },
+                    ],
+        };
+
+    public Dictionary<string, string> Labels(string? role)
+    {
+        var labels = Selector(role);
+        labels["app.kubernetes.io/name"] = "kafka";
+        labels["app.kubernetes.io/instance"] = Name;
+        labels["app.kubernetes.io/managed-by"] = MetadataKeys.FieldManager;
+        return labels;
+    }
+
+    /// <summary>
+    /// Returns the labels that select the pods of a role, or all pods of the cluster if the role is null.
+    /// </summary>
+    public Dictionary<string, string> Selector(string? role)
+    {
+        var labels = new Dictionary<string, string>(StringComparer.Ordinal) { [MetadataKeys.Cluster] = Name };
+        if (role is not null)
+            labels[MetadataKeys.Role] = role;
+        return labels;
+    }
+
+    /// <summary>
+    /// Returns a deterministic Kafka UUID: 16 bytes in URL-safe base64 without padding. Kafka's tools reject a UUID
+    /// that starts with a dash.
+    /// </summary>
+    private string KafkaUuid(string purpose)
+    {
+        for (var salt = 0; ; salt++)
+        {
+            var text = Convert
+                .ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes($"{Namespace}/{Name}/{purpose}/{salt}")), 0, 16)
+                .TrimEnd('=')
+                .Replace('+', '-')
+                .Replace('/', '_');
+            if (text[0] != '-')
+                return text;
+        }
+    }
+}

@@ -1,0 +1,44 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Rendering;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+
+/// <summary>Renders the ConfigMap of one role, which has the node configuration and the start script.</summary>
+internal static class ConfigMapRenderer
+{
+    public const string Folder = "/etc/kafka-config";
+
+    public const string PropertiesFile = "server.properties";
+
+    public const string StartFile = "start.sh";
+
+    public static string ConfigFile(NodeRoleView role) => role.IsZooKeeper ? ZooKeeperConfig.File : PropertiesFile;
+
+    public static KubeObject Render(ClusterIdentity identity, NodeRoleView role) =>
+        Rendered.Object(
+            ResourceType.ConfigMaps,
+            new V1ConfigMap
+            {
+                ApiVersion = "v1",
+                Kind = "ConfigMap",
+                Metadata = identity.Metadata(role.ConfigMapName, role.Label),
+                Data = Data(role),
+            }
+        );
+
+    public static Dictionary<string, string> Data(NodeRoleView role)
+    {
+        var logging = NodeLogging.ForVersion(role.Identity.Cluster.Spec.Version);
+        var data = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            [ConfigFile(role)] = role.IsZooKeeper ? ZooKeeperConfig.Render(role) : ServerProperties.Render(role),
+            [StartFile] = role.IsZooKeeper ? ZooKeeperScript.Render(role.Identity) : StartScript.Render(role.Identity),
+            [JavaSecurity.File] = JavaSecurity.Text,
+            [logging.File] = logging.Text,
+        };
+        if (role.Identity.HasMetrics)
+            data[JmxExporter.File] = JmxExporter.RenderConfig(role);
+        return data;
+    }
+}

@@ -1,0 +1,92 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Rendering;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+
+/// <summary>
+/// Renders the Ingresses of ingress listeners: one for bootstrapping and one per broker. The ingress controller must
+/// pass TLS through without terminating it. Each controller has its own annotation for that, and the one for
+/// ingress-nginx is set. Source: https://kubernetes.io/docs/concepts/services-networking/ingress/.
+/// </summary>
+internal static class IngressRenderer
+{
+    public const string PassthroughAnnotation = "nginx.ingress.kubernetes.io/ssl-passthrough";
+
+    public static IEnumerable<KubeObject> Render(ClusterIdentity identity) =>
+        from listener in identity.Listeners
+        where listener.Spec.Type is ListenerType.Ingress
+        from entry in Entries(listener)
+        where entry.Host is not null // The rules require every host.
+        select Ingress(listener, entry.Name, entry.Host, entry.Annotations);
+
+    private static IEnumerable<(string Name, string? Host, Dictionary<string, string> Annotations)> Entries(
+        ListenerView listener
+    )
+    {
+        yield return (listener.BootstrapName, listener.Spec.External?.BootstrapHost, listener.BootstrapAnnotations());
+        var brokers = listener.Identity.Brokers;
+        foreach (var ordinal in Enumerable.Range(0, brokers.Spec.Replicas))
+        {
+            var host = listener.BrokerHost(brokers.IdOffset + ordinal);
+            yield return (listener.BrokerName(ordinal), host, listener.BrokerAnnotations(ordinal));
+        }
+    }
+
+    private static KubeObject Ingress(
+        ListenerView listener,
+        string name,
+        string host,
+        Dictionary<string, string> annotations
+    )
+    {
+        var metadata = listener.Identity.Metadata(name, listener.Identity.Brokers.Label);
+        metadata.Annotations = annotations;
+        metadata.Annotations.TryAdd(PassthroughAnnotation, "true");
+        return Render(metadata, listener.Spec.External?.Class, host, hasTls: true, listener.Spec.Port);
+    }
+
+    /// <summary>Renders an Ingress that routes all traffic for the host to the Service with the same name.</summary>
+    /// <param name="port">The port of the Service.</param>
+    public static KubeObject Render(V1ObjectMeta metadata, string? ingressClass, string host, bool hasTls, int port) =>
+        Rendered.Object(
+            ResourceType.Ingresses,
+            new V1Ingress
+            {
+                ApiVersion = ResourceType.Ingresses.ApiVersion,
+                Kind = ResourceType.Ingresses.Kind,
+                Metadata = metadata,
+                Spec = new V1IngressSpec
+                {
+                    IngressClassName = ingressClass,
+                    Tls = hasTls ? [new V1IngressTLS { Hosts = [host] }] : null,
+                    Rules = [Rule(host, metadata.Name, port)],
+                },
+            }
+        );
+
+    private static V1IngressRule Rule(string host, string service, int port) =>
+        new()
+        {
+            Host = host,
+            Http = new V1HTTPIngressRuleValue
+            {
+                Paths =
+                [
+                    new V1HTTPIngressPath
+                    {
+                        Path = "/",
+                        PathType = "Prefix",
+                        Backend = new V1IngressBackend
+                        {
+                            Service = new V1IngressServiceBackend
+                            {
+                                Name = service,
+                                Port = new V1ServiceBackendPort { Number = port },
+                            },
+                        },
+                    },
+                ],
+            },
+        };
+}

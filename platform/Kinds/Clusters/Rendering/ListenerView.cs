@@ -1,0 +1,80 @@
+using System.Globalization;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+
+/// <summary>A listener with its names in Kafka and Kubernetes. Immutable.</summary>
+internal sealed record ListenerView(ClusterIdentity Identity, Listener Spec)
+{
+    /// <summary>The name in the Kafka configuration, such as <c>EXTERNAL</c>.</summary>
+    public string Name => Spec.Name.ToUpperInvariant();
+
+    public bool IsExternal => Spec.Type is not ListenerType.Internal;
+
+    /// <summary>The user-provided certificate, or null if the listener serves the node certificates.</summary>
+    public CertificateAndKey? OwnCertificate => Spec.External?.CertificateAndKey;
+
+    /// <summary>Whether the NetworkPolicy restricts the listener to specific clients.</summary>
+    public bool HasNetworkPolicyPeers => Spec.NetworkPolicyPeers is { Count: > 0 };
+
+    /// <summary>
+    /// The security protocol. Source:
+    /// https://kafka.apache.org/documentation/#brokerconfigs_listener.security.protocol.map.
+    /// </summary>
+    public string Protocol =>
+        (Spec.Tls, Spec.Authentication?.Type is ListenerAuthenticationType.ScramSha512) switch
+        {
+            (true, true) => "SASL_SSL",
+            (true, false) => "SSL",
+            (false, true) => "SASL_PLAINTEXT",
+            (false, false) => "PLAINTEXT",
+        };
+
+    /// <summary>
+    /// The name of the bootstrap Service, and of the bootstrap Ingress for an ingress listener. Internal listeners
+    /// share one Service instead.
+    /// </summary>
+    public string BootstrapName => $"{Identity.Name}-{Spec.Name}-bootstrap";
+
+    /// <summary>Returns the name of the Service that routes to one broker.</summary>
+    public string BrokerName(int ordinal) => $"{Identity.Name}-{Spec.Name}-{ordinal}";
+
+    /// <summary>
+    /// Returns the annotations of the bootstrap Service or Ingress. Annotations with a broker ID do not apply to it.
+    /// </summary>
+    public Dictionary<string, string> BootstrapAnnotations()
+    {
+        var annotations = new Dictionary<string, string>(StringComparer.Ordinal);
+        if (Spec.External is not { } external)
+            return annotations;
+        foreach (var (key, value) in external.Annotations)
+        {
+            if (!value.Contains(ExternalAccess.IdPlaceholder, StringComparison.Ordinal))
+                annotations[key] = value;
+        }
+
+        foreach (var (key, value) in external.BootstrapAnnotations)
+            annotations[key] = value;
+        return annotations;
+    }
+
+    /// <summary>Returns the annotations of one broker's Service or Ingress, with the broker ID filled in.</summary>
+    public Dictionary<string, string> BrokerAnnotations(int ordinal)
+    {
+        var id = (Identity.Brokers.IdOffset + ordinal).ToString(CultureInfo.InvariantCulture);
+        var annotations = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var (key, value) in Spec.External?.Annotations ?? new Dictionary<string, string>())
+            annotations[key] = value.Replace(ExternalAccess.IdPlaceholder, id, StringComparison.Ordinal);
+        return annotations;
+    }
+
+    /// <summary>
+    /// Returns the configured host that one broker advertises, or null if Kubernetes assigns the address.
+    /// </summary>
+    public string? BrokerHost(int id) =>
+        Spec.External?.BrokerHost?.Replace(
+            ExternalAccess.IdPlaceholder,
+            id.ToString(CultureInfo.InvariantCulture),
+            StringComparison.Ordinal
+        );
+}

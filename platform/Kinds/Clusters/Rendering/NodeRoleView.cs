@@ -1,0 +1,83 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+
+/// <summary>The nodes of one role, with their names in Kubernetes and Kafka. Immutable.</summary>
+/// <param name="Label"><c>controller</c>, <c>broker</c>, <c>combined</c> or <c>zookeeper</c>.</param>
+/// <param name="Name">The name of the StatefulSet and its headless Service.</param>
+/// <param name="IdOffset">The offset that is added to a pod's ordinal to get its node ID.</param>
+internal sealed record NodeRoleView(ClusterIdentity Identity, string Label, string Name, NodeRole Spec, int IdOffset)
+{
+    public const int ControllerPort = 9090;
+
+    public const int ReplicationPort = 9091;
+
+    public const string DataPath = "/var/lib/kafka";
+
+    public string ConfigMapName => $"{Name}-config";
+
+    public bool IsBroker => Label is "broker" or "combined";
+
+    public bool IsVoter => Label is "controller" or "combined";
+
+    /// <summary>Whether the nodes are ZooKeeper servers instead of Kafka nodes.</summary>
+    public bool IsZooKeeper => Label == "zookeeper";
+
+    public string ProcessRoles => Label == "combined" ? "broker,controller" : Label;
+
+    /// <summary>The port that accepts connections once the node is serving.</summary>
+    public int ProbePort => IsBroker ? ReplicationPort : ControllerPort;
+
+    /// <summary>The listeners for clients. Controllers have none.</summary>
+    public ImmutableArray<ListenerView> ClientListeners => IsBroker ? Identity.Listeners : [];
+
+    /// <summary>Whether the nodes need their own certificates.</summary>
+    public bool HasCertificates =>
+        (Identity.Cluster.Spec.InternalTls && !IsZooKeeper) || ClientListeners.Any(listener => listener.Spec.Tls);
+
+    /// <summary>
+    /// The files in <see cref="NodeRuntimeAnnotations.Folder"/> that must have a value before a node can start.
+    /// </summary>
+    public ImmutableArray<string> RequiredRuntimeFiles =>
+        !IsBroker
+            ? []
+            :
+            [
+                .. Identity.Cluster.Spec.Rack is null ? [] : new[] { NodeRuntimeAnnotations.RackFile },
+                .. ClientListeners.Any(listener => listener.IsExternal)
+                    ? new[] { NodeRuntimeAnnotations.AdvertisedFile }
+                    : [],
+            ];
+
+    /// <summary>The name of the Secret with the certificates of these nodes.</summary>
+    public string CertificateSecretName => CertificateSecrets.LeafSecretName(Name);
+
+    /// <summary>Returns the stable DNS name of one node.</summary>
+    /// <param name="pod">The pod name, or a placeholder for it.</param>
+    public string Host(string pod) => $"{pod}.{Name}.{Identity.Namespace}.svc";
+
+    /// <summary>The data folders of a node, one per volume, ordered by volume ID.</summary>
+    public IEnumerable<string> DataFolders =>
+        Spec.Storage is { } storage
+            ? storage.Volumes.OrderBy(volume => volume.Id).Select(volume => Folder(volume.Id))
+            : [$"{DataPath}/data"];
+
+    /// <summary>Returns the name of a volume's PVC template. A node's PVC is named <c>template-pod</c>.</summary>
+    public static string PvcTemplateName(Volume volume) => $"data-{volume.Id}";
+
+    public IEnumerable<string> LogDirs => DataFolders.Select(LogDir);
+
+    /// <summary>
+    /// The directory of the metadata log, or null if it is the first of <see cref="LogDirs"/>. That directory is
+    /// Kafka's default, so selecting it explicitly does not restart the cluster.
+    /// </summary>
+    public string? MetadataLogDir =>
+        Spec.Storage is { MetadataVolume: { } id, Volumes: var volumes } && volumes.Any(volume => volume.Id < id)
+            ? LogDir(Folder(id))
+            : null;
+
+    private static string Folder(int volume) => $"{DataPath}/data-{volume}";
+
+    private static string LogDir(string dataFolder) => $"{dataFolder}/logs";
+}

@@ -1,0 +1,291 @@
+using System.Globalization;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+
+/// <summary>Renders the pod of a node.</summary>
+internal static class PodRenderer
+{
+    /// <summary>
+    /// Kafka waits up to 5 minutes for its leaders to move away, and then flushes all logs. A node that is killed
+    /// before it finishes checks every log at its next start, which takes longer than this grace period. A node that
+    /// finishes earlier exits immediately. Source: Kafka's BrokerServer.shutdown (SHUTDOWN_TIMEOUT).
+    /// </summary>
+    private const long TerminationGraceSeconds = 600;
+
+    public static V1PodSpec Spec(ClusterIdentity identity, NodeRoleView role) =>
+        new()
+        {
+            ServiceAccountName = identity.Name,
+            AutomountServiceAccountToken = false,
+            EnableServiceLinks = false,
+            TerminationGracePeriodSeconds = TerminationGraceSeconds,
+            SecurityContext = PodSecurity.PodContext(),
+            Affinity = SpreadOverNodes(identity.Selector(role.Label)),
+            TopologySpreadConstraints = SpreadOverRacks(identity, role),
+            Containers = [Container(identity, role)],
+            Volumes = [.. Volumes(role)],
+        };
+
+    private static V1Container Container(ClusterIdentity identity, NodeRoleView role) =>
+        new()
+        {
+            Name = ReservedPodNames.Container,
+            Image = identity.Cluster.Spec.Image ?? $"apache/kafka:{identity.Cluster.Spec.Version}",
+            Command = ["/bin/sh", $"{ConfigMapRenderer.Folder}/{ConfigMapRenderer.StartFile}"],
+            Env = [.. Environment(identity, role)],
+            Ports = [.. Ports(role)],
+            Resources = Resources(role.Spec.Resources),
+            StartupProbe = PodProbes.Startup(role),
+            ReadinessProbe = PodProbes.Readiness(role),
+            LivenessProbe = PodProbes.Liveness(role),
+            SecurityContext = PodSecurity.ContainerContext(),
+            VolumeMounts = [.. Mounts(role)],
+        };
+
+    private static IEnumerable<V1EnvVar> Environment(ClusterIdentity identity, NodeRoleView role)
+    {
+        yield return new V1EnvVar
+        {
+            Name = "POD_NAME",
+            ValueFrom = new V1EnvVarSource { FieldRef = new V1ObjectFieldSelector { FieldPath = "metadata.name" } },
+        };
+        yield return new V1EnvVar
+        {
+            Name = "NODE_ID_OFFSET",
+            Value = role.IdOffset.ToString(CultureInfo.InvariantCulture),
+        };
+        if (identity.ClusterId is { } clusterId)
+        {
+            yield return new V1EnvVar { Name = "CLUSTER_ID", Value = clusterId };
+            yield return new V1EnvVar
+            {
+                Name = "FORMAT_ARGUMENTS",
+                Value = role.IsVoter ? $"--initial-controllers {InitialVoters(identity)}" : "--no-initial-controllers",
+            };
+        }
+
+        if (role.IsBroker || role.IsVoter)
+        {
+            yield return new V1EnvVar { Name = "FACTS", Value = string.Join(' ', role.RequiredRuntimeFiles) };
+            yield return new V1EnvVar { Name = "FACTS_STORE", Value = $"{role.DataFolders.First()}/facts" };
+            yield return new V1EnvVar
+            {
+                Name = "HOST_IP",
+                ValueFrom = new V1EnvVarSource { FieldRef = new V1ObjectFieldSelector { FieldPath = "status.hostIP" } },
+            };
+        }
+
+        yield return new V1EnvVar { Name = "LOG_DIR", Value = "/run/kafka" };
+        yield return new V1EnvVar
+        {
+            Name = "LOGGING_OPTIONS",
+            Value = NodeLogging.ForVersion(identity.Cluster.Spec.Version).Options,
+        };
+        foreach (var variable in JmxExporter.Environment(identity.Cluster.Spec.Metrics))
+            yield return variable;
+        if (role.Spec.Jvm?.Heap is { } heap)
+            yield return new V1EnvVar { Name = "HEAP_OPTIONS", Value = HeapOptions(heap) };
+    }
+
+    /// <summary>
+    /// Returns the initial voters. The list does not grow with the number of controllers, so that adding controllers
+    /// does not restart the running ones.
+    /// </summary>
+    private static string InitialVoters(ClusterIdentity identity)
+    {
+        var voters = identity.Voters;
+        var count = voters.IsBroker
+            ? voters.Spec.Replicas
+            : Math.Min(voters.Spec.Replicas, VoterChange.InitialVoterCount);
+        return string.Join(
+            ',',
+            Enumerable
+                .Range(0, count)
+                .Select(ordinal =>
+                    $"{voters.IdOffset + ordinal}@{voters.Host($"{voters.Name}-{ordinal}")}:{NodeRoleView.ControllerPort}:{identity.DirectoryId(voters.IdOffset + ordinal)}"
+                )
+        );
+    }
+
+    internal static string HeapOptions(Quantity heap)
+    {
+        var mebibytes = (long)(heap.Value / (1 << 20));
+        return $"-Xms{mebibytes}m -Xmx{mebibytes}m";
+    }
+
+    private static IEnumerable<V1ContainerPort> Ports(NodeRoleView role)
+    {
+        if (role.IsZooKeeper)
+        {
+            foreach (var port in ZooKeeperConfig.Ports)
+                yield return new V1ContainerPort
+                {
+                    Name = port.Name,
+                    ContainerPort = port.Number,
+                    Protocol = "TCP",
+                };
+        }
+
+        if (role.IsVoter)
+            yield return new V1ContainerPort
+            {
+                Name = "controller",
+                ContainerPort = NodeRoleView.ControllerPort,
+                Protocol = "TCP",
+            };
+        if (role.IsBroker)
+        {
+            yield return new V1ContainerPort
+            {
+                Name = "replication",
+                ContainerPort = NodeRoleView.ReplicationPort,
+                Protocol = "TCP",
+            };
+            foreach (var listener in role.ClientListeners)
+                yield return new V1ContainerPort
+                {
+                    Name = listener.Spec.Name,
+                    ContainerPort = listener.Spec.Port,
+                    Protocol = "TCP",
+                };
+        }
+
+        if (role.Identity.HasMetrics)
+            yield return new V1ContainerPort
+            {
+                Name = JmxExporter.PortName,
+                ContainerPort = JmxExporter.Port,
+                Protocol = "TCP",
+            };
+    }
+
+    public static V1ResourceRequirements? Resources(ComputeResources? resources) =>
+        resources is null
+            ? null
+            : new V1ResourceRequirements { Requests = Amounts(resources.Requests), Limits = Amounts(resources.Limits) };
+
+    private static Dictionary<string, ResourceQuantity>? Amounts(ResourceAmounts? amounts)
+    {
+        var result = new Dictionary<string, ResourceQuantity>(StringComparer.Ordinal);
+        if (amounts?.Cpu is { } cpu)
+            result["cpu"] = new ResourceQuantity(cpu.ToString());
+        if (amounts?.Memory is { } memory)
+            result["memory"] = new ResourceQuantity(memory.ToString());
+        return result.Count == 0 ? null : result;
+    }
+
+    /// <summary>
+    /// Returns an anti-affinity across Kubernetes nodes. It is preferred instead of required, because a small cluster
+    /// may have fewer Kubernetes nodes than Kafka nodes.
+    /// </summary>
+    /// <param name="selector">The labels of the pods.</param>
+    internal static V1Affinity SpreadOverNodes(Dictionary<string, string> selector) =>
+        new()
+        {
+            PodAntiAffinity = new V1PodAntiAffinity
+            {
+                PreferredDuringSchedulingIgnoredDuringExecution =
+                [
+                    new V1WeightedPodAffinityTerm
+                    {
+                        Weight = 100,
+                        PodAffinityTerm = new V1PodAffinityTerm
+                        {
+                            TopologyKey = "kubernetes.io/hostname",
+                            LabelSelector = new V1LabelSelector { MatchLabels = selector },
+                        },
+                    },
+                ],
+            },
+        };
+
+    /// <summary>
+    /// Returns a spread constraint across racks, which is also only preferred. Kafka places replicas by each broker's
+    /// actual rack, so uneven racks waste space but are safe. A node that cannot be scheduled because its rack is down
+    /// or full would leave replicas offline. Zonal volumes pin a node to its zone anyway.
+    /// </summary>
+    private static List<V1TopologySpreadConstraint>? SpreadOverRacks(ClusterIdentity identity, NodeRoleView role) =>
+        identity.Cluster.Spec.Rack is not { } rack
+            ? null
+            :
+            [
+                new V1TopologySpreadConstraint
+                {
+                    TopologyKey = rack.TopologyKey,
+                    MaxSkew = 1,
+                    WhenUnsatisfiable = "ScheduleAnyway",
+                    LabelSelector = new V1LabelSelector { MatchLabels = identity.Selector(role.Label) },
+                },
+            ];
+
+    private static IEnumerable<V1Volume> Volumes(NodeRoleView role)
+    {
+        yield return new V1Volume
+        {
+            Name = "config",
+            ConfigMap = new V1ConfigMapVolumeSource { Name = role.ConfigMapName },
+        };
+        yield return new V1Volume { Name = "run", EmptyDir = new V1EmptyDirVolumeSource() };
+        yield return new V1Volume { Name = "tmp", EmptyDir = new V1EmptyDirVolumeSource() };
+        if (role.HasCertificates)
+            yield return new V1Volume
+            {
+                Name = "certificates",
+                Secret = new V1SecretVolumeSource { SecretName = role.CertificateSecretName },
+            };
+        if (!role.RequiredRuntimeFiles.IsEmpty)
+            yield return new V1Volume
+            {
+                Name = "facts",
+                DownwardAPI = new V1DownwardAPIVolumeSource
+                {
+                    Items =
+                    [
+                        AnnotationFile(NodeRuntimeAnnotations.RackFile, NodeRuntimeAnnotations.Rack),
+                        AnnotationFile(NodeRuntimeAnnotations.AdvertisedFile, NodeRuntimeAnnotations.Advertised),
+                    ],
+                },
+            };
+        if (role.Spec.Storage is null)
+            yield return new V1Volume { Name = "data", EmptyDir = new V1EmptyDirVolumeSource() };
+    }
+
+    private static IEnumerable<V1VolumeMount> Mounts(NodeRoleView role)
+    {
+        yield return new V1VolumeMount { Name = "config", MountPath = ConfigMapRenderer.Folder };
+        yield return new V1VolumeMount { Name = "run", MountPath = "/run/kafka" };
+        yield return new V1VolumeMount { Name = "tmp", MountPath = "/tmp" };
+        if (role.HasCertificates)
+            yield return new V1VolumeMount
+            {
+                Name = "certificates",
+                MountPath = CertificatePaths.Folder,
+                ReadOnlyProperty = true,
+            };
+        if (!role.RequiredRuntimeFiles.IsEmpty)
+            yield return new V1VolumeMount { Name = "facts", MountPath = NodeRuntimeAnnotations.Folder };
+        if (role.Spec.Storage is null)
+            yield return new V1VolumeMount { Name = "data", MountPath = $"{NodeRoleView.DataPath}/data" };
+        foreach (var volume in role.Spec.Storage?.Volumes ?? [])
+            yield return new V1VolumeMount
+            {
+                Name = $"data-{volume.Id}",
+                MountPath = $"{NodeRoleView.DataPath}/data-{volume.Id}",
+            };
+    }
+
+    private static V1DownwardAPIVolumeFile AnnotationFile(string file, string annotation) =>
+        new()
+        {
+            Path = file,
+            FieldRef = new V1ObjectFieldSelector
+            {
+                ApiVersion = "v1",
+                FieldPath = $"metadata.annotations['{annotation}']",
+            },
+        };
+}

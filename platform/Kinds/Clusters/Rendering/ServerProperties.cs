@@ -1,0 +1,135 @@
+using System.Text;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+
+/// <summary>
+/// Renders the <c>server.properties</c> of one role. The placeholders <c>@NODE_ID@</c>, <c>@POD@</c>, <c>@RACK@</c> and
+/// <c>@ADVERTISED@</c> stand for values that differ between nodes. Source:
+/// https://kafka.apache.org/documentation/#brokerconfigs.
+/// </summary>
+internal static class ServerProperties
+{
+    internal const string Header = "# Written by gitopskafka; changes here are undone.\n";
+
+    private const string BootstrapServers = "controller.quorum.bootstrap.servers";
+
+    private static readonly string[] Placeholders =
+    [
+        "@NODE_ID@",
+        "@POD@",
+        "@RACK@",
+        ListenerSettings.AdvertisedPlaceholder,
+    ];
+
+    public static string Render(NodeRoleView role)
+    {
+        var managed = ManagedSettings(role).ToList();
+        // Of the managed settings, only the super users are free text from the manifest.
+        string[] templates = [.. managed.Select(setting => setting.Key).Where(key => key != "super.users")];
+        return PropertiesTemplate.Render(managed.Concat(UserSettings(role)), Placeholders, templates);
+    }
+
+    /// <summary>
+    /// Returns the properties whose change requires a restart. It omits the dynamic settings, and the quorum bootstrap
+    /// servers, which running nodes no longer need.
+    /// </summary>
+    /// <remarks>
+    /// This text is only hashed. It omits the escapes of <see cref="PropertiesTemplate"/>, which restart no node.
+    /// </remarks>
+    public static string ForConfigHash(NodeRoleView role) =>
+        Serialize(
+            ManagedSettings(role)
+                .Where(setting => setting.Key != BootstrapServers)
+                .Concat(
+                    UserSettings(role).Where(setting => !DynamicSettings.IsDynamic(role.Identity.Cluster, setting.Key))
+                )
+        );
+
+    internal static string Serialize(IEnumerable<KeyValuePair<string, string>> settings)
+    {
+        var text = new StringBuilder(Header);
+        foreach (var (key, value) in settings.OrderBy(pair => pair.Key, StringComparer.Ordinal))
+            text.Append(EscapeKey(key)).Append('=').Append(Escape(value)).Append('\n');
+        return text.ToString();
+    }
+
+    private static IEnumerable<KeyValuePair<string, string>> ManagedSettings(NodeRoleView role)
+    {
+        var settings = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["log.dirs"] = string.Join(',', role.LogDirs),
+        };
+        if (role.MetadataLogDir is { } folder)
+            settings["metadata.log.dir"] = folder;
+        if (role.IsBroker && role.Identity.Cluster.Spec.Rack is not null)
+            settings["broker.rack"] = "@RACK@";
+        return
+        [
+            .. settings,
+            .. role.Identity.UsesZooKeeper ? ZooKeeperSettings(role) : KRaftSettings(role),
+            .. ListenerSettings.Build(role),
+            .. Principals.AuthorizerSettings(role.Identity),
+        ];
+    }
+
+    private static Dictionary<string, string> KRaftSettings(NodeRoleView role) =>
+        new(StringComparer.Ordinal)
+        {
+            ["process.roles"] = role.ProcessRoles,
+            ["node.id"] = "@NODE_ID@",
+            [BootstrapServers] = string.Join(',', Addresses(role.Identity.Voters, NodeRoleView.ControllerPort)),
+        };
+
+    /// <summary>
+    /// Returns the settings for ZooKeeper mode. Each cluster uses its own chroot path, which Kafka creates. The
+    /// inter-broker protocol version is set only while it is older than the release's default, because setting the
+    /// default would restart the brokers needlessly.
+    /// </summary>
+    private static Dictionary<string, string> ZooKeeperSettings(NodeRoleView role)
+    {
+        var settings = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["broker.id"] = "@NODE_ID@",
+            ["zookeeper.connect"] =
+                $"{string.Join(',', Addresses(role.Identity.Voters, ZooKeeperConfig.ClientPort))}/{role.Identity.Name}",
+        };
+        if (
+            role.Identity.InterBrokerProtocol is { } protocol
+            && MetadataVersions.LevelOf(protocol)
+                < KafkaVersions.Find(role.Identity.Cluster.Spec.Version)?.MetadataLevel
+        )
+            settings[MetadataVersions.ProtocolSetting] = protocol;
+        return settings;
+    }
+
+    private static IEnumerable<KeyValuePair<string, string>> UserSettings(NodeRoleView role) =>
+        role.Identity.Cluster.Spec.Config.Select(setting => KeyValuePair.Create(setting.Key, setting.Value.Text));
+
+    private static IEnumerable<string> Addresses(NodeRoleView voters, int port) =>
+        Enumerable
+            .Range(0, voters.Spec.Replicas)
+            .Select(ordinal => $"{voters.Host($"{voters.Name}-{ordinal}")}:{port}");
+
+    /// <summary>
+    /// Escapes a key. Java ends a key at the first space, colon or equals sign, so a manifest could otherwise set a
+    /// forbidden property with a key such as <c>"log.dirs "</c>.
+    /// </summary>
+    internal static string EscapeKey(string key) =>
+        Escape(key)
+            .Replace(" ", "\\ ")
+            .Replace("\t", "\\t")
+            .Replace("\f", "\\f")
+            .Replace(":", "\\:")
+            .Replace("=", "\\=");
+
+    /// <summary>Escapes text for a properties file, which Java reads as ISO 8859-1.</summary>
+    internal static string Escape(string value)
+    {
+        var text = value.Replace("\\", "\\\\").Replace("\n", "\\n").Replace("\r", "\\r");
+        return text.All(char.IsAscii)
+            ? text
+            : string.Concat(text.Select(c => char.IsAscii(c) ? c.ToString() : $"\\u{(int)c:x4}"));
+    }
+}

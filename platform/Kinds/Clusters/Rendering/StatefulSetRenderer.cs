@@ -1,0 +1,98 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+
+/// <summary>
+/// Renders the StatefulSet of one role. It uses the <c>OnDelete</c> strategy, so that the worker, not the StatefulSet
+/// controller, decides when each node restarts.
+/// </summary>
+internal static class StatefulSetRenderer
+{
+    public static KubeObject Render(ClusterIdentity identity, NodeRoleView role) =>
+        PodOverrides.Add(RenderWithoutOverrides(identity, role), role.Spec.Template);
+
+    private static KubeObject RenderWithoutOverrides(ClusterIdentity identity, NodeRoleView role) =>
+        Rendered.Object(
+            ResourceType.StatefulSets,
+            new V1StatefulSet
+            {
+                ApiVersion = "apps/v1",
+                Kind = "StatefulSet",
+                Metadata = identity.Metadata(role.Name, role.Label),
+                Spec = new V1StatefulSetSpec
+                {
+                    Replicas = role.Spec.Replicas,
+                    ServiceName = role.Name,
+                    PodManagementPolicy = "Parallel",
+                    UpdateStrategy = new V1StatefulSetUpdateStrategy { Type = "OnDelete" },
+                    Selector = new V1LabelSelector { MatchLabels = identity.Selector(role.Label) },
+                    Template = new V1PodTemplateSpec
+                    {
+                        Metadata = PodMetadata(identity, role),
+                        Spec = PodRenderer.Spec(identity, role),
+                    },
+                    VolumeClaimTemplates = PvcTemplates(role),
+                },
+            }
+        );
+
+    private static V1ObjectMeta PodMetadata(ClusterIdentity identity, NodeRoleView role) =>
+        new()
+        {
+            Labels = identity.Labels(role.Label),
+            Annotations = new Dictionary<string, string>(
+                JmxExporter.Annotations(identity.Cluster.Spec.Metrics),
+                StringComparer.Ordinal
+            )
+            {
+                [NodeAnnotations.Version] = identity.Cluster.Spec.Version,
+                [NodeAnnotations.ConfigHash] = ConfigHash(role),
+            },
+        };
+
+    /// <summary>
+    /// Returns a hash of the configuration that requires a restart. The hash is part of the pod template, which
+    /// identifies the nodes that run an old configuration. It excludes dynamic settings (<see cref="DynamicSettings"/>)
+    /// and files that nodes reload (<see cref="JmxExporter"/>).
+    /// </summary>
+    private static string ConfigHash(NodeRoleView role)
+    {
+        var data = ConfigMapRenderer.Data(role);
+        if (!role.IsZooKeeper)
+        {
+            data[ConfigMapRenderer.PropertiesFile] = ServerProperties.ForConfigHash(role);
+            data[ConfigMapRenderer.StartFile] = StartScript.ForConfigHash(role.Identity);
+        }
+
+        data.Remove(JmxExporter.File);
+        return CanonicalJson.Hash(JsonSerializer.SerializeToElement(data))[..16];
+    }
+
+    private static List<V1PersistentVolumeClaim>? PvcTemplates(NodeRoleView role) =>
+        role.Spec.Storage?.Volumes.OrderBy(volume => volume.Id).Select(PvcTemplate).ToList();
+
+    private static V1PersistentVolumeClaim PvcTemplate(Volume volume) =>
+        new()
+        {
+            ApiVersion = "v1",
+            Kind = "PersistentVolumeClaim",
+            Metadata = new V1ObjectMeta { Name = NodeRoleView.PvcTemplateName(volume) },
+            Spec = new V1PersistentVolumeClaimSpec
+            {
+                AccessModes = ["ReadWriteOnce"],
+                StorageClassName = volume.Class,
+                Selector = LabelSelectors.Of(volume.Selector),
+                Resources = new V1VolumeResourceRequirements
+                {
+                    Requests = new Dictionary<string, ResourceQuantity>(StringComparer.Ordinal)
+                    {
+                        ["storage"] = new(volume.Size.ToString()),
+                    },
+                },
+            },
+        };
+}

@@ -1,0 +1,129 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Scaling;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+
+/// <summary>Decides which nodes restart next. Pure.</summary>
+public static class RollingRestartDecision
+{
+    /// <summary>
+    /// Returns the next action. Nodes that are down or have never started restart first, regardless of the other nodes,
+    /// because a restart cannot make them worse and the new configuration may fix them. All other restarts wait until
+    /// every node is ready, so a rolling restart stops at the first node that fails with the new configuration. Then
+    /// one node or one batch of brokers restarts at a time, if the partitions and the quorum stay available.
+    /// </summary>
+    public static RollingRestartAction Next(RollingRestartState state)
+    {
+        var outdated = state.Outdated;
+        if (state.IsPaused && !outdated.IsEmpty)
+            return IntentionalWait($"annotation {RollingRestartPause.Annotation} to be removed", outdated);
+        ImmutableArray<ClusterNode> held = [.. outdated.Where(node => state.Held.Contains(node.Pod.Name))];
+        outdated = outdated.RemoveRange(held);
+        // If other nodes are still starting, wait for them first, because that wait has a deadline.
+        if (
+            outdated.IsEmpty
+            && !held.IsEmpty
+            && (state with { Nodes = state.Nodes.RemoveRange(held) }).UnreadyWaitReason is null
+        )
+            return IntentionalWait($"annotation {RollingRestartHold.Annotation} to be removed", held);
+        if (outdated.FirstOrDefault(node => node.Pod.IsDownOrNeverStarted) is { } down)
+            return new RollingRestartAction.Restart([down.Pod]);
+        if (state.UnreadyWaitReason is { } unready)
+            return new RollingRestartAction.Wait(unready);
+        if (outdated.IsEmpty)
+            return new RollingRestartAction.Done();
+        if (state.IsOutsideWindow)
+            return IntentionalWait("a window in spec.rolling.windows to open", outdated);
+        // A ZooKeeper server is ready only while it is part of a quorum, so no query is needed.
+        if (outdated[0] is { IsBroker: false, IsVoter: false } server)
+            return new RollingRestartAction.Restart([server.Pod]);
+        return state.Health switch
+        {
+            null => new RollingRestartAction.QueryHealth(),
+            Observed<KafkaHealthView>.Known known => Next(outdated, state, known.Value),
+            Observed<KafkaHealthView>.Unknown unknown => new RollingRestartAction.Wait(
+                $"Kafka to report whether {outdated[0].Pod.Name} can restart safely ({unknown.Reason})"
+            ),
+            _ => throw new System.Diagnostics.UnreachableException(),
+        };
+    }
+
+    private static RollingRestartAction.Wait IntentionalWait(string reason, ImmutableArray<ClusterNode> nodes) =>
+        new($"{reason}: {string.Join(", ", nodes.Select(node => node.Pod.Name))} must restart")
+        {
+            IsIntentional = true,
+        };
+
+    /// <summary>
+    /// Selects the next nodes from the health of the cluster. Voters restart before brokers, and the quorum leader is
+    /// the last voter, because each election briefly pauses metadata updates. A leader that is also a broker restarts
+    /// before nodes that wait for its replicas, because a failed disk is used again only after a restart. While a
+    /// broker does not respond, no other broker restarts, because Kafka counts a broker on a dead machine as in sync
+    /// until its session expires. The unresponsive broker itself can restart, because the new configuration may fix it.
+    /// </summary>
+    private static RollingRestartAction Next(
+        ImmutableArray<ClusterNode> outdated,
+        RollingRestartState state,
+        KafkaHealthView health
+    )
+    {
+        var peers = outdated.Where(node => node.IsVoter == outdated[0].IsVoter).ToList();
+        ImmutableSortedSet<int> unresponsive =
+        [
+            .. health
+                .LogDirs.Where(entry => entry.Value is Observed<ImmutableArray<LogDirView>>.Unknown)
+                .Select(entry => entry.Key),
+        ];
+        if (peers[0].IsBroker && !unresponsive.IsEmpty)
+            peers.RemoveAll(node => !unresponsive.Contains(node.NodeId));
+        if (peers.Count == 0)
+            return new RollingRestartAction.Wait($"{ScalingText.DescribeBrokers(unresponsive)} to respond");
+        var leader = (health.Quorum as Observed<QuorumView>.Known)?.Value.Leader;
+        if (peers[0].IsVoter)
+            peers = [.. peers.OrderBy(node => node.NodeId == leader)];
+        if (peers.Find(node => WaitReason(node, state.Nodes, health) is null) is { } restartable)
+            return new RollingRestartAction.Restart(
+                restartable.IsVoter
+                    ? [restartable.Pod]
+                    : SelectBatch(restartable, peers, state.Batch, health.Partitions)
+            );
+        return RollingRestartAction.Wait.WithReplicaProgress(
+            WaitReason(peers[0], state.Nodes, health)!,
+            health.Partitions
+        );
+    }
+
+    /// <summary>
+    /// Selects a batch of brokers from one rack. Kafka places a replica in each rack, so each partition loses one
+    /// replica. If batches are by rack, a broker with an unknown rack restarts alone.
+    /// </summary>
+    private static ImmutableArray<PodView> SelectBatch(
+        ClusterNode first,
+        List<ClusterNode> peers,
+        BatchSize size,
+        ImmutableArray<PartitionHealth> partitions
+    )
+    {
+        var batch = ImmutableHashSet.Create(first.NodeId);
+        if (size == BatchSize.WholeRack && first.Pod.Rack is null)
+            return [first.Pod];
+        foreach (var node in peers.Where(node => node != first && node.Pod.Rack == first.Pod.Rack))
+        {
+            if (batch.Count < size.Max && PartitionSafety.FindAtRisk(batch.Add(node.NodeId), partitions).Count == 0)
+                batch = batch.Add(node.NodeId);
+        }
+
+        return [.. peers.Where(node => batch.Contains(node.NodeId)).Select(node => node.Pod)];
+    }
+
+    private static string? WaitReason(ClusterNode node, ImmutableArray<ClusterNode> nodes, KafkaHealthView health) =>
+        QuorumSafety.WaitReason(node, nodes, health.Quorum)
+        ?? (
+            node.IsBroker && PartitionSafety.FindAtRisk([node.NodeId], health.Partitions) is { Count: > 0 } partitions
+                ? $"more replicas of {PartitionsCheck.FormatNames(partitions)} to be in sync so that "
+                    + $"{node.Pod.Name} can restart safely"
+                : null
+        );
+}

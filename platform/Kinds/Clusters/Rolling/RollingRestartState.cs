@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+
+/// <summary>The input for the next decision in a rolling restart. Immutable.</summary>
+/// <param name="Order">The pods that must restart, in order.</param>
+/// <param name="Nodes">All nodes of the cluster that have a pod.</param>
+public sealed record RollingRestartState(ImmutableArray<string> Order, ImmutableArray<ClusterNode> Nodes)
+{
+    /// <summary>
+    /// The desired nodes that have no pod. A restarted node briefly has none until its pod is recreated.
+    /// </summary>
+    public ImmutableArray<string> Missing { get; init; } = [];
+
+    /// <summary>The number of brokers that can restart concurrently.</summary>
+    public BatchSize Batch { get; init; } = BatchSize.One;
+
+    /// <summary>Whether an annotation pauses all restarts.</summary>
+    public bool IsPaused { get; init; }
+
+    /// <summary>The pods that an annotation excludes from the restart.</summary>
+    public ImmutableArray<string> Held { get; init; } = [];
+
+    /// <summary>Whether no restart window is open, so that ready nodes must not restart.</summary>
+    public bool IsOutsideWindow { get; init; }
+
+    /// <summary>The partitions and the quorum as Kafka reports them; null until Kafka is queried.</summary>
+    public Observed<KafkaHealthView>? Health { get; init; }
+
+    /// <summary>The nodes that must restart and are not terminating yet, in order.</summary>
+    internal ImmutableArray<ClusterNode> Outdated =>
+        [.. Order.Select(name => Nodes.First(node => node.Pod.Name == name)).Where(node => !node.Pod.IsTerminating)];
+
+    /// <summary>
+    /// The wait for the nodes that are not ready, with the reason for each node that is down; null if all nodes are
+    /// ready.
+    /// </summary>
+    internal string? UnreadyWaitReason
+    {
+        get
+        {
+            var unready = Nodes
+                .Where(node => !node.Pod.IsReady || node.Pod.IsTerminating)
+                .Select(node => node.Describe())
+                .ToList();
+            return Missing.IsEmpty && unready.Count == 0
+                ? null
+                : $"{string.Join(", ", [.. Missing, .. unready])} to be ready";
+        }
+    }
+}

@@ -1,0 +1,29 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+
+/// <summary>Defers the creation of nodes that need other nodes to be ready. Pure.</summary>
+public static class StartOrder
+{
+    /// <summary>
+    /// Returns whether the effect must wait. Brokers are created only when a majority of the ZooKeeper servers is
+    /// ready, because they would otherwise exit within seconds and restart with an increasing backoff. Existing brokers
+    /// are not affected, because they wait for ZooKeeper themselves. KRaft nodes also wait for each other, so they all
+    /// start together.
+    /// </summary>
+    public static bool MustDefer(Effect effect, KafkaCluster cluster, ClusterNodes nodes) =>
+        effect is Effect.ApplyObject { Exists: false, Desired.Key: var key }
+        && IsBrokerStatefulSet(key, cluster)
+        && WaitReason(cluster, nodes) is not null;
+
+    /// <summary>Returns one line that names what the brokers wait for, or null if they can start.</summary>
+    public static string? WaitReason(KafkaCluster cluster, ClusterNodes nodes) =>
+        cluster.Spec.Zookeeper is not null && nodes.Roles[0] is var ensemble && ensemble.Ready <= ensemble.Desired / 2
+            ? $"a majority of the ZooKeeper servers to be ready; {ensemble.Ready} of {ensemble.Desired} are"
+            : null;
+
+    private static bool IsBrokerStatefulSet(ObjectKey key, KafkaCluster cluster) =>
+        key.Type == ResourceType.StatefulSets && key.Name == new ClusterIdentity(cluster, "").Brokers.Name;
+}

@@ -1,0 +1,160 @@
+using GitOpsKafka.Platform.Kinds.Users.Rules;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+
+/// <summary>
+/// KC-040, KC-041, KC-101 to KC-103 and KC-106: authorization, and how nodes authenticate to each other.
+/// </summary>
+internal static class AuthorizationRules
+{
+    private const string NeedsAuthentication = "requires at least one authenticated listener";
+    private const string NeedsInternalTls = "requires internalTls: true, so that nodes can authenticate to each other";
+    private const string MustBeName = "must be a name without the prefix \"User:\" and without ';'";
+    private const string CannotChange = "cannot change after creation; create a new cluster and move the data";
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaCluster>(
+                "KC-040",
+                Severity.Deny,
+                "Authorization requires an authenticated listener",
+                "If all clients are anonymous, ACLs cannot grant permissions to individual users.",
+                CheckAuthenticatedListener
+            )
+            .InPolicy(
+                new CelConstraint(
+                    "spec.authorization",
+                    "!has(self.spec.authorization) || has(self.spec.listeners) && "
+                        + "self.spec.listeners.exists(listener, has(listener.authentication))",
+                    FieldErrorType.Forbidden,
+                    NeedsAuthentication
+                )
+            ),
+        Rule.State<KafkaCluster>(
+            "KC-041",
+            Severity.Warn,
+            "With authorization, every listener requires authentication",
+            "All clients of an unauthenticated listener act as User:ANONYMOUS, "
+                + "so anyone who can connect gets the permissions of that principal.",
+            CheckAnonymousListeners
+        ),
+        Rule.State<KafkaCluster>(
+                "KC-101",
+                Severity.Deny,
+                "Authorization requires internalTls",
+                "Nodes authenticate to each other with certificates. "
+                    + "Without them, the authorizer would deny replication.",
+                CheckInternalTls
+            )
+            .InPolicy(
+                new CelConstraint(
+                    "spec.authorization",
+                    "!has(self.spec.authorization) || self.spec.internalTls",
+                    FieldErrorType.Forbidden,
+                    NeedsInternalTls
+                )
+            ),
+        Rule.Transition<KafkaCluster>(
+                "KC-102",
+                Severity.Deny,
+                "internalTls is immutable",
+                "Nodes with and without TLS cannot communicate, so a rolling restart cannot apply the change.",
+                CheckInternalTlsUnchanged
+            )
+            .InPolicy(
+                new CelConstraint(
+                    "spec.internalTls",
+                    "self.spec.internalTls == oldSelf.spec.internalTls",
+                    FieldErrorType.Forbidden,
+                    CannotChange
+                )
+            ),
+        Rule.State<KafkaCluster>(
+                "KC-103",
+                Severity.Deny,
+                "Super user names have no User: prefix or semicolon",
+                "GitOpsKafka adds the prefix and joins the names with semicolons, "
+                    + "so super.users would list the wrong principals.",
+                CheckSuperUserNames
+            )
+            .InPolicy(
+                new CelConstraint(
+                    "spec.authorization.superUsers",
+                    "!has(self.spec.authorization) || !has(self.spec.authorization.superUsers) || "
+                        + "self.spec.authorization.superUsers.all(name, !name.startsWith('User:') && "
+                        + "!name.contains(';'))",
+                    FieldErrorType.Invalid,
+                    MustBeName
+                )
+            ),
+        Rule.State<KafkaCluster>(
+            "KC-106",
+            Severity.Warn,
+            "Super users are named by the common name of their certificate",
+            "mTLS listeners map a subject to its common name, so a distinguished name matches no client.",
+            CheckCommonNames
+        ),
+    ];
+
+    private static FieldPath Path => FieldPath.Spec.Field("authorization");
+
+    private static IReadOnlyList<Listener> Listeners(KafkaCluster cluster) =>
+        cluster.Spec.Listeners is { Count: > 0 } listeners ? listeners : [Listener.Plain];
+
+    private static IEnumerable<Finding> CheckAuthenticatedListener(KafkaCluster cluster, RuleInput input)
+    {
+        if (
+            cluster.Spec.Authorization is not null
+            && Listeners(cluster).All(listener => listener?.Authentication is null)
+        )
+            yield return Finding.Forbidden(Path, NeedsAuthentication);
+    }
+
+    private static IEnumerable<Finding> CheckAnonymousListeners(KafkaCluster cluster, RuleInput input) =>
+        cluster.Spec.Authorization is null
+            ? []
+            : Listeners(cluster)
+                .Index()
+                .Where(entry => entry.Item is { Authentication: null })
+                .Select(entry =>
+                    Finding.Remark(
+                        FieldPath.Spec.Field("listeners").Index(entry.Index),
+                        $"listener {Print.Value(entry.Item.Name ?? "")} has no authentication: "
+                            + "clients act as User:ANONYMOUS under the authorizer"
+                    )
+                );
+
+    private static IEnumerable<Finding> CheckInternalTls(KafkaCluster cluster, RuleInput input)
+    {
+        if (cluster.Spec is { Authorization: not null, InternalTls: false })
+            yield return Finding.Forbidden(Path, NeedsInternalTls);
+    }
+
+    private static IEnumerable<Finding> CheckInternalTlsUnchanged(
+        KafkaCluster old,
+        KafkaCluster cluster,
+        RuleInput input
+    )
+    {
+        if (old.Spec.InternalTls != cluster.Spec.InternalTls)
+            yield return Finding.Forbidden(FieldPath.Spec.Field("internalTls"), CannotChange);
+    }
+
+    private static IEnumerable<Finding> CheckCommonNames(KafkaCluster cluster, RuleInput input) =>
+        from entry in (cluster.Spec.Authorization?.SuperUsers ?? []).Index()
+        where entry.Item?.StartsWith("CN=", StringComparison.OrdinalIgnoreCase) == true
+        let problem = PrincipalNames.FindProblem(entry.Item)
+        where problem is not null
+        select Finding.Invalid(Path.Field("superUsers").Index(entry.Index), Print.Value(entry.Item), problem);
+
+    private static IEnumerable<Finding> CheckSuperUserNames(KafkaCluster cluster, RuleInput input) =>
+        (cluster.Spec.Authorization?.SuperUsers ?? [])
+            .Index()
+            .Where(entry =>
+                entry.Item is { } name && (name.StartsWith("User:", StringComparison.Ordinal) || name.Contains(';'))
+            )
+            .Select(entry =>
+                Finding.Invalid(Path.Field("superUsers").Index(entry.Index), Print.Value(entry.Item), MustBeName)
+            );
+}

@@ -1,0 +1,168 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+
+/// <summary>KC-035, KC-036 and KC-038: the validity of each listener, and conflicts between listeners.</summary>
+internal static class ListenerRules
+{
+    private const int MinPort = 9092;
+
+    private const string ReservedForNodes = "is reserved for a listener between nodes; choose another name";
+    private const string ReservedForMetrics =
+        "is reserved for the metrics port; choose another name, or remove spec.metrics.jmxExporter";
+    private const string NeedsUniqueName = "each listener needs its own name";
+    private const string NeedsTls = "type \"mtls\" requires tls: true";
+
+    private static readonly string[] ReservedNames = ["controller", "replication"];
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaCluster>(
+                "KC-035",
+                Severity.Deny,
+                "Listener names are unique and not reserved",
+                "Configuration keys, ports and Services are named after listeners, so their names would collide. "
+                    + "The controller and replication listeners and the metrics port use the reserved names.",
+                CheckNames
+            )
+            .InSchema(
+                new CelConstraint(
+                    "spec.listeners[].name",
+                    $"!(self.lowerAscii() in ['{string.Join("', '", ReservedNames)}'])",
+                    FieldErrorType.Forbidden,
+                    $"\"%s\" {ReservedForNodes}"
+                )
+                {
+                    Value = "self",
+                },
+                new CelConstraint(
+                    "spec.listeners",
+                    "!has(self.metrics) || !self.metrics.jmxExporter || !has(self.listeners) || "
+                        + "self.listeners.all(listener, listener.name.lowerAscii() != 'metrics')",
+                    FieldErrorType.Forbidden,
+                    $"\"metrics\" {ReservedForMetrics}"
+                )
+                {
+                    Scope = "spec",
+                },
+                // The type is not Duplicate, because the API server omits the message of that type.
+                new CelConstraint(
+                    "spec.listeners",
+                    "self.all(listener, self.exists_one(other, other.name.lowerAscii() == listener.name.lowerAscii()))",
+                    FieldErrorType.Invalid,
+                    NeedsUniqueName
+                )
+            ),
+        Rule.State<KafkaCluster>(
+            "KC-036",
+            Severity.Deny,
+            "Listener ports are unique, not reserved, and from 9092 to 65535",
+            "A node cannot open a port that is already in use, so it would fail to start.",
+            CheckPorts
+        ),
+        Rule.State<KafkaCluster>(
+                "KC-038",
+                Severity.Deny,
+                "mTLS authentication requires TLS",
+                "Without TLS, clients cannot present a certificate, so no client could connect.",
+                CheckMtlsHasTls
+            )
+            .InPolicy(
+                new CelConstraint(
+                    "spec.listeners",
+                    "!has(self.spec.listeners) || self.spec.listeners.all(listener, listener.tls || "
+                        + "!has(listener.authentication) || listener.authentication.type != 'mtls')",
+                    FieldErrorType.Forbidden,
+                    NeedsTls
+                )
+            ),
+    ];
+
+    private static IEnumerable<Finding> CheckNames(KafkaCluster cluster, RuleInput input)
+    {
+        var seen = new HashSet<string?>(StringComparer.OrdinalIgnoreCase);
+        foreach (var entry in ListenersOf(cluster))
+        {
+            var name = entry.Listener.Name;
+            if (ReservedNames.Contains(name, StringComparer.OrdinalIgnoreCase))
+                yield return Finding.Forbidden(entry.Path.Field("name"), $"\"{name}\" {ReservedForNodes}");
+            if (HasMetrics(cluster) && string.Equals(name, "metrics", StringComparison.OrdinalIgnoreCase))
+                yield return Finding.Forbidden(entry.Path.Field("name"), $"\"{name}\" {ReservedForMetrics}");
+            if (!seen.Add(name))
+                yield return Finding.Duplicate(entry.Path.Field("name"), Print.Value(name ?? ""), NeedsUniqueName);
+        }
+    }
+
+    private static IEnumerable<Finding> CheckPorts(KafkaCluster cluster, RuleInput input)
+    {
+        var seen = new HashSet<int>();
+        foreach (var entry in ListenersOf(cluster))
+        {
+            var port = entry.Listener.Port;
+            if (port is NodeRoleView.ControllerPort or NodeRoleView.ReplicationPort)
+                yield return Finding.Forbidden(
+                    entry.Path.Field("port"),
+                    $"{port} is reserved for "
+                        + $"{(port == NodeRoleView.ControllerPort ? "controllers" : "replication")}; "
+                        + $"use {MinPort} or higher"
+                );
+            else if (port == JmxExporter.Port && HasMetrics(cluster))
+                yield return Finding.Forbidden(
+                    entry.Path.Field("port"),
+                    $"{JmxExporter.Port} is reserved for metrics; use another port, or remove spec.metrics.jmxExporter"
+                );
+            else if (port is < MinPort or > 65535)
+                yield return Finding.Invalid(entry.Path.Field("port"), port, $"must be between {MinPort} and 65535");
+            if (!seen.Add(port))
+                yield return Finding.Duplicate(entry.Path.Field("port"), Print.Value(port));
+        }
+    }
+
+    private static bool HasMetrics(KafkaCluster cluster) => cluster.Spec.Metrics is { JmxExporter: true };
+
+    private static IEnumerable<Finding> CheckMtlsHasTls(KafkaCluster cluster, RuleInput input) =>
+        from entry in ListenersOf(cluster, listener =>
+            listener is { Tls: false, Authentication.Type: ListenerAuthenticationType.Mtls }
+        )
+        select Finding.Forbidden(entry.Path.Field("authentication"), NeedsTls);
+
+    /// <summary>Returns the non-null listeners with their indexes.</summary>
+    public static ListenerEntry[] ListenersOf(KafkaCluster cluster) =>
+        NonNullItems.Map(cluster.Spec.Listeners, static (index, listener) => new ListenerEntry(index, listener));
+
+    /// <summary>
+    /// Returns the listeners that match the predicate. Usually none match, and then neither this method nor a query
+    /// over its result allocates.
+    /// </summary>
+    public static ListenerEntry[] ListenersOf(KafkaCluster cluster, Func<Listener, bool> predicate)
+    {
+        var listeners = cluster.Spec.Listeners ?? [];
+        List<ListenerEntry>? matches = null;
+        for (var index = 0; index < listeners.Count; index++)
+        {
+            if (listeners[index] is { } listener && predicate(listener))
+                (matches ??= []).Add(new ListenerEntry(index, listener));
+        }
+
+        return matches?.ToArray() ?? [];
+    }
+
+    /// <summary>
+    /// Pairs the old and new listeners by name. Returns nothing if both clusters share the same list instance. Only the
+    /// first listener with a duplicate name counts, because KC-035 reports the others.
+    /// </summary>
+    public static IEnumerable<(Listener Old, ListenerEntry New)> PairByName(KafkaCluster old, KafkaCluster cluster) =>
+        ReferenceEquals(old.Spec.Listeners, cluster.Spec.Listeners)
+            ? []
+            : from before in ListenersOf(old).DistinctBy(entry => entry.Listener.Name)
+            from after in ListenersOf(cluster).DistinctBy(entry => entry.Listener.Name)
+            where before.Listener.Name == after.Listener.Name
+            select (before.Listener, after);
+
+    /// <summary>Returns the listeners that have options in <c>external</c>.</summary>
+    public static ListenerEntry[] WithExternalOptions(KafkaCluster cluster) =>
+        ListenersOf(cluster, listener => listener.External is not null);
+}

@@ -1,0 +1,63 @@
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+
+/// <summary>KC-033: the volume that holds the KRaft metadata log.</summary>
+internal static class MetadataVolumeRules
+{
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaCluster>(
+            "KC-033",
+            Severity.Deny,
+            "metadataVolume names one of the node's volumes",
+            "A node can write the KRaft metadata log only to its own volumes. "
+                + "A cluster that uses ZooKeeper has no metadata log.",
+            CheckVolumeExists
+        ),
+        Rule.Transition<KafkaCluster>(
+            "KC-033",
+            Severity.Deny,
+            "The metadata log stays on the same volume",
+            "Nodes would start with an empty metadata log, and a quorum of such nodes would lose every topic.",
+            (old, cluster, _) => CheckVolumeUnchanged(old, cluster)
+        ),
+    ];
+
+    /// <summary>
+    /// Reports a change after which nodes would expect their metadata log on another volume. If <c>metadataVolume</c>
+    /// is not set, adding a volume with a lower id is such a change.
+    /// </summary>
+    public static IEnumerable<Finding> CheckVolumeUnchanged(KafkaCluster old, KafkaCluster cluster) =>
+        from pair in NodeGroup.PairByRole(old, cluster)
+        let oldVolume = pair.Old.MetadataVolume
+        where
+            cluster.Spec.Zookeeper is null
+            && oldVolume is not null
+            && pair.New.MetadataVolume is not null
+            && pair.New.MetadataVolume != oldVolume
+        select Finding.Forbidden(
+            Path(pair.New),
+            $"the metadata log is on volume {oldVolume} and cannot move to volume {pair.New.MetadataVolume}; "
+                + $"set it to {oldVolume}"
+        );
+
+    private static IEnumerable<Finding> CheckVolumeExists(KafkaCluster cluster, RuleInput input)
+    {
+        foreach (var nodes in NodeGroup.Of(cluster))
+        {
+            if (nodes.Role.Storage?.MetadataVolume is not { } id)
+                continue;
+            if (cluster.Spec.Zookeeper is not null)
+                yield return Finding.Forbidden(Path(nodes), "the metadata is stored in ZooKeeper; remove this field");
+            else if (nodes.Volumes.All(entry => entry.Volume.Id != id))
+                yield return Finding.NotFound(
+                    Path(nodes),
+                    Print.Value(id),
+                    $"must be the id of a volume: {string.Join(", ", nodes.Volumes.Select(entry => entry.Volume.Id))}"
+                );
+        }
+    }
+
+    private static FieldPath Path(NodeGroup nodes) => nodes.StoragePath.Field("metadataVolume");
+}

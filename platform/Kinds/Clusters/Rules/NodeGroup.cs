@@ -1,0 +1,123 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+
+/// <summary>
+/// The brokers, the controllers or the ZooKeeper servers of a cluster, with their path in the resource. Immutable.
+/// </summary>
+/// <param name="Noun">"broker", "controller" or "ZooKeeper server".</param>
+internal sealed record NodeGroup(string Noun, NodeRole Role, FieldPath Path)
+{
+    // The paths are cached, because two dozen rules check the groups of each cluster.
+    private static readonly FieldPath BrokersPath = FieldPath.Spec.Field("brokers");
+    private static readonly FieldPath ControllersPath = FieldPath.Spec.Field("controllers");
+    private static readonly FieldPath ZooKeeperPath = FieldPath.Spec.Field("zookeeper");
+
+    /// <summary>
+    /// The groups that a cluster can have, with their paths in the format of <see cref="CelConstraint"/>.
+    /// </summary>
+    public static ImmutableArray<(string Noun, string Path)> RolePaths { get; } =
+    [("broker", "spec.brokers"), ("controller", "spec.controllers"), ("ZooKeeper server", "spec.zookeeper")];
+
+    public FieldPath StoragePath => Path.Field("storage");
+
+    public FieldPath VolumesPath => StoragePath.Field("volumes");
+
+    /// <summary>The volumes with their indexes. Empty with ephemeral storage.</summary>
+    public (int Index, Volume Volume)[] Volumes =>
+        NonNullItems.Map(Role.Storage?.Volumes, static (index, volume) => (index, volume));
+
+    /// <summary>The id of the volume that holds the metadata log, or null with ephemeral storage.</summary>
+    public int? MetadataVolume => Role.Storage?.MetadataVolume ?? Volumes.Min(entry => (int?)entry.Volume.Id);
+
+    /// <summary>Returns the name of the group's StatefulSet, such as <c>orders-brokers</c>.</summary>
+    public string StatefulSetName(KafkaCluster cluster) =>
+        $"{cluster.Metadata.Name}-{((FieldStep.Field)Path.Steps[^1]).Name}";
+
+    /// <summary>Returns the groups of the cluster, with the brokers first and the voters last.</summary>
+    public static NodeGroup[] Of(KafkaCluster cluster) =>
+        (Controllers(cluster), Ensemble(cluster)) switch
+        {
+            (null, null) => [Brokers(cluster)],
+            ({ } controllers, null) => [Brokers(cluster), controllers],
+            (null, { } ensemble) => [Brokers(cluster), ensemble],
+            ({ } controllers, { } ensemble) => [Brokers(cluster), controllers, ensemble],
+        };
+
+    /// <summary>
+    /// Returns the groups that match the predicate. Usually none match, and then neither this method nor a query over
+    /// its result allocates.
+    /// </summary>
+    public static NodeGroup[] Of(KafkaCluster cluster, Func<NodeRole, bool> predicate) =>
+        predicate(cluster.Spec.Brokers)
+        || (cluster.Spec.Controllers is { } controllers && predicate(controllers))
+        || (cluster.Spec.Zookeeper is { } ensemble && predicate(ensemble))
+            ? [.. Of(cluster).Where(group => predicate(group.Role))]
+            : [];
+
+    public static NodeGroup Brokers(KafkaCluster cluster) => new("broker", cluster.Spec.Brokers, BrokersPath);
+
+    /// <summary>
+    /// Returns the nodes that vote on the metadata: the controllers, the ZooKeeper servers or, with combined roles, the
+    /// brokers.
+    /// </summary>
+    public static NodeGroup Voters(KafkaCluster cluster) =>
+        Ensemble(cluster) ?? Controllers(cluster) ?? Brokers(cluster);
+
+    /// <summary>
+    /// Returns the policy constraints for a condition on the <see cref="Voters"/>: one for each group that can be the
+    /// voters.
+    /// </summary>
+    /// <param name="field">The field of the group that is rejected.</param>
+    /// <param name="expression">Returns the CEL expression for the path of a group.</param>
+    public static ImmutableArray<CelConstraint> VoterConstraints(
+        string field,
+        Func<string, string> expression,
+        FieldErrorType type,
+        string detail
+    ) =>
+        [
+            new(
+                $"spec.zookeeper.{field}",
+                $"!has(self.spec.zookeeper) || {expression("self.spec.zookeeper")}",
+                type,
+                detail
+            ),
+            new(
+                $"spec.controllers.{field}",
+                $"has(self.spec.zookeeper) || !has(self.spec.controllers) || {expression("self.spec.controllers")}",
+                type,
+                detail
+            ),
+            new(
+                $"spec.brokers.{field}",
+                $"has(self.spec.zookeeper) || has(self.spec.controllers) || {expression("self.spec.brokers")}",
+                type,
+                detail
+            ),
+        ];
+
+    /// <summary>
+    /// Pairs the old and new groups by role. A role that is the same instance in both clusters is skipped, because no
+    /// rule can find a difference in it.
+    /// </summary>
+    public static IEnumerable<(NodeGroup Old, NodeGroup New)> PairByRole(KafkaCluster old, KafkaCluster cluster) =>
+        HaveSameRoles(old.Spec, cluster.Spec)
+            ? []
+            : from before in Of(old)
+            from after in Of(cluster)
+            where before.Noun == after.Noun && !ReferenceEquals(before.Role, after.Role)
+            select (before, after);
+
+    private static bool HaveSameRoles(KafkaClusterSpec old, KafkaClusterSpec spec) =>
+        ReferenceEquals(old.Brokers, spec.Brokers)
+        && ReferenceEquals(old.Controllers, spec.Controllers)
+        && ReferenceEquals(old.Zookeeper, spec.Zookeeper);
+
+    private static NodeGroup? Controllers(KafkaCluster cluster) =>
+        cluster.Spec.Controllers is { } role ? new("controller", role, ControllersPath) : null;
+
+    private static NodeGroup? Ensemble(KafkaCluster cluster) =>
+        cluster.Spec.Zookeeper is { } role ? new("ZooKeeper server", role, ZooKeeperPath) : null;
+}

@@ -1,0 +1,137 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+
+/// <summary>
+/// KC-060 to KC-063: the rack label, and problems that prevent replicas from being spread across racks.
+/// </summary>
+internal static class RackRules
+{
+    private const string FactorName = "default.replication.factor";
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaCluster>(
+            "KC-060",
+            Severity.Deny,
+            "The rack topologyKey is a valid label key",
+            "No Kubernetes node can have an invalid label, so every broker would wait indefinitely for its rack.",
+            CheckTopologyKey
+        ),
+        Rule.State<KafkaCluster>(
+            "KC-061",
+            Severity.Warn,
+            "There are at least as many racks as the default replication factor",
+            "Replicas that share a rack fail together when that rack fails.",
+            CheckRackCount
+        ),
+        Rule.State<KafkaCluster>(
+            "KC-062",
+            Severity.Deny,
+            "The brokers' node affinity allows nodes with the rack label",
+            "A broker that can run only on Kubernetes nodes without the label waits indefinitely for its rack.",
+            CheckNodeAffinity
+        ),
+        Rule.Transition<KafkaCluster>(
+            "KC-063",
+            Severity.Deny,
+            "The rack topologyKey does not change",
+            "Kafka does not move existing replicas, so all replicas of a partition could end up in the same rack.",
+            CheckTopologyKeyUnchanged
+        ),
+    ];
+
+    private static FieldPath Path => FieldPath.Spec.Field("rack").Field("topologyKey");
+
+    private static IEnumerable<Finding> CheckTopologyKey(KafkaCluster cluster, RuleInput input)
+    {
+        if (cluster.Spec.Rack is { } rack && !SelectorCheck.IsValidKey(rack.TopologyKey))
+            yield return Finding.Invalid(Path, Print.Value(rack.TopologyKey ?? ""), SelectorCheck.KeyHint);
+    }
+
+    /// <summary>
+    /// Counts the racks in the status of the brokers. Reports nothing while the rack of any broker is unknown.
+    /// </summary>
+    private static IEnumerable<Finding> CheckRackCount(KafkaCluster cluster, RuleInput input)
+    {
+        if (cluster.Spec.Rack is null || cluster.Settings().Number(FactorName) is not { } factor)
+            yield break;
+        var racks = Brokers(cluster).Select(broker => broker.Rack).ToArray();
+        if (
+            racks.Length >= cluster.Spec.Brokers.Replicas
+            && !Array.Exists(racks, rack => rack is null)
+            && racks.Distinct().Count() is > 0 and var count
+            && count < factor
+        )
+            yield return Finding.Remark(
+                Path,
+                $"{Print.Count(count, "rack")} for {FactorName} {factor}: replicas of a partition share a rack"
+            );
+    }
+
+    /// <summary>
+    /// A node only has to match one term of a node affinity, so the rule fails only if every term excludes the label.
+    /// </summary>
+    private static IEnumerable<Finding> CheckNodeAffinity(KafkaCluster cluster, RuleInput input)
+    {
+        if (cluster.Spec is not { Rack.TopologyKey: { } key, Brokers.Template.Affinity: { } affinity })
+            yield break;
+        var terms = Items(
+            Field(affinity.Json, "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms")
+        );
+        if (
+            terms.Length > 0
+            && Array.TrueForAll(terms, term =>
+                Array.Exists(Items(Field(term, "matchExpressions")), expression => ExcludesLabel(expression, key))
+            )
+        )
+            yield return Finding.Forbidden(
+                FieldPath.Spec.Field("brokers").Field("template").Field("affinity").Field("nodeAffinity"),
+                $"selects only nodes without the rack label {key}; remove the DoesNotExist expression"
+            );
+    }
+
+    /// <summary>The change is allowed if no broker has a rack yet, because the old key may have been wrong.</summary>
+    private static IEnumerable<Finding> CheckTopologyKeyUnchanged(
+        KafkaCluster old,
+        KafkaCluster cluster,
+        RuleInput input
+    )
+    {
+        if (
+            old.Spec.Rack is { } before
+            && cluster.Spec.Rack is { } after
+            && before != after
+            && Brokers(old).Any(broker => broker.Rack is not null)
+        )
+            yield return Finding.Forbidden(
+                Path,
+                "the racks would change, but existing replicas would not move; "
+                    + "allow the change in spec.exceptions, then redistribute the replicas with gitopskafka "
+                    + "rebalance apply"
+            );
+    }
+
+    private static IEnumerable<NodeStatus> Brokers(KafkaCluster cluster) =>
+        (cluster.Status?.Nodes ?? []).Where(node => node is { Role: "broker" or "combined" });
+
+    private static bool ExcludesLabel(JsonElement expression, string key) =>
+        Text(expression, "key") == key && Text(expression, "operator") == "DoesNotExist";
+
+    private static string? Text(JsonElement json, string name) =>
+        Field(json, name) is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
+
+    private static JsonElement[] Items(JsonElement json) =>
+        json.ValueKind == JsonValueKind.Array ? [.. json.EnumerateArray()] : [];
+
+    /// <summary>Returns the nested field, or an undefined element if it does not exist.</summary>
+    private static JsonElement Field(JsonElement json, params string[] names)
+    {
+        foreach (var name in names)
+            json = json.ValueKind == JsonValueKind.Object && json.TryGetProperty(name, out var field) ? field : default;
+        return json;
+    }
+}

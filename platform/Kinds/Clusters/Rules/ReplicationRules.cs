@@ -1,0 +1,165 @@
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+
+/// <summary>
+/// KC-011 to KC-016: the replication settings, compared with each other and with the number of brokers.
+/// </summary>
+internal static class ReplicationRules
+{
+    private const string Factor = SafeReplication.FactorName;
+    private const string MinIsr = SafeReplication.MinIsrName;
+    private const string TransactionFactor = "transaction.state.log.replication.factor";
+    private const string TransactionMinIsr = "transaction.state.log.min.isr";
+
+    private static readonly string[] InternalFactors =
+    [
+        "offsets.topic.replication.factor",
+        TransactionFactor,
+        "share.coordinator.state.topic.replication.factor",
+    ];
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaCluster>(
+            "KC-011",
+            Severity.Deny,
+            "default.replication.factor does not exceed the broker count",
+            "Kafka could not create topics that use the default.",
+            (cluster, _) => CheckAtMostBrokerCount(cluster, Factor)
+        ),
+        Rule.State<KafkaCluster>(
+            "KC-012",
+            Severity.Deny,
+            "Replication factors of internal topics do not exceed the broker count",
+            "Kafka could not create the internal topics, so consumer groups and transactions would fail.",
+            CheckInternalFactors
+        ),
+        Rule.State<KafkaCluster>(
+            "KC-013",
+            Severity.Deny,
+            "min.insync.replicas does not exceed the replication factor or the broker count",
+            "Kafka would require every replica to be in sync, "
+                + "so any broker restart would block producers that use acks=all.",
+            CheckMinIsrWithinFactor
+        ),
+        Rule.State<KafkaCluster>(
+            "KC-014",
+            Severity.Warn,
+            "min.insync.replicas is below the replication factor",
+            "If the two are equal, a single broker restart blocks producers that use acks=all.",
+            CheckMinIsrBelowFactor
+        ),
+        Rule.State<KafkaCluster>(
+            "KC-015",
+            Severity.Deny,
+            "transaction.state.log.min.isr does not exceed its replication factor",
+            "Kafka would require every replica to be in sync, so any broker restart would block transactions.",
+            CheckTransactionMinIsr
+        ),
+        Rule.State<KafkaCluster>(
+            "KC-016",
+            Severity.Warn,
+            "A cluster of three or more brokers replicates records by default",
+            "If default.replication.factor or min.insync.replicas is 1, which is Kafka's default, "
+                + "the loss of one broker can lose records.",
+            CheckReplicatedByDefault
+        ),
+    ];
+
+    private static IEnumerable<Finding> CheckAtMostBrokerCount(KafkaCluster cluster, string name) =>
+        cluster.Settings().Number(name) is { } value && value > cluster.Spec.Brokers.Replicas
+            ? [Invalid(name, value, $"must be at most {cluster.Spec.Brokers.Replicas}, the number of brokers")]
+            : [];
+
+    private static IEnumerable<Finding> CheckInternalFactors(KafkaCluster cluster, RuleInput input)
+    {
+        var findings = new List<Finding>();
+        foreach (var name in InternalFactors)
+            findings.AddRange(
+                cluster.Settings().IsSet(name)
+                    ? CheckAtMostBrokerCount(cluster, name)
+                    : CheckDefaultFactor(cluster, name)
+            );
+        return findings;
+    }
+
+    /// <summary>
+    /// Warns if Kafka's default exceeds the broker count. Users easily overlook the default in a small test cluster.
+    /// </summary>
+    private static IEnumerable<Finding> CheckDefaultFactor(KafkaCluster cluster, string name) =>
+        cluster.Spec.Brokers.Replicas is > 0 and var brokers
+        && cluster.EffectiveNumber(name) is { } factor
+        && factor > brokers
+            ?
+            [
+                Finding
+                    .Remark(
+                        Settings.Path(name),
+                        $"{name} defaults to {factor}: with {Print.Count(brokers, "broker")} Kafka cannot "
+                            + $"create the topic; set it to {brokers}"
+                    )
+                    .AsWarning(),
+            ]
+            : [];
+
+    private static IEnumerable<Finding> CheckMinIsrWithinFactor(KafkaCluster cluster, RuleInput input)
+    {
+        var settings = cluster.Settings();
+        if (settings.Number(MinIsr) is not { } minimum)
+            return [];
+        return settings.Number(Factor) is { } factor && minimum > factor
+            ? [Invalid(MinIsr, minimum, $"must not exceed {Factor} {factor}")]
+            : CheckAtMostBrokerCount(cluster, MinIsr);
+    }
+
+    private static IEnumerable<Finding> CheckMinIsrBelowFactor(KafkaCluster cluster, RuleInput input)
+    {
+        var settings = cluster.Settings();
+        if (settings.Number(MinIsr) is > 1 and { } minimum && settings.Number(Factor) == minimum)
+            yield return Finding.Remark(
+                Settings.Path(MinIsr),
+                $"{MinIsr} equals the replication factor: any restart blocks acks=all producers"
+            );
+    }
+
+    private static IEnumerable<Finding> CheckTransactionMinIsr(KafkaCluster cluster, RuleInput input)
+    {
+        var settings = cluster.Settings();
+        var factor = settings.Number(TransactionFactor) ?? Math.Min(3, cluster.Spec.Brokers.Replicas);
+        if (settings.Number(TransactionMinIsr) is { } minimum && minimum > factor)
+            yield return Invalid(TransactionMinIsr, minimum, $"must not exceed {TransactionFactor} {factor}");
+    }
+
+    private static IEnumerable<Finding> CheckReplicatedByDefault(KafkaCluster cluster, RuleInput input) =>
+        cluster.Spec.Brokers.Replicas < SafeReplication.Factor
+            ? []
+            :
+            [
+                .. CheckAtLeastTwo(cluster, Factor, $"{SafeReplication.Factor}"),
+                .. CheckAtLeastTwo(cluster, MinIsr, MinIsrAdvice(cluster)),
+            ];
+
+    /// <summary>
+    /// With a replication factor of 2, raising only the minimum to 2 would violate KC-014, so the advice also raises
+    /// the factor.
+    /// </summary>
+    private static string MinIsrAdvice(KafkaCluster cluster) =>
+        cluster.Settings().Number(Factor) == SafeReplication.MinIsr
+            ? $"{SafeReplication.MinIsr}, and {Factor} to {SafeReplication.Factor}"
+            : $"{SafeReplication.MinIsr}";
+
+    private static IEnumerable<Finding> CheckAtLeastTwo(KafkaCluster cluster, string name, string advice)
+    {
+        var value = cluster.Settings().Number(name);
+        if (value is null or 1)
+            yield return Finding.Remark(
+                Settings.Path(name),
+                $"{name} {(value is null ? "defaults to" : "is")} 1; set it to {advice}"
+            );
+    }
+
+    private static Finding Invalid(string name, long value, string detail) =>
+        Finding.Invalid(Settings.Path(name), $"{value}", detail);
+}

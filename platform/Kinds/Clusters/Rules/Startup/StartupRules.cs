@@ -1,0 +1,44 @@
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rules.Startup;
+
+/// <summary>
+/// KC-117 to KC-119: configuration that has the right type and range, but stops a node from starting. Running brokers
+/// accept many of these values, so without the rules the error appears only at the next restart.
+/// </summary>
+internal static class StartupRules
+{
+    private static readonly StartupCheckSet Related = new([.. GroupChecks.All, .. LogChecks.All, .. NetworkChecks.All]);
+
+    private static readonly StartupCheckSet Formats = new([.. FormatChecks.All, .. TlsChecks.All, .. ClassChecks.All]);
+
+    private static readonly StartupCheckSet Components = new(ComponentChecks.All);
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaCluster>(
+            "KC-117",
+            Severity.Deny,
+            "Related settings are consistent, including their defaults",
+            "Kafka compares them at startup, so the next node that restarts would stay down.",
+            (cluster, _) => Related.Find(cluster)
+        ),
+        Rule.State<KafkaCluster>(
+            "KC-118",
+            Severity.Deny,
+            "Values have a valid format and name things that exist",
+            "Kafka parses addresses and looks up listeners and classes at startup, and exits if that fails.",
+            (cluster, _) => Concat(Formats.Find(cluster), ClassChecks.CheckProviders(cluster))
+        ),
+        Rule.State<KafkaCluster>(
+            "KC-119",
+            Severity.Deny,
+            "Buffers, limits and timeouts allow a node to start",
+            "Kafka accepts the configuration, but the node then exits or never joins the cluster.",
+            (cluster, _) => Concat(Components.Find(cluster), ComponentChecks.CheckCleanerFitsHeap(cluster))
+        ),
+    ];
+
+    private static Finding[] Concat(Finding[] first, Finding[] second) =>
+        second.Length == 0 ? first : [.. first, .. second];
+}

@@ -1,0 +1,162 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Scaling;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+
+/// <summary>Plans the replica moves for a change in the number of brokers or for a requested rebalance. Pure.</summary>
+internal static class PartitionMovePlanning
+{
+    /// <summary>
+    /// The reason of the blocked change while a broker that is being removed has replicas that no other broker can
+    /// take.
+    /// </summary>
+    public const string Code = "BrokersCannotBeDrained";
+
+    private const int MaxListedTopics = 5;
+
+    public static ClusterEffect.MovePartitions Of(
+        BrokerScaling scaling,
+        KafkaCluster cluster,
+        KafkaPlacementView? view,
+        ObservedState observed
+    ) => Of(scaling.Request, scaling.NextRequest, cluster, view, observed) with { Scaling = scaling };
+
+    /// <summary>
+    /// Plans the moves from the placement that Kafka reports. If only the topics were observed, the placement is
+    /// approximated from them.
+    /// </summary>
+    /// <param name="nextRequest">The part of the request to plan now; null if nothing is due.</param>
+    /// <param name="view">The placement; null if it was not queried.</param>
+    public static ClusterEffect.MovePartitions Of(
+        BalanceRequest request,
+        BalanceRequest? nextRequest,
+        KafkaCluster cluster,
+        KafkaPlacementView? view,
+        ObservedState observed
+    )
+    {
+        var placement =
+            view is not null ? PlacementReader.Read(view)
+            : observed.Topics.TryGetValue(cluster.Key, out var topics) ? Of(topics)
+            : null;
+        ImmutableSortedSet<int> unavailable =
+        [
+            .. Enumerable
+                .Range(0, cluster.Spec.Brokers.Replicas)
+                .Except(request.Drain)
+                .Except(placement?.Brokers.Select(broker => broker.Id) ?? []),
+        ];
+        var effect = new ClusterEffect.MovePartitions(request, null)
+        {
+            UnavailableBrokers = unavailable,
+            IsDrained =
+                view is not null
+                && !HasReplicasOn(view, request.Drain)
+                && ReportEmptyLogDirs(view, request.Drain, cluster, observed),
+        };
+        if (placement is null)
+            return effect;
+        // Include the brokers that have not started yet or are briefly unavailable. Otherwise some topics would appear
+        // to have too few brokers.
+        var withAllBrokers = placement with
+        {
+            Brokers = unavailable.Aggregate(placement.Brokers, (brokers, id) =>
+                brokers.Add(new PlacementBroker(id, SmallestRack(brokers)))
+            ),
+        };
+        var plan = nextRequest is null
+            ? new MovePlan([], [])
+            : Balancer.Plan(withAllBrokers, nextRequest, BalanceTolerance.Default);
+        return effect with
+        {
+            Plan = plan,
+            CannotDrain =
+                plan.IsEmpty && placement.Partitions.Any(partition => partition.Replicas.Any(request.Drain.Contains)),
+        };
+    }
+
+    /// <summary>
+    /// Returns whether only removed brokers have the replicas of a partition. This happens if the partition was
+    /// assigned to them between the last check and their removal.
+    /// </summary>
+    public static bool HasStrandedPartitions(BrokerScaling scaling, KafkaPlacementView view) =>
+        scaling.Existing < scaling.Max
+        && view.Partitions.Any(partition =>
+            !partition.Replicas.IsEmpty
+            && partition.Replicas.All(id => id >= scaling.Existing && scaling.Leaving.Contains(id))
+        );
+
+    /// <summary>Blocks all moves while any topic prevents a broker from being drained.</summary>
+    public static BlockReason? CheckDrainable(ClusterEffect.MovePartitions moves)
+    {
+        if (moves is not { CannotDrain: true, Plan.Blocked: var blocked })
+            return null;
+        var topicList =
+            string.Join("; ", blocked.Take(MaxListedTopics))
+            + (blocked.Length > MaxListedTopics ? $"; and {blocked.Length - MaxListedTopics} more" : "");
+        return new BlockReason(
+            Code,
+            $"{ScalingText.DescribeBrokers(moves.Request.Drain)} cannot be removed, because no other broker "
+                + $"can take the replicas: {topicList}; keep the brokers, expand the volumes of the other brokers, "
+                + "or lower the replication factor of these topics"
+        );
+    }
+
+    private static bool HasReplicasOn(KafkaPlacementView view, ImmutableSortedSet<int> brokers) =>
+        view.Partitions.Any(partition => partition.Replicas.Any(brokers.Contains))
+        || view.Reassignments.Any(move => move.Replicas.Any(brokers.Contains));
+
+    /// <summary>
+    /// Returns whether each ready broker that is being removed reports empty log directories. Metadata alone is not
+    /// enough, because a broker that is cut off from the controllers reports a stale placement.
+    /// </summary>
+    private static bool ReportEmptyLogDirs(
+        KafkaPlacementView view,
+        ImmutableSortedSet<int> leaving,
+        KafkaCluster cluster,
+        ObservedState observed
+    )
+    {
+        var role = new ClusterIdentity(cluster, "").Brokers;
+        return PodView
+            .FindByRole(role, observed)
+            .Where(pod => pod.IsReady)
+            .Select(pod => role.IdOffset + pod.Ordinal)
+            .Where(leaving.Contains)
+            .All(id =>
+                view.LogDirs.GetValueOrDefault(id) is Observed<ImmutableArray<LogDirContents>>.Known known
+                && known.Value.All(directory => directory.Replicas.IsEmpty)
+            );
+    }
+
+    /// <summary>
+    /// Returns the rack with the fewest brokers. Kubernetes spreads brokers over the racks, so it places the next
+    /// broker there.
+    /// </summary>
+    /// <returns>Null if there are no racks.</returns>
+    private static string? SmallestRack(ImmutableArray<PlacementBroker> brokers) =>
+        brokers
+            .GroupBy(broker => broker.Rack, StringComparer.Ordinal)
+            .OrderBy(rack => rack.Count())
+            .ThenBy(rack => rack.Key, StringComparer.Ordinal)
+            .FirstOrDefault()
+            ?.Key;
+
+    private static Placement Of(ImmutableSortedDictionary<string, TopicView> topics) =>
+        new(
+            [],
+            [
+                .. topics.Values.SelectMany(topic =>
+                    topic.Partitions.Select(partition => new PlacedPartition(
+                        topic.Name,
+                        partition.Id,
+                        partition.Replicas
+                    ))
+                ),
+            ]
+        );
+}

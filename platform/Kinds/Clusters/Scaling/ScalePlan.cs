@@ -1,0 +1,93 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+
+/// <summary>The part of a cluster's plan that results from a change in the number of brokers. Immutable.</summary>
+/// <param name="EffectiveCluster">
+/// The cluster with the number of brokers that must exist now. The objects that are generated for a broker, such as its
+/// Service, are kept as long as the broker is.
+/// </param>
+/// <param name="Effects">The effects in execution order; empty if all data is in place.</param>
+/// <param name="IsNew">
+/// Whether the scaling has not started yet. The number of brokers is then reported as a difference from the desired
+/// state.
+/// </param>
+internal sealed record ScalePlan(
+    KafkaCluster EffectiveCluster,
+    ImmutableArray<Effect> Effects,
+    BlockReason? Blocked,
+    bool IsNew
+)
+{
+    public static ScalePlan Of(ResourceDifference difference, KafkaCluster cluster, ObservedState observed)
+    {
+        var previous = difference.Previous is { } previousObject
+            ? ResourceJson.TryRead<KafkaCluster>(previousObject.Json)
+            : null;
+        if (
+            BrokerScaling.Of(cluster, difference.Live, previous, difference.Desired.IsScaledExternally, observed)
+            is not { } scaling
+        )
+            return new ScalePlan(cluster, [], null, IsNew: false);
+        var view = PlacementOf(cluster, difference.Live!.Uid, observed);
+        var moves = PartitionMovePlanning.Of(scaling, cluster, view, observed);
+        return new ScalePlan(
+            WithBrokerCount(cluster, RequiredBrokerCount(scaling, view)),
+            [moves, .. PlanBrokerRemoval(scaling, cluster, difference.Live!, observed)],
+            PartitionMovePlanning.CheckDrainable(moves),
+            !scaling.IsRecorded
+        );
+    }
+
+    /// <summary>
+    /// Returns the number of brokers that must exist now. A removed broker is restored if it turns out to have the only
+    /// replica of a partition.
+    /// </summary>
+    private static int RequiredBrokerCount(BrokerScaling scaling, KafkaPlacementView? view) =>
+        view is not null && PartitionMovePlanning.HasStrandedPartitions(scaling, view)
+            ? scaling.Max
+            : Math.Max(scaling.Desired, scaling.Existing);
+
+    /// <summary>
+    /// Returns the replica placement of the cluster. Returns null if it is unknown, or if the address led to a
+    /// different Kafka cluster, whose placement says nothing about these brokers.
+    /// </summary>
+    public static KafkaPlacementView? PlacementOf(KafkaCluster cluster, string uid, ObservedState observed) =>
+        observed.Placements.GetValueOrDefault(cluster.Key) is { } view
+        && view.Cluster.ClusterId == KnownClusterId.Of(cluster, uid, observed)
+            ? view
+            : null;
+
+    private static IEnumerable<Effect> PlanBrokerRemoval(
+        BrokerScaling scaling,
+        KafkaCluster cluster,
+        KubeObject live,
+        ObservedState observed
+    )
+    {
+        var brokers = new ClusterIdentity(cluster, live.Uid)
+        {
+            InterBrokerProtocol = live.At("status", "metadataVersion")?.GetString(),
+        }.Brokers;
+        if (scaling.Existing <= scaling.Desired)
+            yield break;
+        var rendered = StatefulSetRenderer.Render(brokers.Identity, brokers);
+        yield return new ClusterEffect.EndBrokers(
+            [.. Enumerable.Range(scaling.Desired, scaling.Existing - scaling.Desired)],
+            ChildDifference.Of(rendered, observed, cluster.Spec.DriftDetection).Desired
+        );
+    }
+
+    private static KafkaCluster WithBrokerCount(KafkaCluster cluster, int brokers) =>
+        brokers == cluster.Spec.Brokers.Replicas
+            ? cluster
+            : cluster with
+            {
+                Spec = cluster.Spec with { Brokers = cluster.Spec.Brokers with { Replicas = brokers } },
+            };
+}

@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+
+/// <summary>The health of a cluster as numbers for metrics. Unknown values are omitted. Immutable.</summary>
+/// <param name="Partitions">The partition counts, or null if Kafka did not report them.</param>
+/// <param name="VoterLag">The number of metadata records by which each voter lags, by pod.</param>
+/// <param name="DiskUsage">
+/// The used fraction of the fullest file system with log directories, from 0 to 1, by pod.
+/// </param>
+public sealed record HealthMeasurements(
+    int ReadyNodes,
+    int UnreadyNodes,
+    PartitionCounts? Partitions,
+    ImmutableSortedDictionary<string, double> VoterLag,
+    ImmutableSortedDictionary<string, double> DiskUsage
+)
+{
+    public static HealthMeasurements Of(KafkaCluster cluster, ClusterNodes nodes, KafkaHealthView? view)
+    {
+        var identity = new ClusterIdentity(cluster, "");
+        return new HealthMeasurements(
+            nodes.Roles.Sum(role => role.Ready),
+            nodes.Roles.Sum(role => role.Unready.Length),
+            view is null ? null : PartitionCounts.Of(view.Partitions),
+            view?.Quorum is Observed<QuorumView>.Known quorum
+                ? quorum.Value.Voters.ToImmutableSortedDictionary(
+                    voter => identity.PodOf(voter.Id),
+                    voter => (double)voter.Lag,
+                    StringComparer.Ordinal
+                )
+                : ImmutableSortedDictionary<string, double>.Empty,
+            DiskUsageByPod(identity, view).ToImmutableSortedDictionary(StringComparer.Ordinal)
+        );
+    }
+
+    private static IEnumerable<KeyValuePair<string, double>> DiskUsageByPod(
+        ClusterIdentity identity,
+        KafkaHealthView? view
+    ) =>
+        view is null
+            ? []
+            : from broker in view.LogDirs
+            where broker.Value is Observed<ImmutableArray<LogDirView>>.Known
+            let usage = ((Observed<ImmutableArray<LogDirView>>.Known)broker.Value).Value.Max(directory =>
+                directory.UsedRatio
+            )
+            where usage is not null
+            select KeyValuePair.Create(identity.PodOf(broker.Key), usage.Value);
+}

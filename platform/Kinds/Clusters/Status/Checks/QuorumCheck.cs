@@ -1,0 +1,86 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+
+/// <summary>
+/// Checks that the metadata quorum of a cluster, which consists of KRaft voters or ZooKeeper servers, can tolerate the
+/// loss of a member. Pure.
+/// </summary>
+internal static class QuorumCheck
+{
+    public const string Type = "QuorumHealthy";
+
+    /// <summary>Evaluates the check.</summary>
+    /// <param name="nodes">
+    /// The nodes as Kubernetes reports them. A ZooKeeper server is ready only while it is part of a quorum.
+    /// </param>
+    /// <returns>
+    /// Null if the state cannot be determined. This includes a cluster that is starting, because it has not had a
+    /// majority to lose.
+    /// </returns>
+    public static CheckResult? Evaluate(
+        ClusterIdentity identity,
+        ClusterNodes nodes,
+        KafkaHealthView? view,
+        HealthThresholds thresholds
+    )
+    {
+        var (voters, isServing) = (nodes.Roles[0], nodes.Roles[^1].Ready > 0);
+        return !identity.UsesZooKeeper && view?.Quorum is Observed<QuorumView>.Known known
+                ? Evaluate(identity, known.Value, thresholds)
+            : isServing && voters.Ready <= voters.Desired / 2
+                ? CheckResult.Unhealthy(
+                    Type,
+                    "MajorityLost",
+                    $"{voters.Ready} of {voters.Desired} voters are ready, which is not a majority; "
+                        + $"waiting for {string.Join(", ", voters.Unready)}"
+                )
+            : identity.UsesZooKeeper && (isServing || voters.Ready == voters.Desired) ? Evaluate(voters)
+            : view?.Quorum is Observed<QuorumView>.Unknown unknown
+                ? CheckResult.Unknown(
+                    Type,
+                    "QuorumSilent",
+                    $"{unknown.Reason}; if this persists and most controllers have lost their volumes, "
+                        + "recover the quorum manually (docs/guides/controller-recovery.md)"
+                )
+            : null;
+    }
+
+    private static CheckResult Evaluate(ClusterIdentity identity, QuorumView quorum, HealthThresholds thresholds)
+    {
+        if (quorum.Leader is not { } leader)
+            return CheckResult.Unhealthy(
+                Type,
+                "NoLeader",
+                "the quorum has no leader, so the cluster metadata cannot change"
+            );
+        var lagging = quorum
+            .Voters.Where(voter => voter.SinceCaughtUp is null || voter.SinceCaughtUp > thresholds.MaxVoterLag)
+            .Select(voter => identity.PodOf(voter.Id))
+            .ToList();
+        return lagging.Count == 0
+            ? CheckResult.Healthy(
+                Type,
+                "VotersFollow",
+                $"all {quorum.Voters.Length} voters are caught up with the leader {identity.PodOf(leader)}"
+            )
+            : CheckResult.Unhealthy(
+                Type,
+                "VotersLag",
+                $"{lagging.Count} of {quorum.Voters.Length} voters are more than "
+                    + $"{thresholds.MaxVoterLag.TotalSeconds:0} s behind {identity.PodOf(leader)}: "
+                    + $"{string.Join(", ", lagging)}"
+            );
+    }
+
+    private static CheckResult Evaluate(RoleNodes servers) =>
+        servers.Ready == servers.Desired
+            ? CheckResult.Healthy(Type, "VotersFollow", $"all {servers.Desired} servers are part of the quorum")
+            : CheckResult.Unhealthy(
+                Type,
+                "VotersMissing",
+                $"{servers.Ready} of {servers.Desired} servers are part of the quorum; "
+                    + $"waiting for {string.Join(", ", servers.Unready)}"
+            );
+}

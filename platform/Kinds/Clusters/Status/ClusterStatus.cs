@@ -1,0 +1,284 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Status;
+
+/// <summary>Computes the status of a KafkaCluster from the observed state. Pure.</summary>
+public static class ClusterStatus
+{
+    private const string NodesOutdated = nameof(NodesOutdated);
+
+    private const string PartitionsMoving = nameof(PartitionsMoving);
+
+    /// <summary>Returns the current status.</summary>
+    /// <param name="live">The live KafkaCluster. Its unchanged conditions keep their transition times.</param>
+    /// <param name="work">The work that a worker is doing for the cluster, or null if there is none.</param>
+    /// <param name="reportedClusterId">
+    /// The cluster ID that Kafka reported, if Kafka generates the ID. Null keeps the current value.
+    /// </param>
+    /// <param name="checks">The results of the health checks. Null keeps the previous results.</param>
+    /// <param name="metadata">The metadata that Kafka reported. Null keeps the current values.</param>
+    public static KafkaClusterStatus Of(
+        KubeObject live,
+        ObservedState observed,
+        Work? work,
+        DateTimeOffset now,
+        string? reportedClusterId = null,
+        ImmutableArray<CheckResult>? checks = null,
+        ObservedMetadata? metadata = null
+    )
+    {
+        var cluster = ResourceJson.Read<KafkaCluster>(live.Json);
+        var identity = new ClusterIdentity(cluster, live.Uid);
+        var nodes = ClusterNodes.Of(cluster, observed);
+        var brokers = nodes.Roles[^1];
+        var previous = cluster.Status?.Conditions ?? [];
+        var releases = ObservedReleases.Merge(cluster.Status?.Releases, metadata?.Releases, nodes);
+        ImmutableArray<NodeStatus> statuses = [.. nodes.Nodes.Select(node => StatusOfNode(node, identity, releases))];
+        return new KafkaClusterStatus
+        {
+            ObservedGeneration = live.Generation,
+            Conditions =
+            [
+                .. Conditions.Next(
+                    previous,
+                    work is null ? HealthWhenIdle(cluster, live, nodes, observed) : HealthDuringWork(work),
+                    live.Generation,
+                    now
+                ),
+                .. Conditions.Next(previous, checks, live.Generation, now),
+            ],
+            ReadyBrokers = brokers.Ready,
+            ReadyControllers = identity.UsesZooKeeper ? 0 : nodes.Roles[0].Ready,
+            ReadyZookeeper = identity.UsesZooKeeper ? nodes.Roles[0].Ready : null,
+            Replicas = brokers.Existing,
+            Selector = $"{MetadataKeys.Cluster}={cluster.Metadata.Name},{MetadataKeys.Role}={identity.Brokers.Label}",
+            Version = statuses
+                .Select(node => node.Version)
+                .OfType<string>()
+                .Order(KafkaVersionComparer.Instance)
+                .FirstOrDefault(),
+            Releases = releases,
+            MetadataVersion = metadata?.Version
+                ?? cluster.Status?.MetadataVersion
+                ?? InitialProtocolVersion.Of(identity, nodes),
+            QuorumVersion = metadata?.QuorumVersion ?? cluster.Status?.QuorumVersion,
+            Voters = metadata?.Voters ?? cluster.Status?.Voters,
+            Commit = live.Annotation(MetadataKeys.Commit),
+            ClusterId = identity.ClusterId ?? reportedClusterId ?? cluster.Status?.ClusterId,
+            Listeners = ListenerAddresses.Of(identity, nodes, observed),
+            Nodes = statuses,
+        };
+    }
+
+    /// <summary>
+    /// Returns the status of a cluster that cannot be deserialized. It keeps the previous status fields and reports
+    /// that the cluster is not reconciled.
+    /// </summary>
+    public static KafkaClusterStatus ForUnreadable(KubeObject live, DateTimeOffset now)
+    {
+        // Deserialize only the status, because the spec is usually the part that is invalid.
+        var previous = ResourceJson
+            .TryRead<KafkaCluster>(
+                JsonSerializer.SerializeToElement(new { Status = live.At("status") }, ResourceJson.Options)
+            )
+            ?.Status
+            ?? new KafkaClusterStatus();
+        var health = new Health.Stalled(
+            "Unreadable",
+            "the live resource does not match the schema of its kind and is not reconciled; "
+                + "apply it again with a spec that matches the current CRD"
+        );
+        return previous with
+        {
+            ObservedGeneration = live.Generation,
+            Conditions =
+            [
+                .. Conditions.Next(previous.Conditions, health, live.Generation, now),
+                .. Conditions.Next(previous.Conditions, results: null, live.Generation, now),
+            ],
+        };
+    }
+
+    /// <summary>Returns the status of a cluster that is being deleted.</summary>
+    public static KafkaClusterStatus ForTeardown(
+        KubeObject live,
+        ObservedState observed,
+        Teardown teardown,
+        DateTimeOffset now
+    )
+    {
+        Health health =
+            teardown.Stage == TeardownStage.Held
+                ? new Health.Stalled("DeletionProtected", teardown.Description)
+                : new Health.Retrying("Deleting", teardown.Description);
+        var previous = ResourceJson.Read<KafkaCluster>(live.Json).Status?.Conditions ?? [];
+        return Of(live, observed, work: null, now) with
+        {
+            Conditions = Conditions.Next(previous, health, live.Generation, now),
+        };
+    }
+
+    /// <summary>
+    /// Returns whether all nodes are ready and the Kubernetes state shows no remaining work. In that case, the
+    /// reconciler will not request a change again, even if the change ended early.
+    /// </summary>
+    public static bool IsDone(KubeObject live, ObservedState observed)
+    {
+        var cluster = ResourceJson.Read<KafkaCluster>(live.Json);
+        return live.Annotation(MetadataKeys.Scaling) is null
+            && RebalancePlanning.RequestOf(live) is null
+            && ClusterNodes.Of(cluster, observed).IsSettled
+            && !HasOutdatedObjects(cluster, live, observed)
+            && NodeRestarts.Plan(cluster, live.Uid, [], observed) is null
+            && VoterChange.Plan(cluster, live) is null;
+    }
+
+    /// <summary>
+    /// Returns whether the cluster ID must be read from Kafka: the cluster uses ZooKeeper, the status has no ID yet,
+    /// and a broker is ready.
+    /// </summary>
+    public static bool NeedsClusterIdLookup(KubeObject live, ObservedState observed)
+    {
+        var cluster = ResourceJson.Read<KafkaCluster>(live.Json);
+        return cluster.Spec.Zookeeper is not null
+            && string.IsNullOrEmpty(cluster.Status?.ClusterId)
+            && ClusterNodes.Of(cluster, observed).Roles[^1].Ready > 0;
+    }
+
+    private static NodeStatus StatusOfNode(
+        ClusterNode node,
+        ClusterIdentity identity,
+        IReadOnlyList<ObservedRelease>? releases
+    ) =>
+        new()
+        {
+            Pod = node.Pod.Name,
+            Id = node.NodeId,
+            Role = (node.IsBroker ? identity.Brokers : identity.Voters).Label,
+            State = node.Pod switch
+            {
+                { IsTerminating: true } => "Terminating",
+                { IsReady: true } => "Ready",
+                { NodeName: null } => "Pending",
+                _ => "NotReady",
+            },
+            Version = RunningVersion.Of(node.Pod, releases),
+            Rack = node.Pod.Rack,
+            Node = node.Pod.NodeName,
+        };
+
+    private static Health HealthDuringWork(Work work) =>
+        work.Failure is { } failure
+            ? new Health.Stalled(failure.Code, failure.Explanation)
+            : new Health.Progressing("Progressing", work.Describe());
+
+    /// <summary>
+    /// Returns the health while no worker is known to be applying a change, possibly because the worker was just
+    /// killed. A generation therefore becomes ready only after all its generated objects were observed in the desired
+    /// state and all partitions were moved, and a stalled generation stays stalled. Any later difference is drift,
+    /// which the reconciler detects.
+    /// </summary>
+    private static Health HealthWhenIdle(
+        KafkaCluster cluster,
+        KubeObject live,
+        ClusterNodes nodes,
+        ObservedState observed
+    )
+    {
+        var areObjectsApplied = WereObjectsApplied(cluster, live) || !HasOutdatedObjects(cluster, live, observed);
+        var areReady = areObjectsApplied && nodes.IsSettled;
+        if (areReady && PendingSettings.Exist(cluster, observed))
+        {
+            const string Message = "the running brokers have not confirmed the changed configuration";
+            return new Health.Retrying(PendingSettings.Reason, Message) { IsRetryPending = true };
+        }
+
+        return areReady && live.Annotation(MetadataKeys.Scaling) is null
+                ? new Health.Ready(
+                    "AllNodesReady",
+                    $"{CountReady(nodes)} nodes are ready{DescribeVersionMismatch(cluster, nodes)}"
+                )
+            : FindTrueCondition(cluster, live, "Stalled") is { } stalled
+                ? new Health.Stalled(stalled.Reason, stalled.Message)
+            : areReady
+                ? new Health.Progressing(
+                    PartitionsMoving,
+                    "partitions are being reassigned because brokers were added or removed"
+                )
+            : areObjectsApplied
+            && (nodes.Roles.All(role => role.IsCurrent) || HasOutdatedObjects(cluster, live, observed))
+                ? new Health.Progressing(ReconcileProgress.NodesNotReady, DescribeUnreadyNodes(nodes))
+            : areObjectsApplied ? new Health.Progressing(NodesOutdated, "a rolling restart is in progress")
+            : VolumeExpansion.Of(cluster, observed) is var pvcs && pvcs.Any(pvc => !pvc.IsExpanded)
+                ? new Health.Progressing("VolumesGrowing", VolumeExpansion.Describe(pvcs))
+            : new Health.Progressing("ObjectsOutdated", "the generated objects do not match the spec yet");
+    }
+
+    /// <summary>
+    /// Returns whether all objects of this generation were once observed in the desired state, so that any later
+    /// difference is drift. The reason <c>NodesOutdated</c> is reported only after that point, so it counts too.
+    /// Otherwise, a manual change that is observed before the StatefulSet controller handles it would look like
+    /// unfinished work. Likewise, that reason is not reported while objects differ or a StatefulSet is missing, because
+    /// it would hide the drift.
+    /// </summary>
+    private static bool WereObjectsApplied(KafkaCluster cluster, KubeObject live) =>
+        FindTrueCondition(cluster, live, "Ready") is not null
+        || FindTrueCondition(cluster, live, "Reconciling")?.Reason
+            is ReconcileProgress.NodesNotReady
+                or NodesOutdated
+                or PartitionsMoving
+                or PendingSettings.Reason;
+
+    /// <summary>Returns the condition if it is True for the current generation, and otherwise null.</summary>
+    private static Condition? FindTrueCondition(KafkaCluster cluster, KubeObject live, string type) =>
+        cluster.Status?.Conditions.FirstOrDefault(condition =>
+            condition.Type == type && condition.Status == "True" && condition.ObservedGeneration == live.Generation
+        );
+
+    /// <summary>
+    /// Returns whether the generated objects differ from the spec. A spec that another field manager wrote is not
+    /// active until a worker adopts it, so until then the desired objects are unknown and the result is false.
+    /// </summary>
+    private static bool HasOutdatedObjects(KafkaCluster cluster, KubeObject live, ObservedState observed) =>
+        (UnmanagedResources.IsAdopted(live) || !HasOtherSpecManagers(live))
+        && !ClusterObjects.Of(cluster, live.Uid, observed).AreUpToDate;
+
+    private static bool HasOtherSpecManagers(KubeObject live) =>
+        live.At("metadata", "managedFields") is { } entries
+        && entries
+            .EnumerateArray()
+            .Any(entry =>
+                !entry.GetProperty("manager").ValueEquals(MetadataKeys.FieldManager)
+                && entry.TryGetProperty("fieldsV1", out var fields)
+                && fields.TryGetProperty("f:spec", out _)
+            );
+
+    private static string DescribeUnreadyNodes(ClusterNodes nodes) =>
+        nodes.Roles.SelectMany(role => role.Unready).ToImmutableArray() is { IsEmpty: false } unready
+            ? $"{CountReady(nodes)} of {nodes.Roles.Sum(role => role.Desired)} nodes are ready; "
+                + "waiting for "
+                + $"{string.Join(", ", unready.Select(name => nodes.Nodes.FirstOrDefault(node => node.Pod.Name == name)?.Describe() ?? name))}"
+            : "a rolling restart is in progress";
+
+    /// <summary>
+    /// Returns a clause for the Ready message if a node runs a release other than <c>spec.version</c>.
+    /// </summary>
+    private static string DescribeVersionMismatch(KafkaCluster cluster, ClusterNodes nodes)
+    {
+        var other = nodes
+            .Nodes.Select(node => RunningVersion.Of(node.Pod, cluster.Status?.Releases))
+            .FirstOrDefault(version => version is not null && version != cluster.Spec.Version);
+        return other is null ? "" : $", but the image has Kafka {other} and spec.version is {cluster.Spec.Version}";
+    }
+
+    private static int CountReady(ClusterNodes nodes) => nodes.Roles.Sum(role => role.Ready);
+}

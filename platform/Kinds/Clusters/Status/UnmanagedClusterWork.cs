@@ -1,0 +1,25 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Status;
+
+/// <summary>
+/// Determines the pending work for a cluster that is not managed by Git, while no worker is applying a change. Users
+/// write its spec directly, so the spec may be waiting for adoption or may be blocked. Pure.
+/// </summary>
+public static class UnmanagedClusterWork
+{
+    /// <summary>Returns the pending work, or null if there is none or the cluster is managed by Git.</summary>
+    public static Work? Of(KubeObject live, ObservedState observed)
+    {
+        if (!UnmanagedResources.IsUnmanaged(live) || UnmanagedResources.IsAdopted(live))
+            return null;
+        return UnmanagedPlanning.CheckCluster(live, observed) is { } blocked ? new Work(blocked.Explanation, blocked)
+            // Only the reconciler observes the other clusters. Until then, the nodes keep running the last adopted
+            // spec.
+            : ReportedBlock.Of(live)?.Reason.Code == UpgradeWaves.UpgradeWaits ? null
+            : new Work("waiting for the reconciler to process the spec");
+    }
+}

@@ -1,0 +1,57 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>Configures when a Kafka upgrade starts and how it is finalized. Immutable.</summary>
+public sealed record UpgradePolicy
+{
+    [MaxLength(16)]
+    [Description(
+        "KafkaClusters that must be upgraded first, as NAME or NAMESPACE/NAME. A cluster in another namespace "
+            + "must list this namespace in visibleTo. The upgrade starts when the listed clusters run the "
+            + "new version on "
+            + "all nodes, are healthy and are finalized. If omitted, it starts immediately."
+    )]
+    public IReadOnlyList<string> After { get; init; } = [];
+
+    [DefaultValue(FinalizePolicy.Auto)]
+    [Description(
+        "When to raise the metadata version, which prevents a downgrade. Auto raises it when all nodes run "
+            + "the new version and are healthy. "
+            + "Manual also waits until the gitopskafka.io/finalize annotation is set to that version."
+    )]
+    public FinalizePolicy Finalize { get; init; } = FinalizePolicy.Auto;
+
+    [
+        MinLength(2),
+        MaxLength(16),
+        RegularExpression(
+            "^([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$",
+            ErrorMessage = "must be a duration such as 10m or 24h"
+        )
+    ]
+    [Description(
+        "How long all nodes must be ready on the new version before the metadata version is raised, such as "
+            + "24h. If omitted, there is no delay."
+    )]
+    public string? Soak { get; init; }
+
+    [MaxLength(64)]
+    [Description(
+        "Other namespaces whose KafkaClusters can list this cluster in upgrade.after, which reveals its "
+            + "version and health to them. Defaults to none."
+    )]
+    public IReadOnlyList<string> VisibleTo { get; init; } = [];
+}
+
+public enum FinalizePolicy
+{
+    Auto,
+
+    /// <summary>
+    /// The upgrade is finalized only after the <see cref="MetadataKeys.Finalize"/> annotation approves it.
+    /// </summary>
+    Manual,
+}

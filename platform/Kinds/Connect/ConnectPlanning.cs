@@ -1,0 +1,84 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds.Connect;
+
+/// <summary>Plans one Kafka Connect cluster: the KafkaConnect resource and its generated objects.</summary>
+internal static class ConnectPlanning
+{
+    public static Change? Plan(ResourceDifference difference, KafkaConnect connect, ObservedState observed)
+    {
+        var (blocked, objects) = (
+            CheckListener(connect, observed),
+            FindOutdated(connect, difference.Live?.Uid ?? "", observed)
+        );
+        if (!difference.MustApply && objects.IsEmpty && blocked is null && !difference.WasRejected)
+            return null;
+        return difference.ToChange(
+            [.. objects.Select(child => child.ToEffect()), .. RestartEffects(connect, objects)],
+            difference.IsManifestApplied ? ExternalDifferences.Of(objects, observed) : ExternalDifferences.None,
+            blocked
+        );
+    }
+
+    /// <summary>
+    /// Returns the objects that are missing or differ, in apply order. The result is empty while a dependency is
+    /// missing, so existing objects stay unchanged.
+    /// </summary>
+    /// <param name="uid">The uid of the live KafkaConnect; empty if it does not exist.</param>
+    public static ImmutableArray<ChildDifference> FindOutdated(
+        KafkaConnect connect,
+        string uid,
+        ObservedState observed
+    ) =>
+        ConnectReferences.Of(connect, observed, out _) is not { } dependencies
+        || !ConnectClientConfig.CanConnect(dependencies)
+            ? []
+            :
+            [
+                .. ExporterDelivery
+                    .Add(ConnectRenderer.Render(connect, uid, dependencies), connect.Spec.Metrics, observed)
+                    .Select(child => ChildDifference.Of(child, observed, connect.Spec.DriftDetection))
+                    .Where(child => child.MustApply),
+            ];
+
+    /// <summary>
+    /// Returns an effect that only describes the restart. Kubernetes itself restarts the workers, highest ordinal
+    /// first.
+    /// </summary>
+    private static IEnumerable<Effect> RestartEffects(KafkaConnect connect, ImmutableArray<ChildDifference> objects)
+    {
+        var workers = ConnectRenderer.StatefulSetKeyOf(connect.Key);
+        var currentReplicas = objects
+            .FirstOrDefault(child => child.Desired.Key == workers)
+            ?.Live?.At("spec", "replicas")
+            ?.GetInt32()
+            ?? 0;
+        if (
+            NodeRestarts.ChangedTemplateFields(objects, workers) is { IsEmpty: false } reasons
+            && Math.Min(currentReplicas, connect.Spec.Replicas) is > 0 and var count
+        )
+            yield return new ClusterEffect.RestartNodes(
+                [.. Enumerable.Range(0, count).Reverse().Select(ordinal => $"{workers.Name}-{ordinal}")],
+                reasons
+            );
+    }
+
+    /// <summary>
+    /// Blocks the change if the cluster has no usable listener, because the workers would never start.
+    /// </summary>
+    private static BlockReason? CheckListener(KafkaConnect connect, ObservedState observed) =>
+        ConnectReferences.Of(connect, observed, out _) is { Cluster: { } cluster } dependencies
+        && !ConnectClientConfig.CanConnect(dependencies)
+            ? new BlockReason(
+                "NoListener",
+                dependencies.User is { } user
+                    ? $"{cluster.Key} has no listener that accepts {user.Key}; "
+                        + "add a matching listener, or change the authentication of the user"
+                    : $"{cluster.Key} has no internal listener without authentication; set spec.userRef to a KafkaUser"
+            )
+            : null;
+}

@@ -1,0 +1,64 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules.General;
+
+namespace GitOpsKafka.Platform.Kinds.Connect;
+
+/// <summary>
+/// Resolves the resources that a KafkaConnect references, which are needed to render its workers. Pure.
+/// </summary>
+public static class ConnectReferences
+{
+    /// <summary>Returns the keys of the referenced resources.</summary>
+    public static IEnumerable<ObjectKey> KeysOf(KafkaConnect connect) =>
+        ResourceReference.Of(connect).Select(reference => ResourceKinds.ObjectOf(KeyOf(connect, reference)));
+
+    /// <param name="missing">The first resource that is not available; null if all are available.</param>
+    /// <returns>Null while a referenced resource is missing or being deleted.</returns>
+    internal static ConnectDependencies? Of(KafkaConnect connect, ObservedState observed, out ResourceKey? missing)
+    {
+        var found = KeysOf(connect)
+            .Select(observed.Find)
+            .OfType<KubeObject>()
+            .Where(IsUsable)
+            .ToDictionary(live => live.Key.Type.Kind, StringComparer.Ordinal);
+        missing = ResourceReference
+            .Of(connect)
+            .Where(reference => !found.ContainsKey(reference.Kind))
+            .Select(reference => KeyOf(connect, reference))
+            .FirstOrDefault();
+        return missing is not null
+            ? null
+            : new ConnectDependencies(
+                found.GetValueOrDefault(KafkaCluster.KindName) is { } cluster
+                    ? ResourceJson.Read<KafkaCluster>(cluster.Json)
+                    : null,
+                found.GetValueOrDefault(KafkaUser.KindName) is { } user
+                    ? ResourceJson.Read<KafkaUser>(user.Json)
+                    : null,
+                found.GetValueOrDefault(SchemaRegistry.KindName)?.At("status", "url")?.GetString()
+            );
+    }
+
+    /// <summary>
+    /// Returns whether the resource can be used. A user needs its Secret and a registry needs its URL. Otherwise the
+    /// workers would start without them and then restart.
+    /// </summary>
+    private static bool IsUsable(KubeObject live) =>
+        !live.IsTerminating
+        && live.Key.Type.Kind switch
+        {
+            KafkaCluster.KindName => ReadableClusters.Contains(live),
+            KafkaUser.KindName => live.At("status", "secret") is not null
+                && ResourceJson.TryRead<KafkaUser>(live.Json) is not null,
+            _ => live.At("status", "url") is not null,
+        };
+
+    private static ResourceKey KeyOf(KafkaConnect connect, ResourceReference reference) =>
+        ResourceKey.Of(reference.Kind, connect.Metadata.Namespace, reference.Name);
+}

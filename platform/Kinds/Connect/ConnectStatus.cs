@@ -1,0 +1,99 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.Connect;
+
+/// <summary>Computes the status of a KafkaConnect from the observed state. Pure.</summary>
+public static class ConnectStatus
+{
+    /// <summary>Returns the current status.</summary>
+    /// <param name="work">
+    /// The work that a GitOpsKafka worker is doing for the resource, or null if there is none.
+    /// </param>
+    /// <param name="plugins">The plugins that the Connect workers reported. Null keeps the current list.</param>
+    public static KafkaConnectStatus Of(
+        KubeObject live,
+        KafkaConnect connect,
+        ObservedState observed,
+        Work? work,
+        ImmutableArray<ConnectorPlugin>? plugins,
+        DateTimeOffset now
+    )
+    {
+        var previous = connect.Status ?? new KafkaConnectStatus();
+        var workers = observed.Find(ConnectRenderer.StatefulSetKeyOf(connect.Key));
+        return previous with
+        {
+            ObservedGeneration = live.Generation,
+            Conditions = Conditions.Next(
+                previous.Conditions,
+                HealthOf(live, connect, observed, workers, work),
+                live.Generation,
+                now
+            ),
+            Commit = live.Annotation(MetadataKeys.Commit),
+            Replicas = ReplicaCount(workers, "replicas"),
+            ReadyReplicas = ReplicaCount(workers, "readyReplicas"),
+            Selector = $"{MetadataKeys.Cluster}={ConnectRenderer.LabelOf(connect.Metadata.Name)}",
+            Url = ConnectRenderer.UrlOf(connect.Key),
+            ConnectorPlugins = plugins ?? previous.ConnectorPlugins,
+        };
+    }
+
+    /// <summary>Returns whether every Connect worker runs the latest configuration and is ready.</summary>
+    public static bool AreRolledOut(KafkaConnect connect, KubeObject? workers) =>
+        workers is not null
+        && workers.At("status", "observedGeneration")?.GetInt64() == workers.Generation
+        && ReplicaCount(workers, "replicas") == connect.Spec.Replicas
+        && ReplicaCount(workers, "updatedReplicas") == connect.Spec.Replicas
+        && ReplicaCount(workers, "readyReplicas") == connect.Spec.Replicas;
+
+    /// <summary>Describes how many Connect workers are ready and updated, for a status message.</summary>
+    public static string Describe(KafkaConnect connect, KubeObject? workers) =>
+        $"{ReplicaCount(workers, "readyReplicas")} of {connect.Spec.Replicas} workers are ready and "
+        + $"{ReplicaCount(workers, "updatedReplicas")} updated";
+
+    /// <summary>
+    /// Returns the health. It uses the reason Progressing only while a GitOpsKafka worker applies a change. Otherwise
+    /// the reconciler would wait for that change instead of correcting missing objects or drift.
+    /// </summary>
+    private static Health HealthOf(
+        KubeObject live,
+        KafkaConnect connect,
+        ObservedState observed,
+        KubeObject? workers,
+        Work? work
+    ) =>
+        work is { Failure: { } failure } ? new Health.Stalled(failure.Code, failure.Explanation)
+        : work is not null ? new Health.Progressing("Progressing", work.Describe())
+        : ConnectReferences.Of(connect, observed, out var missing) is null
+            ? new Health.Retrying(
+                ReconcileProgress.ClusterNotFound,
+                $"waiting for {missing}, which does not exist or is not ready"
+            )
+        : !WereObjectsApplied(live) && !ConnectPlanning.FindOutdated(connect, live.Uid, observed).IsEmpty
+            ? new Health.Progressing(ReconcileProgress.NotMadeYet, "the generated objects do not match the spec yet")
+        : AreRolledOut(connect, workers)
+            ? new Health.Ready("AllWorkersReady", $"{connect.Spec.Replicas} workers are ready")
+        : new Health.Progressing(ReconcileProgress.NodesNotReady, Describe(connect, workers));
+
+    /// <summary>Returns whether all objects of this generation were once observed in the desired state.</summary>
+    private static bool WereObjectsApplied(KubeObject live) =>
+        live.At("status", "observedGeneration")?.GetInt64() == live.Generation
+        && (
+            live.IsConditionTrue("Ready")
+            || (
+                ReconcileProgress.FindTrueCondition(live, "Reconciling") is { } entry
+                && entry.GetProperty("reason").ValueEquals(ReconcileProgress.NodesNotReady)
+            )
+        );
+
+    /// <summary>Reads a count from the status of the workload. The API server omits a count of zero.</summary>
+    private static int ReplicaCount(KubeObject? workers, string name) =>
+        workers?.At("status", name) is { ValueKind: JsonValueKind.Number } count ? count.GetInt32() : 0;
+}

@@ -1,0 +1,108 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Connect;
+
+/// <summary>
+/// A group of Kafka Connect workers, which run connectors. Immutable. Source:
+/// https://kafka.apache.org/documentation/#connect.
+/// </summary>
+[Description("A group of Kafka Connect workers.")]
+public sealed record KafkaConnect : Resource
+{
+    public const string KindName = "KafkaConnect";
+
+    [Required]
+    public KafkaConnectSpec Spec { get; init; } = new();
+
+    public KafkaConnectStatus? Status { get; init; }
+
+    /// <summary>The group ID in Kafka: <c>spec.groupId</c>, or <c>metadata.name</c> by default.</summary>
+    public string GroupId => Spec.GroupId ?? Metadata.Name;
+}
+
+public sealed record KafkaConnectSpec : StatelessPods
+{
+    [Description(
+        "The KafkaCluster that the workers use, in the same namespace. Cannot be changed to another cluster. "
+            + "If omitted, the workers use bootstrapServers."
+    )]
+    public ClusterRef? ClusterRef { get; init; }
+
+    [MinLength(1), MaxLength(4096)]
+    [Description(
+        "Comma-separated host:port addresses of an external Kafka cluster. " + "Use this field instead of clusterRef."
+    )]
+    public string? BootstrapServers { get; init; }
+
+    [Description(
+        "CA certificates that verify the brokers at bootstrapServers, in PEM format. "
+            + "If omitted, the connection is not encrypted."
+    )]
+    public SecretValue? TrustedCertificates { get; init; }
+
+    [Description(
+        "How the workers authenticate to the brokers at bootstrapServers. " + "If omitted, they connect anonymously."
+    )]
+    public ClientAuthentication? Authentication { get; init; }
+
+    [
+        MaxLength(32),
+        RegularExpression(@"^[0-9]+\.[0-9]+\.[0-9]+$", ErrorMessage = "must be a full version such as 4.2.1")
+    ]
+    [Description(
+        "Apache Kafka version of the workers, such as 4.2.1. Defaults to the version of the KafkaCluster, or "
+            + "for an external cluster to the latest version that the operator knows."
+    )]
+    public string? Version { get; init; }
+
+    [MinLength(1), MaxLength(249)]
+    [Description(
+        "Connect group ID (group.id). Must be unique in the Kafka cluster. Defaults to metadata.name. " + "Immutable."
+    )]
+    public string? GroupId { get; init; }
+
+    [MinLength(1), MaxLength(249)]
+    [Description("Topic that stores connector configurations. Defaults to <groupId>-configs. Immutable.")]
+    public string? ConfigStorageTopic { get; init; }
+
+    [MinLength(1), MaxLength(249)]
+    [Description("Topic that stores source connector offsets. Defaults to <groupId>-offsets. Immutable.")]
+    public string? OffsetStorageTopic { get; init; }
+
+    [MinLength(1), MaxLength(249)]
+    [Description("Topic that stores connector and task status. Defaults to <groupId>-status. Immutable.")]
+    public string? StatusStorageTopic { get; init; }
+
+    [Description("The SchemaRegistry that converters use.")]
+    public ObjectRef? SchemaRegistryRef { get; init; }
+
+    [MaxLength(64)]
+    [Description(
+        "Plugins that each pod downloads at startup, in addition to those in " + "/opt/kafka/plugins in the image."
+    )]
+    public IReadOnlyList<FetchedPlugin> Plugins { get; init; } = [];
+
+    [MaxLength(64), Description("Secrets that connector configurations can reference as ${secrets:NAME:KEY}.")]
+    public IReadOnlyList<ObjectRef> Secrets { get; init; } = [];
+}
+
+public sealed record KafkaConnectStatus : StatelessPodsStatus
+{
+    [Description("Plugins that are installed on the workers.")]
+    public IReadOnlyList<ConnectorPlugin> ConnectorPlugins { get; init; } = [];
+}
+
+public sealed record ConnectorPlugin
+{
+    [Required, Description("Java class of the plugin.")]
+    public string Class { get; init; } = "";
+
+    [Description("Plugin type, such as source, sink, converter or transformation.")]
+    public string Type { get; init; } = "";
+
+    [Description("Version of the plugin, if the plugin reports one.")]
+    public string? Version { get; init; }
+}

@@ -1,0 +1,79 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Connect.Rendering;
+
+/// <summary>Renders the files in the ConfigMap of Connect workers: their configuration and start scripts.</summary>
+internal static class ConnectFiles
+{
+    public static Dictionary<string, string> Render(ConnectIdentity identity)
+    {
+        var logging = NodeLogging.ForVersion(identity.Version);
+        var files = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            [ConnectSettings.File] = WorkerProperties(ConnectSettings.Build(identity)),
+            [ConfigMapRenderer.StartFile] = ConnectScript.Start(identity.HasMetrics, HasPassword(identity)),
+            [JavaSecurity.File] = JavaSecurity.Text,
+            [logging.File] = logging.Text,
+        };
+        if (identity.Dependencies.User is null)
+            files[ConnectClientConfig.File] = ClientFile(identity);
+        if (identity.HasMetrics)
+            files[JmxExporter.File] = JmxExporter.RenderConfig(identity.Connect.Spec.Metrics, JmxRules.Connect);
+        if (identity.Connect.Spec.Plugins.Count == 0)
+            return files;
+        files[ConnectScript.FetchFile] = ConnectScript.Fetch;
+        files[ConnectScript.PluginsFile] = string.Concat(
+            identity.Connect.Spec.Plugins.SelectMany(plugin =>
+                plugin.Artifacts.Select(file =>
+                    $"{plugin.Name} {Print.EnumValue(file.Type)} {file.Sha512 ?? "-"} {EscapeUrl(file.Url)}\n"
+                )
+            )
+        );
+        return files;
+    }
+
+    /// <summary>
+    /// Returns a hash that changes when the workers must restart. Workers also read their user's Secret only at
+    /// startup, so the hash covers the certificate expiry and the rotation from the user's status, but not the
+    /// credential itself.
+    /// </summary>
+    public static string ConfigHash(ConnectIdentity identity)
+    {
+        var files = Render(identity);
+        files[ConnectSettings.File] = ServerProperties.Serialize(
+            ConnectSettings.Build(identity).Where(setting => ConnectSettings.RequiresRestart(setting.Key))
+        );
+        files[ConfigMapRenderer.StartFile] = ConnectScript.ForConfigHash(identity.HasMetrics);
+        files.Remove(JmxExporter.File);
+        if (identity.Dependencies.User?.Status is { } user)
+            files["credential"] = $"{user.CertificateExpiry:O} {user.Rotation}";
+        return CanonicalJson.Hash(JsonSerializer.SerializeToElement(files))[..16];
+    }
+
+    private static bool HasPassword(ConnectIdentity identity) =>
+        identity.Connect.Spec.Authentication?.Password is not null;
+
+    private static string WorkerProperties(IEnumerable<KeyValuePair<string, string>> settings) =>
+        PropertiesTemplate.Render(settings, ["@POD@"], "rest.advertised.host.name");
+
+    private static string ClientFile(ConnectIdentity identity) =>
+        PropertiesTemplate.Render(
+            ConnectClientConfig.Settings(identity),
+            [ConnectClientConfig.PasswordPlaceholder],
+            "sasl.jaas.config"
+        );
+
+    /// <summary>
+    /// Percent-encodes whitespace and control characters, so that a URL cannot add a line to the download list. The
+    /// rules deny such a URL, but a live resource can predate them.
+    /// </summary>
+    private static string EscapeUrl(string url) =>
+        string.Concat(
+            url.Trim()
+                .Select(character => character is <= ' ' or '\x7f' ? $"%{(int)character:X2}" : character.ToString())
+        );
+}

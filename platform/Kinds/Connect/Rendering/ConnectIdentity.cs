@@ -1,0 +1,59 @@
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Connect.Rendering;
+
+/// <summary>The names and labels that all objects of one KafkaConnect share. Immutable.</summary>
+internal sealed record ConnectIdentity(KafkaConnect Connect, string Uid, ConnectDependencies Dependencies)
+{
+    /// <summary>The port of the REST API, which the workers also use to call each other.</summary>
+    public const int Port = 8083;
+
+    /// <summary>
+    /// The name of the StatefulSet, its headless Service and every other object of which there is only one.
+    /// </summary>
+    public string Name => $"{Connect.Metadata.Name}-connect";
+
+    public string Namespace => Connect.Metadata.Namespace;
+
+    public string ConfigMapName => $"{Name}-config";
+
+    public string Version => Connect.Spec.Version ?? Dependencies.Cluster?.Spec.Version ?? KafkaVersions.Newest.Text;
+
+    public bool HasMetrics => Connect.Spec.Metrics is { JmxExporter: true };
+
+    public V1ObjectMeta Metadata(string name) =>
+        new()
+        {
+            Name = name,
+            NamespaceProperty = Namespace,
+            Labels = Labels(),
+            OwnerReferences =
+                Uid.Length == 0
+                    ? null
+                    :
+                    [
+                        new V1OwnerReference
+                        {
+                            ApiVersion = ResourceKinds.ApiVersion,
+                            Kind = KafkaConnect.KindName,
+                            Name = Connect.Metadata.Name,
+                            Uid = Uid,
+                            Controller = true,
+                        },
+                    ],
+        };
+
+    public Dictionary<string, string> Labels()
+    {
+        var labels = Selector();
+        labels["app.kubernetes.io/name"] = "kafka-connect";
+        labels["app.kubernetes.io/instance"] = Connect.Metadata.Name;
+        labels["app.kubernetes.io/managed-by"] = MetadataKeys.FieldManager;
+        return labels;
+    }
+
+    public Dictionary<string, string> Selector() =>
+        new(StringComparer.Ordinal) { [MetadataKeys.Cluster] = ConnectRenderer.LabelOf(Connect.Metadata.Name) };
+}

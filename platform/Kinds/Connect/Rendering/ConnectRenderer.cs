@@ -1,0 +1,134 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Connect.Rendering;
+
+/// <summary>Renders the Kubernetes objects of a KafkaConnect. Pure: equal input produces equal JSON.</summary>
+public static class ConnectRenderer
+{
+    /// <summary>Every type that <see cref="Render"/> returns.</summary>
+    public static ImmutableArray<ResourceType> Types { get; } =
+    [
+        ResourceType.ServiceAccounts,
+        ResourceType.ConfigMaps,
+        ResourceType.Services,
+        ResourceType.NetworkPolicies,
+        ResourceType.PodDisruptionBudgets,
+        ResourceType.StatefulSets,
+    ];
+
+    /// <summary>Returns the value of the label <see cref="MetadataKeys.Cluster"/> on the objects.</summary>
+    /// <param name="name">The name of the KafkaConnect.</param>
+    public static string LabelOf(string name) => $"connect.{name}";
+
+    /// <summary>Returns the key of the workers' StatefulSet.</summary>
+    public static ObjectKey StatefulSetKeyOf(ResourceKey connect) =>
+        new(ResourceType.StatefulSets, connect.Namespace, $"{connect.Name}-connect");
+
+    /// <summary>Returns the in-cluster URL of the REST API, which routes to any ready worker.</summary>
+    public static string UrlOf(ResourceKey connect) =>
+        $"http://{connect.Name}-connect-api.{connect.Namespace}.svc:{ConnectIdentity.Port}";
+
+    /// <summary>Returns the objects in apply order. The set of objects is always the same.</summary>
+    /// <param name="uid">The UID of the live KafkaConnect, which owns the objects.</param>
+    public static ImmutableArray<KubeObject> Render(KafkaConnect connect, string uid, ConnectDependencies dependencies)
+    {
+        var identity = new ConnectIdentity(connect, uid, dependencies);
+        return
+        [
+            // The ServiceAccount has no permissions. Users can bind a cloud role to it for their connectors.
+            Rendered.Object(
+                ResourceType.ServiceAccounts,
+                new V1ServiceAccount
+                {
+                    ApiVersion = "v1",
+                    Kind = "ServiceAccount",
+                    Metadata = identity.Metadata(identity.Name),
+                    AutomountServiceAccountToken = false,
+                }
+            ),
+            Rendered.Object(
+                ResourceType.ConfigMaps,
+                new V1ConfigMap
+                {
+                    ApiVersion = "v1",
+                    Kind = "ConfigMap",
+                    Metadata = identity.Metadata(identity.ConfigMapName),
+                    Data = ConnectFiles.Render(identity),
+                }
+            ),
+            Service(identity, $"{identity.Name}-api", new V1ServiceSpec { Type = "ClusterIP" }),
+            // Each worker needs a DNS name even before it is ready, because workers forward requests to the leader.
+            Service(
+                identity,
+                identity.Name,
+                new V1ServiceSpec
+                {
+                    Type = "ClusterIP",
+                    ClusterIP = "None",
+                    PublishNotReadyAddresses = true,
+                }
+            ),
+            NetworkPolicy(identity),
+            DisruptionBudgetRenderer.Render(identity.Metadata(identity.Name), identity.Selector(), maxUnavailable: 1),
+            ConnectStatefulSetRenderer.Render(identity),
+        ];
+    }
+
+    private static KubeObject Service(ConnectIdentity identity, string name, V1ServiceSpec spec)
+    {
+        spec.Selector = identity.Selector();
+        spec.Ports =
+        [
+            new V1ServicePort
+            {
+                Name = "http",
+                Port = ConnectIdentity.Port,
+                TargetPort = ConnectIdentity.Port,
+                Protocol = "TCP",
+            },
+        ];
+        return Rendered.Object(
+            ResourceType.Services,
+            new V1Service
+            {
+                ApiVersion = "v1",
+                Kind = "Service",
+                Metadata = identity.Metadata(name),
+                Spec = spec,
+            }
+        );
+    }
+
+    /// <summary>
+    /// Restricts the REST API to the workers and GitOpsKafka. The API is unauthenticated, so any client that reaches it
+    /// can run the installed plugins with the workers' credentials.
+    /// </summary>
+    private static KubeObject NetworkPolicy(ConnectIdentity identity)
+    {
+        var workers = new V1NetworkPolicyPeer
+        {
+            PodSelector = new V1LabelSelector { MatchLabels = identity.Selector() },
+        };
+        var publicPorts = NetworkPolicyRenderer
+            .SidecarPorts(identity.Connect.Spec.Template)
+            .Concat(identity.HasMetrics ? [JmxExporter.Port] : [])
+            .Distinct()
+            .Where(port => port != ConnectIdentity.Port)
+            .ToArray();
+        return NetworkPolicyRenderer.Render(
+            identity.Metadata(identity.Name),
+            identity.Selector(),
+            [
+                NetworkPolicyRenderer.Rule([ConnectIdentity.Port], workers, NetworkPolicyRenderer.OperatorPeer()),
+                .. publicPorts.Length == 0
+                    ? Array.Empty<V1NetworkPolicyIngressRule>()
+                    : [NetworkPolicyRenderer.Rule(publicPorts)],
+            ]
+        );
+    }
+}

@@ -1,0 +1,172 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Connect.Rendering;
+
+/// <summary>
+/// Renders the StatefulSet of Connect workers. The workers are stateless, but need stable names to reach each other.
+/// Kubernetes performs the rolling restart when their startup configuration changes. If a worker is unavailable for
+/// long, its tasks move to the other workers.
+/// </summary>
+internal static class ConnectStatefulSetRenderer
+{
+    /// <summary>
+    /// The heap that Kafka's start script sets: 2 GiB, regardless of the pod's memory limit. Source:
+    /// connect-distributed.sh.
+    /// </summary>
+    private const decimal DefaultHeapBytes = 2L << 30;
+
+    /// <summary>The largest fraction of the memory limit that the heap may use, as for brokers (KC-058).</summary>
+    private const decimal MaxHeapFraction = 0.75m;
+
+    public static KubeObject Render(ConnectIdentity identity) =>
+        PodOverrides.Add(RenderWithoutOverrides(identity), identity.Connect.Spec.Template);
+
+    private static KubeObject RenderWithoutOverrides(ConnectIdentity identity) =>
+        Rendered.Object(
+            ResourceType.StatefulSets,
+            new V1StatefulSet
+            {
+                ApiVersion = "apps/v1",
+                Kind = "StatefulSet",
+                Metadata = identity.Metadata(identity.Name),
+                Spec = new V1StatefulSetSpec
+                {
+                    Replicas = identity.Connect.Spec.Replicas,
+                    ServiceName = identity.Name,
+                    PodManagementPolicy = "Parallel",
+                    // The default partition is set explicitly, so that a manual change that pauses the rollout is
+                    // reverted.
+                    UpdateStrategy = new V1StatefulSetUpdateStrategy
+                    {
+                        Type = "RollingUpdate",
+                        RollingUpdate = new V1RollingUpdateStatefulSetStrategy { Partition = 0 },
+                    },
+                    Selector = new V1LabelSelector { MatchLabels = identity.Selector() },
+                    Template = new V1PodTemplateSpec
+                    {
+                        Metadata = new V1ObjectMeta
+                        {
+                            Labels = identity.Labels(),
+                            Annotations = new Dictionary<string, string>(
+                                JmxExporter.Annotations(identity.Connect.Spec.Metrics),
+                                StringComparer.Ordinal
+                            )
+                            {
+                                [NodeAnnotations.Version] = identity.Version,
+                                [NodeAnnotations.ConfigHash] = ConnectFiles.ConfigHash(identity),
+                            },
+                        },
+                        Spec = Pod(identity),
+                    },
+                },
+            }
+        );
+
+    private static V1PodSpec Pod(ConnectIdentity identity) =>
+        new()
+        {
+            ServiceAccountName = identity.Name,
+            AutomountServiceAccountToken = false,
+            EnableServiceLinks = false,
+            TerminationGracePeriodSeconds = TerminationGraceSeconds(identity.Connect.Spec),
+            SecurityContext = PodSecurity.PodContext(),
+            Affinity = PodRenderer.SpreadOverNodes(identity.Selector()),
+            InitContainers =
+                identity.Connect.Spec.Plugins.Count == 0
+                    ? null
+                    : [Container(identity, "plugins", ConnectScript.FetchFile)],
+            Containers = [WorkerContainer(identity)],
+            Volumes = [.. ConnectVolumes.Volumes(identity)],
+        };
+
+    /// <summary>
+    /// Returns the termination grace period. All tasks together have 5 seconds to stop, or the configured timeout, and
+    /// the worker needs more time for the rest of its shutdown. The result stays at 60 seconds whenever that is enough,
+    /// because a different value restarts the workers.
+    /// </summary>
+    private static long TerminationGraceSeconds(KafkaConnectSpec spec) =>
+        Math.Max(60, 30 + ((new Settings(spec.Config).Number("task.shutdown.graceful.timeout.ms") ?? 0) / 1000));
+
+    private static V1Container WorkerContainer(ConnectIdentity identity)
+    {
+        var worker = Container(identity, ReservedPodNames.Container, ConfigMapRenderer.StartFile);
+        worker.Env = [.. Environment(identity)];
+        worker.Ports =
+        [
+            Port("http", ConnectIdentity.Port),
+            .. identity.HasMetrics ? [Port(JmxExporter.PortName, JmxExporter.Port)] : Array.Empty<V1ContainerPort>(),
+        ];
+        // Since Kafka 3.9, /health reports whether a worker has joined its group (KIP-1017). It is used only for
+        // readiness, because a restart does not help a worker that is waiting for Kafka.
+        worker.StartupProbe = Probe("/", 1, 600);
+        worker.ReadinessProbe = Probe(KafkaVersions.IsOlder(identity.Version, "3.9") ? "/" : "/health", 5);
+        worker.LivenessProbe = Probe("/", 10, 30);
+        return worker;
+    }
+
+    private static V1Container Container(ConnectIdentity identity, string name, string script) =>
+        new()
+        {
+            Name = name,
+            Image = identity.Connect.Spec.Image ?? $"apache/kafka:{identity.Version}",
+            Command = ["/bin/sh", $"{ConfigMapRenderer.Folder}/{script}"],
+            Resources = PodRenderer.Resources(identity.Connect.Spec.Resources),
+            SecurityContext = PodSecurity.ContainerContext(),
+            VolumeMounts = [.. ConnectVolumes.Mounts(identity)],
+        };
+
+    private static IEnumerable<V1EnvVar> Environment(ConnectIdentity identity)
+    {
+        yield return new V1EnvVar
+        {
+            Name = "POD_NAME",
+            ValueFrom = new V1EnvVarSource { FieldRef = new V1ObjectFieldSelector { FieldPath = "metadata.name" } },
+        };
+        yield return new V1EnvVar { Name = "LOG_DIR", Value = "/run/kafka" };
+        yield return new V1EnvVar
+        {
+            Name = "LOGGING_OPTIONS",
+            Value = NodeLogging.ForVersion(identity.Version).Options,
+        };
+        foreach (var variable in JmxExporter.Environment(identity.Connect.Spec.Metrics))
+            yield return variable;
+        if (HeapOptions(identity.Connect.Spec) is { } options)
+            yield return new V1EnvVar { Name = "HEAP_OPTIONS", Value = options };
+    }
+
+    /// <summary>
+    /// Returns the heap options, or null if the default of Kafka's script fits. The kernel kills a worker that has too
+    /// little memory for the JVM's non-heap needs. If the spec sets no heap, the heap starts small, as it does with the
+    /// script: a quarter of a small limit may be too little headroom, and an idle worker needs no larger heap.
+    /// </summary>
+    private static string? HeapOptions(KafkaConnectSpec spec)
+    {
+        if (spec.Jvm?.Heap is { } heap)
+            return PodRenderer.HeapOptions(heap);
+        return spec.Resources?.Limits?.Memory?.Value * MaxHeapFraction is > 0 and < DefaultHeapBytes and { } maxHeap
+            ? $"-Xmx{(long)(maxHeap / (1 << 20))}m"
+            : null;
+    }
+
+    private static V1ContainerPort Port(string name, int number) =>
+        new()
+        {
+            Name = name,
+            ContainerPort = number,
+            Protocol = "TCP",
+        };
+
+    private static V1Probe Probe(string path, int periodSeconds, int? failures = null) =>
+        new()
+        {
+            HttpGet = new V1HTTPGetAction { Path = path, Port = ConnectIdentity.Port },
+            PeriodSeconds = periodSeconds,
+            TimeoutSeconds = 10,
+            FailureThreshold = failures,
+        };
+}

@@ -1,0 +1,64 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Scaling;
+
+namespace GitOpsKafka.Platform.Kinds.Connectors;
+
+/// <summary>
+/// An effect on a connector. The name of each case is stored in events, so it must not change. A closed hierarchy.
+/// Immutable.
+/// </summary>
+public abstract record ConnectorEffect : Effect
+{
+    private ConnectorEffect() { }
+
+    /// <summary>Creates a connector that Kafka Connect does not have yet.</summary>
+    /// <param name="Config">The whole configuration, with references in place of secrets.</param>
+    public sealed record CreateConnector(
+        string Connector,
+        ConnectorState State,
+        ImmutableSortedDictionary<string, string> Config
+    ) : ConnectorEffect
+    {
+        public override string Describe() => $"create connector {Connector}, {Print.EnumValue(State)}";
+    }
+
+    /// <summary>Changes the configuration of a connector. Its tasks restart and resume from their offsets.</summary>
+    /// <param name="Config">The whole configuration after the change.</param>
+    /// <param name="Changed">
+    /// The names of the differing settings. Values are omitted because they may be secrets.
+    /// </param>
+    public sealed record ConfigureConnector(
+        string Connector,
+        ImmutableSortedDictionary<string, string> Config,
+        ImmutableArray<string> Changed
+    ) : ConnectorEffect
+    {
+        public override string Describe() => $"configure connector {Connector}: {string.Join(", ", Changed)}";
+    }
+
+    public sealed record SetConnectorState(string Connector, ConnectorState State) : ConnectorEffect
+    {
+        public override string Describe() => $"set connector {Connector} to {Print.EnumValue(State)}";
+    }
+
+    /// <summary>
+    /// Restarts the failed instance and the failed tasks of a connector. Running ones are not affected.
+    /// </summary>
+    public sealed record RestartConnector(string Connector) : ConnectorEffect
+    {
+        public override string Describe() => $"restart the failed instance and tasks of connector {Connector}";
+    }
+}

@@ -1,0 +1,111 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.Connectors;
+
+/// <summary>Computes the status of a KafkaConnector. Pure.</summary>
+public static class ConnectorStatus
+{
+    /// <summary>
+    /// Returns the status with updated conditions. It keeps the last reported state of the connector and its tasks.
+    /// </summary>
+    public static KafkaConnectorStatus Of(KubeObject live, Health health, DateTimeOffset now)
+    {
+        var previous = ResourceJson.TryRead<KafkaConnector>(live.Json)?.Status ?? new KafkaConnectorStatus();
+        return previous with
+        {
+            ObservedGeneration = live.Generation,
+            Conditions = Conditions.Next(previous.Conditions, health, live.Generation, now),
+            Commit = live.Annotation(MetadataKeys.Commit),
+        };
+    }
+
+    /// <summary>
+    /// Returns the status of a connector that has the desired configuration in Kafka Connect. It does not record a
+    /// requested restart as done, because only the worker that applies the change knows that.
+    /// </summary>
+    /// <param name="restarts">The number of consecutive restarts after a failure.</param>
+    /// <param name="willRestart">Whether a failed connector or task will be restarted automatically.</param>
+    public static KafkaConnectorStatus FromView(
+        KubeObject live,
+        ConnectorView view,
+        int restarts,
+        bool willRestart,
+        DateTimeOffset now
+    ) => FromView(live, view, HealthOf(view, willRestart), restarts, now);
+
+    /// <summary>
+    /// Returns the status after a restart whose result is not known yet. If the connector fails again immediately, the
+    /// failure gets a new transition time.
+    /// </summary>
+    /// <inheritdoc cref="FromView(KubeObject, ConnectorView, int, bool, DateTimeOffset)"/>
+    public static KafkaConnectorStatus Restarted(
+        KubeObject live,
+        ConnectorView view,
+        int restarts,
+        DateTimeOffset now
+    ) =>
+        FromView(
+            live,
+            view,
+            new Health.Progressing(ReconcileProgress.TasksNotReady, $"restarted after a failure: {view.Failure}"),
+            restarts,
+            now
+        );
+
+    /// <inheritdoc cref="MissingParent.HealthOf"/>
+    public static KafkaConnectorStatus? WithoutConnect(KubeObject live, ObservedState observed, DateTimeOffset now) =>
+        MissingParent.HealthOf(live, observed) is { } health
+        && ResourceJson.TryRead<KafkaConnector>(live.Json) is not null
+            ? Of(live, health, now)
+            : null;
+
+    private static KafkaConnectorStatus FromView(
+        KubeObject live,
+        ConnectorView view,
+        Health health,
+        int restarts,
+        DateTimeOffset now
+    )
+    {
+        var next = Of(live, health, now);
+        return next with
+        {
+            State = view.State,
+            Tasks = view.Tasks,
+            Restarts = restarts,
+            // Clear the value when the annotation is removed, so that the same value can request another restart.
+            RestartedFor = live.Annotation(NodeAnnotations.RestartReason) is null ? null : next.RestartedFor,
+        };
+    }
+
+    /// <summary>
+    /// Returns the health of a connector. A connector that is moving to another Connect worker does not count as a
+    /// change in progress.
+    /// </summary>
+    private static Health HealthOf(ConnectorView view, bool willRestart) =>
+        view switch
+        {
+            { Failure: { } failure } => willRestart
+                ? new Health.Retrying(ReconcileProgress.TasksNotReady, failure)
+                : new Health.Stalled(
+                    "ConnectorFailed",
+                    $"{failure}; to restart the connector, set annotation {NodeAnnotations.RestartReason} "
+                        + "to a new value"
+                ),
+            { IsSettled: true } => new Health.Ready(
+                "ConnectorReady",
+                $"the connector is {view.State.ToLowerInvariant()} with {Print.Count(view.Tasks.Length, "task")}"
+            ),
+            _ => new Health.Progressing(
+                ReconcileProgress.TasksNotReady,
+                $"the connector is {view.State.ToLowerInvariant()}, but it or some of its tasks have not "
+                    + "reached the desired state yet"
+            ),
+        };
+}

@@ -1,0 +1,113 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Connectors;
+
+/// <summary>
+/// A connector that runs on the workers of a KafkaConnect. Immutable. Source:
+/// https://kafka.apache.org/documentation/#connect.
+/// </summary>
+[Description("A Kafka Connect connector, which copies records into or out of Kafka.")]
+public sealed record KafkaConnector : Resource
+{
+    public const string KindName = "KafkaConnector";
+
+    [Required]
+    public KafkaConnectorSpec Spec { get; init; } = new();
+
+    public KafkaConnectorStatus? Status { get; init; }
+
+    /// <summary>The name in Kafka Connect: <c>spec.connectorName</c>, or <c>metadata.name</c> by default.</summary>
+    public string ConnectorName => Spec.ConnectorName ?? Metadata.Name;
+
+    /// <summary>The key of the KafkaConnect that runs the connector, which is in the same namespace.</summary>
+    public ResourceKey ConnectKey => ResourceKey.Of(KafkaConnect.KindName, Metadata.Namespace, Spec.ConnectRef.Name);
+}
+
+public sealed record KafkaConnectorSpec
+{
+    [Required, Description("The KafkaConnect whose workers run the connector. Immutable.")]
+    public ObjectRef ConnectRef { get; init; } = new();
+
+    [MinLength(1), MaxLength(249)]
+    [Description("Name of the connector in Kafka Connect. Defaults to metadata.name. Immutable.")]
+    public string? ConnectorName { get; init; }
+
+    [Required, MinLength(1), MaxLength(512), Description("Java class of the connector (connector.class).")]
+    public string Class { get; init; } = "";
+
+    [DefaultValue(1), Range(1, 10_000), Description("Maximum number of tasks for the connector (tasks.max).")]
+    public int TasksMax { get; init; } = 1;
+
+    [MaxLength(512)]
+    [Description(
+        "Connector configuration. Store sensitive values in a Secret that the KafkaConnect lists, and "
+            + "reference them as ${secrets:NAME:KEY}."
+    )]
+    public IReadOnlyDictionary<string, ConfigValue> Config { get; init; } = new Dictionary<string, ConfigValue>();
+
+    [DefaultValue(ConnectorState.Running)]
+    [Description("Desired state: running, paused (tasks are suspended) or stopped (tasks are shut down).")]
+    public ConnectorState State { get; init; }
+
+    [Description(
+        "Restarts the connector and its tasks when they fail. " + "If omitted, they are not restarted automatically."
+    )]
+    public AutoRestart? AutoRestart { get; init; }
+
+    [DefaultValue(false), Description("If true, the connector cannot be deleted.")]
+    public bool DeletionProtection { get; init; }
+}
+
+public enum ConnectorState
+{
+    [JsonStringEnumMemberName("running")]
+    Running,
+
+    [JsonStringEnumMemberName("paused")]
+    Paused,
+
+    [JsonStringEnumMemberName("stopped")]
+    Stopped,
+}
+
+public sealed record AutoRestart
+{
+    [Range(1, 10_000), Description("Maximum number of consecutive automatic restarts. Unlimited by default.")]
+    public int? MaxRestarts { get; init; }
+}
+
+public sealed record KafkaConnectorStatus : ResourceStatus
+{
+    [Description(
+        "Connector state that Kafka Connect reports: RUNNING, PAUSED, STOPPED, FAILED, " + "UNASSIGNED or RESTARTING."
+    )]
+    public string? State { get; init; }
+
+    [Description("Status of each task of the connector.")]
+    public IReadOnlyList<ConnectorTask> Tasks { get; init; } = [];
+
+    [Description("Number of consecutive restarts after a failure.")]
+    public int Restarts { get; init; }
+
+    [Description("Last handled value of the gitopskafka.io/restart-for annotation.")]
+    public string? RestartedFor { get; init; }
+}
+
+public sealed record ConnectorTask
+{
+    [ListKey, Required, Description("Task ID, starting at 0.")]
+    public int Id { get; init; }
+
+    [Description("Task state that Kafka Connect reports, such as RUNNING or FAILED.")]
+    public string State { get; init; } = "";
+
+    [Description("Address of the worker that runs the task.")]
+    public string? Worker { get; init; }
+
+    [Description("Error message and cause of the task failure.")]
+    public string? Error { get; init; }
+}

@@ -1,0 +1,129 @@
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
+
+/// <summary>CT-01, CT-02, CT-09 and CT-11: validates the spec fields of a KafkaConnector.</summary>
+internal static class ConnectorFieldRules
+{
+    private const int MaxRecommendedTasks = 100;
+
+    private const string ClassRequired = "specify the Java class of the connector";
+
+    private const string AtLeastOne = "must be at least 1";
+
+    private const string Immutable = "is immutable; create a new KafkaConnector";
+
+    /// <summary>Maps configuration keys to the <c>spec</c> fields that set them.</summary>
+    private static readonly (string Setting, string Field)[] SpecFields =
+    [
+        ("connector.class", "class"),
+        ("name", "connectorName"),
+        ("tasks.max", "tasksMax"),
+    ];
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaConnector>(
+                "CT-01",
+                Severity.Deny,
+                "spec.class is set, and spec.config does not repeat a spec field",
+                "Connect cannot create a connector without a class. "
+                    + "The keys connector.class, name and tasks.max would conflict with their spec fields.",
+                CheckClassAndReservedKeys
+            )
+            .InPolicy([
+                new CelConstraint("spec.class", "self.spec.class.trim() != ''", FieldErrorType.Required, ClassRequired),
+                .. SpecFields.Select(entry => ForbidConfigKey(entry.Setting, entry.Field)),
+            ]),
+        Rule.State<KafkaConnector>(
+                "CT-02",
+                Severity.Deny,
+                "tasksMax is at least 1",
+                "A connector without tasks copies no records. "
+                    + "More than 100 tasks cause a warning, because they slow down every rebalance of the "
+                    + "Connect workers.",
+                CheckTasksMax
+            )
+            .InSchema(new CelConstraint("spec.tasksMax", "self >= 1", FieldErrorType.Invalid, AtLeastOne)),
+        Rule.Transition<KafkaConnector>(
+                "CT-09",
+                Severity.Deny,
+                "connectRef and the connector name are immutable",
+                "Offsets belong to a Connect cluster and a connector name. "
+                    + "The new connector would start from the beginning while the old one kept running.",
+                CheckIdentityUnchanged
+            )
+            .InSchema(
+                new CelConstraint("spec.connectRef", "self.name == oldSelf.name", FieldErrorType.Forbidden, Immutable),
+                ImmutableNameRule.Constraint("connectorName", Immutable)
+            ),
+        Rule.State<KafkaConnector>(
+            "CT-11",
+            Severity.Deny,
+            "Only one KafkaConnector manages each connector",
+            "Two resources would keep overwriting each other's configuration, and the tasks would restart each time.",
+            CheckNameIsUnique
+        ),
+    ];
+
+    private static FieldPath ConnectorNamePath => FieldPath.Spec.Field("connectorName");
+
+    private static IEnumerable<Finding> CheckClassAndReservedKeys(KafkaConnector connector, RuleInput input)
+    {
+        if (string.IsNullOrWhiteSpace(connector.Spec.Class))
+            yield return Finding.Required(FieldPath.Spec.Field("class"), ClassRequired);
+        foreach (var (setting, field) in SpecFields.Where(entry => connector.Spec.Config.ContainsKey(entry.Setting)))
+            yield return Finding.Forbidden(Settings.Path(setting), $"use spec.{field}");
+    }
+
+    private static CelConstraint ForbidConfigKey(string setting, string field) =>
+        new(
+            $"{Settings.Path(setting)}",
+            $"!has(self.spec.config) || !('{setting}' in self.spec.config)",
+            FieldErrorType.Forbidden,
+            $"use spec.{field}"
+        );
+
+    private static IEnumerable<Finding> CheckTasksMax(KafkaConnector connector, RuleInput input)
+    {
+        var path = FieldPath.Spec.Field("tasksMax");
+        if (connector.Spec.TasksMax < 1)
+            yield return Finding.Invalid(path, connector.Spec.TasksMax, AtLeastOne);
+        else if (connector.Spec.TasksMax > MaxRecommendedTasks)
+            yield return Finding
+                .Remark(
+                    path,
+                    $"tasksMax {connector.Spec.TasksMax} exceeds the recommended maximum of "
+                        + $"{MaxRecommendedTasks} per connector"
+                )
+                .AsWarning();
+    }
+
+    private static IEnumerable<Finding> CheckIdentityUnchanged(
+        KafkaConnector old,
+        KafkaConnector connector,
+        RuleInput input
+    )
+    {
+        if (old.Spec.ConnectRef != connector.Spec.ConnectRef)
+            yield return Finding.Forbidden(FieldPath.Spec.Field("connectRef"), Immutable);
+        if (old.ConnectorName != connector.ConnectorName)
+            yield return Finding.Forbidden(ConnectorNamePath, Immutable);
+    }
+
+    private static IEnumerable<Finding> CheckNameIsUnique(KafkaConnector connector, RuleInput input) =>
+        input
+            .Related.ActiveSiblings(connector)
+            .Where(other =>
+                other.Spec.ConnectRef == connector.Spec.ConnectRef && other.ConnectorName == connector.ConnectorName
+            )
+            .Select(other =>
+                Finding.Duplicate(
+                    connector.Spec.ConnectorName is null ? FieldPath.Name : ConnectorNamePath,
+                    Print.Value(connector.ConnectorName),
+                    $"used by KafkaConnector {other.Metadata.Namespace}/{other.Metadata.Name}"
+                )
+            );
+}

@@ -1,0 +1,61 @@
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
+
+/// <summary>CT-04 and CN-12: rejects literal secrets in a KafkaConnector or KafkaConnect.</summary>
+internal static class ConnectorSecretRules
+{
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaConnector>(
+            "CT-04",
+            Severity.Deny,
+            "The configuration contains no literal secrets",
+            "Anyone who can read the manifest or the audit log, or reach the Connect REST API, would see the secret.",
+            (connector, _) => CheckConfigHasNoSecrets(connector.Spec.Config)
+        ),
+        Rule.State<KafkaConnect>(
+            "CN-12",
+            Severity.Deny,
+            "The configuration and plugin URLs contain no literal secrets",
+            "Anyone who can read the manifest, the audit log or the worker configuration would see the secret.",
+            (connect, _) =>
+                CheckConfigHasNoSecrets(connect.Spec.Config).Concat(CheckPluginUrlsHaveNoSecrets(connect.Spec.Plugins))
+        ),
+    ];
+
+    private static IEnumerable<Finding> CheckConfigHasNoSecrets(IReadOnlyDictionary<string, ConfigValue> config)
+    {
+        foreach (
+            var (name, value) in config.Where(entry =>
+                entry.Value is not null && LiteralSecrets.IsLikely(entry.Key, entry.Value.Text)
+            )
+        )
+        {
+            var finding = Finding
+                .Invalid(Settings.Path(name), Print.Redacted, "use a ${secrets:NAME:KEY} reference")
+                .WithHiddenValue(value.Text);
+            yield return LiteralSecrets.IsCertain(name, value.Text) ? finding : finding.AsWarning();
+        }
+    }
+
+    private static IEnumerable<Finding> CheckPluginUrlsHaveNoSecrets(IReadOnlyList<FetchedPlugin>? plugins) =>
+        from plugin in (plugins ?? []).Index()
+        from artifact in (plugin.Item?.Artifacts ?? []).Index()
+        where artifact.Item?.Url is { } url && LiteralSecrets.IsEmbeddedIn(url)
+        select Finding
+            .InvalidWithoutValue(
+                FieldPath
+                    .Spec.Field("plugins")
+                    .Index(plugin.Index)
+                    .Field("artifacts")
+                    .Index(artifact.Index)
+                    .Field("url"),
+                "must not contain a password; use a URL that needs no authentication, or an image that "
+                    + "contains the plugin"
+            )
+            .WithHiddenValue(artifact.Item.Url);
+}

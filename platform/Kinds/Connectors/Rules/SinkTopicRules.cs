@@ -1,0 +1,89 @@
+using GitOpsKafka.Platform.Kinds.Connect.Rules;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
+
+/// <summary>
+/// CT-03 and CT-06: validates which topics a sink reads and how it handles records that it cannot process.
+/// </summary>
+internal static class SinkTopicRules
+{
+    private const string TopicsKey = "topics";
+    private const string TopicsRegexKey = "topics.regex";
+    private const string DeadLetterTopicKey = "errors.deadletterqueue.topic.name";
+    private const string DeadLetterReplicationFactorKey = "errors.deadletterqueue.topic.replication.factor";
+
+    /// <summary>
+    /// Kafka's default for <see cref="DeadLetterReplicationFactorKey"/>. Source:
+    /// https://kafka.apache.org/documentation/#sinkconnectconfigs.
+    /// </summary>
+    private const int DefaultReplicationFactor = 3;
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaConnector>(
+            "CT-03",
+            Severity.Deny,
+            "A sink sets exactly one of topics and topics.regex",
+            "Connect rejects a sink connector that sets both or neither.",
+            CheckTopicSelection
+        ),
+        Rule.State<KafkaConnector>(
+            "CT-06",
+            Severity.Warn,
+            "Failed records are logged or sent to a usable dead letter queue",
+            "With errors.tolerance=all, Connect otherwise skips failed records silently. "
+                + "It cannot create a dead letter queue with more replicas than there are brokers.",
+            CheckErrorHandling
+        ),
+    ];
+
+    private static IEnumerable<Finding> CheckTopicSelection(KafkaConnector connector, RuleInput input)
+    {
+        if (!connector.IsSink(input.Related))
+            yield break;
+        var (hasTopics, hasRegex) = (HasValue(connector, TopicsKey), HasValue(connector, TopicsRegexKey));
+        if (hasTopics && hasRegex)
+            yield return Finding.Forbidden(
+                FieldPath.Spec.Field("config"),
+                $"set either \"{TopicsKey}\" or \"{TopicsRegexKey}\""
+            );
+        if (!hasTopics && !hasRegex)
+            yield return Finding.Required(
+                Settings.Path(TopicsKey),
+                $"a sink connector must set either {TopicsKey} or {TopicsRegexKey}"
+            );
+    }
+
+    private static IEnumerable<Finding> CheckErrorHandling(KafkaConnector connector, RuleInput input)
+    {
+        var settings = connector.Settings();
+        if (!HasValue(connector, DeadLetterTopicKey))
+        {
+            if (settings.Text("errors.tolerance")?.Trim() == "all" && !settings.IsTrue("errors.log.enable"))
+                yield return Finding.Remark(
+                    Settings.Path("errors.tolerance"),
+                    "errors.tolerance=all silently drops failed records; "
+                        + "configure a dead letter queue or set errors.log.enable=true"
+                );
+            yield break;
+        }
+
+        var factor = settings.Number(DeadLetterReplicationFactorKey) ?? DefaultReplicationFactor;
+        if (
+            input.Related.ConnectOf(connector) is { } connect
+            && input.Related.ClusterOf(connect) is { } cluster
+            && factor > cluster.Spec.Brokers.Replicas
+        )
+            yield return Finding.Remark(
+                Settings.Path(DeadLetterReplicationFactorKey),
+                $"{DeadLetterReplicationFactorKey} {factor} exceeds the "
+                    + $"{Print.Count(cluster.Spec.Brokers.Replicas, "broker")} of "
+                    + $"{Print.Value(cluster.Metadata.Name)}"
+            );
+    }
+
+    private static bool HasValue(KafkaConnector connector, string name) =>
+        !string.IsNullOrWhiteSpace(connector.Settings().Text(name));
+}

@@ -1,0 +1,107 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Karapace;
+
+/// <summary>
+/// The spec fields that the HTTP services of a cluster share: schema registries and REST proxies. Immutable.
+/// </summary>
+public abstract record HttpService : StatelessPods
+{
+    [Required, Description("The KafkaCluster to connect to, in the same namespace. Immutable.")]
+    public ClusterRef ClusterRef { get; init; } = new();
+
+    [Description("Enables HTTPS. If omitted, the pods serve plain HTTP.")]
+    public ServerTls? Tls { get; init; }
+
+    [Description("Client authentication. If omitted, clients are anonymous.")]
+    public HttpAuthentication? Authentication { get; init; }
+
+    [Description("Exposes the service outside the Kubernetes cluster. If omitted, the service is internal only.")]
+    public HttpExposure? Expose { get; init; }
+}
+
+public sealed record ServerTls : CertificateAndKey
+{
+    [DefaultValue(ClientCertificateUse.None)]
+    [Description("Client certificate policy: none, requested or required. A SchemaRegistry does not support required.")]
+    public ClientCertificateUse ClientCertificates { get; init; }
+
+    [Description(
+        "CA certificates that verify client certificates, in PEM format. "
+            + "Required unless clientCertificates is none."
+    )]
+    public SecretValue? ClientAuthorities { get; init; }
+}
+
+public enum ClientCertificateUse
+{
+    [JsonStringEnumMemberName("none")]
+    None,
+
+    [JsonStringEnumMemberName("requested")]
+    Requested,
+
+    [JsonStringEnumMemberName("required")]
+    Required,
+}
+
+public sealed record HttpAuthentication
+{
+    [DefaultValue(HttpAuthenticationType.Basic)]
+    [Description(
+        "Authentication type. A SchemaRegistry requires basic, which checks passwords against the users "
+            + "field. A RestProxy requires kafka: clients log in with the password of a KafkaUser, whose ACLs apply."
+    )]
+    public HttpAuthenticationType Type { get; init; }
+
+    [Description(
+        "Users for basic authentication, one name:password,role entry per line, with any further roles "
+            + "separated by commas. All users can read, the write role can also register schemas, and the "
+            + "admin role has "
+            + "full access. The operator logs in as the first admin."
+    )]
+    public SecretValue? Users { get; init; }
+}
+
+public enum HttpAuthenticationType
+{
+    [JsonStringEnumMemberName("basic")]
+    Basic,
+
+    [JsonStringEnumMemberName("kafka")]
+    Kafka,
+}
+
+public sealed record HttpExposure
+{
+    [Required, Description("How the service is exposed: nodeport, loadbalancer or ingress.")]
+    public HttpExposureType Type { get; init; }
+
+    [MaxLength(253), Description("Host name that clients connect to. Required for ingress.")]
+    public string? Host { get; init; }
+
+    [MaxLength(253), Description("Load balancer class or ingress class.")]
+    public string? Class { get; init; }
+
+    [MaxLength(64), Description("CIDR ranges from which the load balancer accepts connections, such as 10.0.0.0/8.")]
+    public IReadOnlyList<string> SourceRanges { get; init; } = [];
+
+    [MaxLength(64), Description("Annotations of the Service or Ingress, for the load balancer or ingress controller.")]
+    public IReadOnlyDictionary<string, string> Annotations { get; init; } = new Dictionary<string, string>();
+}
+
+public enum HttpExposureType
+{
+    [JsonStringEnumMemberName("nodeport")]
+    NodePort,
+
+    [JsonStringEnumMemberName("loadbalancer")]
+    LoadBalancer,
+
+    [JsonStringEnumMemberName("ingress")]
+    Ingress,
+}

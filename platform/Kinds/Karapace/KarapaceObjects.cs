@@ -1,0 +1,101 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.RestProxies.Rendering;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Karapace;
+
+/// <summary>
+/// The differences between the generated objects of a schema registry or REST proxy and the live objects. Immutable.
+/// </summary>
+/// <param name="Outdated">The objects that are missing or differ, in apply order.</param>
+/// <param name="Obsolete">The objects that were generated for the resource and are no longer needed.</param>
+internal sealed record KarapaceObjects(ImmutableArray<ChildDifference> Outdated, ImmutableArray<KubeObject> Obsolete)
+{
+    public bool AreUpToDate => Outdated.IsEmpty && Obsolete.IsEmpty;
+
+    public static KarapaceObjects Of(
+        KarapaceIdentity identity,
+        KarapaceRelatedResources related,
+        ListenerView listener,
+        ObservedState observed
+    )
+    {
+        var rendering = identity with { KeepsKarapaceAcks = DefersAcks(identity, related, listener, observed) };
+        var desired = KarapaceRenderer.Render(rendering, related, listener);
+        var detection = identity.Spec.DriftDetection;
+        var keys = desired.Select(child => child.Key).ToHashSet();
+        return new KarapaceObjects(
+            [
+                .. desired
+                    .Select(child => ChildDifference.Of(child, observed, detection))
+                    .Where(child => child.MustApply),
+            ],
+            [
+                .. from type in ClusterRenderer.Types
+                from live in observed.OfType(type).Values
+                where
+                    live.Key.Namespace == identity.Namespace
+                    && live.Label(MetadataKeys.Cluster) == identity.Label
+                    && live.IsOwnedBy(identity.Uid)
+                    && !live.IsTerminating
+                    && !keys.Contains(live.Key)
+                orderby live.Key.ToString()
+                select live,
+            ]
+        );
+    }
+
+    /// <returns>
+    /// Null while a referenced resource does not exist, does not match its schema, or was not observed.
+    /// </returns>
+    public static KarapaceRelatedResources? FindRelated(KarapaceIdentity identity, ObservedState observed)
+    {
+        var referenced = KarapaceRelatedResources.ReferencedKeys(identity).Select(key => Find(key, observed)).ToList();
+        return referenced.Contains(null)
+            ? null
+            : new KarapaceRelatedResources(
+                referenced.OfType<KafkaCluster>().Single(),
+                referenced.OfType<KafkaUser>().SingleOrDefault(),
+                referenced.OfType<SchemaRegistry>().SingleOrDefault()
+            );
+    }
+
+    /// <summary>
+    /// Returns whether a proxy from an earlier release keeps running without the acks default. It gets the default with
+    /// the next change of its pod template, because a restart ends the consumers of all its clients.
+    /// </summary>
+    private static bool DefersAcks(
+        KarapaceIdentity identity,
+        KarapaceRelatedResources related,
+        ListenerView listener,
+        ObservedState observed
+    )
+    {
+        var live = observed.Find(new ObjectKey(ResourceType.StatefulSets, identity.Namespace, identity.Name));
+        if (!ProducerAcks.IsDefaulted(identity) || live is null || live.Annotation(ProducerAcks.Annotation) is not null)
+            return false;
+        var earlier = KarapacePods.StatefulSet(identity with { KeepsKarapaceAcks = true }, related, listener);
+        var difference = ChildDifference.Of(earlier, observed, identity.Spec.DriftDetection);
+        return !difference.AllDeltas.Any(delta => delta.Path.StartsWith("spec.template.", StringComparison.Ordinal));
+    }
+
+    private static Resource? Find(ResourceKey key, ObservedState observed)
+    {
+        var objectKey = ResourceKinds.ObjectOf(key);
+        if (!observed.Objects.TryGetValue(objectKey.Type, out var all) || !all.TryGetValue(objectKey, out var live))
+            return null;
+        return key.Kind switch
+        {
+            KafkaCluster.KindName => ResourceJson.TryRead<KafkaCluster>(live.Json),
+            KafkaUser.KindName => ResourceJson.TryRead<KafkaUser>(live.Json),
+            _ => ResourceJson.TryRead<SchemaRegistry>(live.Json),
+        };
+    }
+}

@@ -1,0 +1,138 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.RestProxies;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.Karapace;
+
+/// <summary>Computes the status of a SchemaRegistry or RestProxy from the observed state. Pure.</summary>
+public static class KarapaceStatus
+{
+    /// <summary>Returns all live SchemaRegistries and RestProxies that are not being deleted.</summary>
+    public static IEnumerable<KubeObject> LiveResources(ObservedState observed) =>
+        observed
+            .OfType(ResourceKinds.Registries)
+            .Values.Concat(observed.OfType(ResourceKinds.Proxies).Values)
+            .Where(live => !live.IsTerminating);
+
+    /// <summary>Returns the current status.</summary>
+    /// <param name="work">The work that a worker is doing for the resource, or null if there is none.</param>
+    /// <returns>Null if the resource cannot be deserialized.</returns>
+    public static StatelessPodsStatus? Of(KubeObject live, ObservedState observed, Work? work, DateTimeOffset now) =>
+        Read(live) is { } resource && KarapaceIdentity.Of(resource, live.Uid) is { } identity
+            ? Of(live, identity, observed, work, now)
+            : null;
+
+    private static StatelessPodsStatus Of(
+        KubeObject live,
+        KarapaceIdentity identity,
+        ObservedState observed,
+        Work? work,
+        DateTimeOffset now
+    )
+    {
+        var statefulSet = observed.Find(new ObjectKey(ResourceType.StatefulSets, identity.Namespace, identity.Name));
+        var ready = ReplicaCount(statefulSet, "readyReplicas");
+        var previous = (identity.Resource as SchemaRegistry)?.Status?.Conditions
+            ?? (identity.Resource as RestProxy)?.Status?.Conditions
+            ?? [];
+        var idleHealth = HealthWhenIdle(live, identity, observed, statefulSet, ready, previous);
+        // The pods may become ready after a change has failed. The reconciler then has nothing to request, so the
+        // failure must be cleared here.
+        var health = MissingParent.HealthOf(live, observed)
+            ?? (work is null || (work.IsRetried && idleHealth is Health.Ready) ? idleHealth : HealthDuringWork(work));
+        StatelessPodsStatus status = identity.Resource is SchemaRegistry registry
+            ? new SchemaRegistryStatus { Subjects = CountSubjects(registry, observed) }
+            : new RestProxyStatus();
+        return status with
+        {
+            ObservedGeneration = live.Generation,
+            Conditions = Conditions.Next(previous, health, live.Generation, now),
+            Commit = live.Annotation(MetadataKeys.Commit),
+            Replicas = ReplicaCount(statefulSet, "replicas"),
+            ReadyReplicas = ready,
+            Selector = KarapaceRenderer.SelectorOf(identity.Resource),
+            Url = identity.Url,
+        };
+    }
+
+    private static Resource? Read(KubeObject live) =>
+        live.Key.Type == ResourceKinds.Registries
+            ? ResourceJson.TryRead<SchemaRegistry>(live.Json)
+            : ResourceJson.TryRead<RestProxy>(live.Json);
+
+    private static int ReplicaCount(KubeObject? statefulSet, string field) =>
+        statefulSet?.At("status", field) is { ValueKind: JsonValueKind.Number } count ? count.GetInt32() : 0;
+
+    private static Health HealthDuringWork(Work work) =>
+        work.Failure is { } failure
+            ? new Health.Stalled(failure.Code, failure.Explanation)
+            : new Health.Progressing("Progressing", work.Describe());
+
+    /// <summary>
+    /// Returns the health while no worker is known to be applying a change. A generation becomes ready only after all
+    /// its generated objects were observed in the desired state. Any later difference is drift, which the reconciler
+    /// detects.
+    /// </summary>
+    private static Health HealthWhenIdle(
+        KubeObject live,
+        KarapaceIdentity identity,
+        ObservedState observed,
+        KubeObject? statefulSet,
+        int ready,
+        IReadOnlyList<Condition> previous
+    )
+    {
+        var wereObjectsApplied = previous.Any(condition =>
+            condition.Status == "True"
+            && condition.ObservedGeneration == live.Generation
+            && (condition.Type == "Ready" || condition.Reason == ReconcileProgress.NodesNotReady)
+        );
+        if (!wereObjectsApplied && CheckGeneratedObjects(identity, observed) is { } pending)
+            return
+                previous.FirstOrDefault(condition =>
+                    condition is { Type: "Stalled", Status: "True" } && condition.ObservedGeneration == live.Generation
+                )
+                    is { } stalled
+                ? new Health.Stalled(stalled.Reason, stalled.Message)
+                : pending;
+        var isRolledOut =
+            statefulSet is not null
+            && statefulSet.At("status", "observedGeneration")?.GetInt64() == statefulSet.Generation
+            && ReplicaCount(statefulSet, "updatedReplicas") == identity.Spec.Replicas;
+        return isRolledOut && ready == identity.Spec.Replicas
+            ? new Health.Ready("AllPodsReady", $"{ready} pods are ready")
+            : new Health.Progressing(
+                ReconcileProgress.NodesNotReady,
+                $"{ready} of {identity.Spec.Replicas} pods are ready"
+            );
+    }
+
+    /// <summary>
+    /// Returns the health that explains why the generated objects do not match the spec, or null if they match.
+    /// </summary>
+    private static Health? CheckGeneratedObjects(KarapaceIdentity identity, ObservedState observed) =>
+        KarapaceObjects.FindRelated(identity, observed) is not { } dependencies
+            ? new Health.Retrying(
+                ReconcileProgress.ClusterNotFound,
+                "waiting for dependencies to exist; requires "
+                    + $"{string.Join(", ", KarapaceRelatedResources.ReferencedKeys(identity))}"
+            )
+        : KarapaceGuards.Check(identity, dependencies) is { } blocked
+            ? new Health.Stalled(blocked.Code, blocked.Explanation)
+        : KarapaceObjects.Of(identity, dependencies, dependencies.ListenerFor(identity)!, observed).AreUpToDate ? null
+        : new Health.Progressing(ReconcileProgress.NotMadeYet, "the generated objects do not match the spec yet");
+
+    private static int CountSubjects(SchemaRegistry registry, ObservedState observed) =>
+        observed
+            .OfType(ResourceKinds.Schemas)
+            .Values.Count(schema =>
+                schema.At("status", "version") is not null
+                && schema.Key.Namespace == registry.Metadata.Namespace
+                && ResourceKinds.ParentOf(schema)?.Name == registry.Metadata.Name
+            );
+}

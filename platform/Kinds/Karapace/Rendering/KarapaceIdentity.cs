@@ -1,0 +1,94 @@
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.RestProxies;
+using GitOpsKafka.Platform.Kinds.RestProxies.Rendering;
+using GitOpsKafka.Platform.Resources;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+
+/// <summary>
+/// The names, labels and address that all objects of one schema registry or REST proxy share. Immutable.
+/// </summary>
+/// <param name="Role"><c>registry</c> or <c>proxy</c>.</param>
+/// <param name="Uid">
+/// The UID of the live resource, which owns the objects. Empty if the resource does not exist yet.
+/// </param>
+internal sealed record KarapaceIdentity(Resource Resource, HttpService Spec, int Port, string Role, string Uid)
+{
+    /// <summary>Renders a proxy without the default of <see cref="ProducerAcks"/>, as earlier releases did.</summary>
+    public bool KeepsKarapaceAcks { get; init; }
+
+    public string Name => $"{Resource.Metadata.Name}-{Role}";
+
+    /// <summary>The name of the headless Service that gives each pod a DNS name.</summary>
+    public string HeadlessServiceName => $"{Name}-pods";
+
+    public string Namespace => Resource.Metadata.Namespace;
+
+    public string Scheme => Spec.Tls is null ? "http" : "https";
+
+    public string Host => $"{Name}.{Namespace}.svc";
+
+    public string Url => $"{Scheme}://{Host}:{Port}";
+
+    /// <summary>
+    /// Whether the pods authenticate to Kafka with each client's username and password instead of a user of their own.
+    /// </summary>
+    public bool ForwardsClientCredentials => Spec.Authentication is { Type: HttpAuthenticationType.Kafka };
+
+    /// <summary>
+    /// The value of the label <see cref="MetadataKeys.Cluster"/>. It contains a dot, which no KafkaCluster name can, so
+    /// no cluster mistakes these objects for its own.
+    /// </summary>
+    public string Label => $"{Role}.{Resource.Metadata.Name}";
+
+    public Dictionary<string, string> Selector => new(StringComparer.Ordinal) { [MetadataKeys.Cluster] = Label };
+
+    /// <returns>Null if the resource is not a SchemaRegistry or a RestProxy.</returns>
+    public static KarapaceIdentity? Of(Resource resource, string uid = "") =>
+        resource switch
+        {
+            SchemaRegistry registry => new KarapaceIdentity(
+                registry,
+                registry.Spec,
+                registry.Spec.Port,
+                "registry",
+                uid
+            ),
+            RestProxy proxy => new KarapaceIdentity(proxy, proxy.Spec, proxy.Spec.Port, "proxy", uid),
+            _ => null,
+        };
+
+    public Dictionary<string, string> Labels() =>
+        new(Selector, StringComparer.Ordinal)
+        {
+            ["app.kubernetes.io/name"] = "karapace",
+            ["app.kubernetes.io/instance"] = Resource.Metadata.Name,
+            ["app.kubernetes.io/managed-by"] = MetadataKeys.FieldManager,
+        };
+
+    public V1ObjectMeta Metadata(string name, IReadOnlyDictionary<string, string>? annotations = null) =>
+        new()
+        {
+            Name = name,
+            NamespaceProperty = Namespace,
+            Labels = Labels(),
+            Annotations = annotations is { Count: > 0 }
+                ? new Dictionary<string, string>(annotations, StringComparer.Ordinal)
+                : null,
+            OwnerReferences =
+                Uid.Length == 0
+                    ? null
+                    :
+                    [
+                        new V1OwnerReference
+                        {
+                            ApiVersion = ResourceKinds.ApiVersion,
+                            Kind = Resource.GetType().Name,
+                            Name = Resource.Metadata.Name,
+                            Uid = Uid,
+                            Controller = true,
+                        },
+                    ],
+        };
+}

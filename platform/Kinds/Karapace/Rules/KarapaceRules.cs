@@ -1,0 +1,186 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.RestProxies;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Karapace.Rules;
+
+/// <summary>
+/// RP-04, RP-103, RP-104 and SR-10: rejects options that a manifest can express but Karapace does not support. The
+/// planner runs these rules again and blocks a resource that bypassed them, so that users cannot rely on an ignored
+/// option.
+/// </summary>
+internal static class KarapaceRules
+{
+    private const string SupportedTitle = "Only features that Karapace supports are configured";
+
+    private const string SupportedWhy =
+        "An unsupported option would be silently ignored, or would stop the pods from working.";
+
+    private const string ModeTitle = "The mode is READWRITE";
+
+    private const string ModeWhy =
+        "Karapace supports no other mode, so the registry would still accept writes as usual.";
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<RestProxy>(
+            "RP-04",
+            Severity.Deny,
+            "spec.cors is not set",
+            "Karapace accepts requests from every origin, so the list of origins would restrict nothing.",
+            (proxy, input) => CheckNoCors(proxy.Spec)
+        ),
+        Rule.State<RestProxy>("RP-103", Severity.Deny, SupportedTitle, SupportedWhy, (proxy, input) =>
+            [.. CheckNoJvmOptions(proxy.Spec), .. CheckProxyFeatures(proxy.Spec)]
+        ),
+        Rule.State<SchemaRegistry>("RP-103", Severity.Deny, SupportedTitle, SupportedWhy, (registry, input) =>
+            [.. CheckNoJvmOptions(registry.Spec), .. CheckRegistryFeatures(registry.Spec)]
+        ),
+        Rule.State<Resource>(
+                "RP-104",
+                Severity.Deny,
+                "Configuration keys that GitOpsKafka manages are not set",
+                "Each key becomes an environment variable of the pods, "
+                    + "and Kubernetes does not accept the same variable twice.",
+                CheckManagedKeys
+            )
+            .For(RestProxy.KindName, SchemaRegistry.KindName),
+        Rule.State<SchemaRegistry>("SR-10", Severity.Deny, ModeTitle, ModeWhy, (registry, input) =>
+            CheckMode(registry.Spec.Mode)
+        ),
+        Rule.State<Schema>("SR-10", Severity.Deny, ModeTitle, ModeWhy, (schema, input) => CheckMode(schema.Spec.Mode)),
+    ];
+
+    private static IEnumerable<Finding> CheckNoCors(RestProxySpec spec)
+    {
+        if (spec.Cors is not null)
+            yield return Finding.Forbidden(
+                FieldPath.Spec.Field("cors"),
+                "not supported, because the proxy allows requests from all origins, without cookies; remove it"
+            );
+    }
+
+    private static IEnumerable<Finding> CheckNoJvmOptions(HttpService spec)
+    {
+        if (spec.Jvm is not null)
+            yield return Finding.Forbidden(
+                FieldPath.Spec.Field("jvm"),
+                "Karapace does not run on a JVM; remove it and set spec.resources"
+            );
+        if (spec.Metrics is { JmxExporter: true })
+            yield return Finding.Forbidden(
+                FieldPath.Spec.Field("metrics").Field("jmxExporter"),
+                "Karapace does not run on a JVM and serves /metrics on its own port; remove it"
+            );
+    }
+
+    private static IEnumerable<Finding> CheckRegistryFeatures(SchemaRegistrySpec spec)
+    {
+        if (spec.Authentication is { Type: not HttpAuthenticationType.Basic and var type })
+            yield return Finding.Invalid(
+                FieldPath.Spec.Field("authentication").Field("type"),
+                Print.Value(Print.EnumValue(type)),
+                "must be basic, because a schema registry has its own list of users"
+            );
+        // The pods call each other, and GitOpsKafka calls them, without a certificate from one of the client CAs.
+        if (spec.Tls is { ClientCertificates: ClientCertificateUse.Required })
+            yield return Finding.Invalid(
+                FieldPath.Spec.Field("tls").Field("clientCertificates"),
+                Print.Value("required"),
+                "must be none or requested, because the pods could not connect to each other"
+            );
+    }
+
+    private static IEnumerable<Finding> CheckProxyFeatures(RestProxySpec spec)
+    {
+        if (spec.Authentication is { Type: not HttpAuthenticationType.Kafka and var type })
+            yield return Finding.Invalid(
+                FieldPath.Spec.Field("authentication").Field("type"),
+                Print.Value(Print.EnumValue(type)),
+                "must be kafka, because the clients of a REST proxy authenticate as KafkaUsers"
+            );
+        if (spec is { Authentication: not null, UserRef: not null })
+            yield return Finding.Forbidden(
+                FieldPath.Spec.Field("userRef"),
+                "cannot be combined with spec.authentication, because clients use their own credentials; remove it"
+            );
+        if (spec.Consumer.MaxInstances is not null)
+            yield return Finding.Forbidden(
+                FieldPath.Spec.Field("consumer").Field("maxInstances"),
+                "Karapace cannot limit the number of consumer instances; remove it"
+            );
+        foreach (
+            var finding in CheckClientKeys("producer", spec.Producer.Config, KarapaceEnvironment.ProducerSettings)
+                .Concat(CheckClientKeys("consumer", spec.Consumer.Config, KarapaceEnvironment.ConsumerSettings))
+        )
+            yield return finding;
+    }
+
+    private static IEnumerable<Finding> CheckClientKeys(
+        string client,
+        IReadOnlyDictionary<string, ConfigValue> config,
+        IReadOnlyDictionary<string, string> supportedKeys
+    ) =>
+        config
+            .Keys.Where(name => !supportedKeys.ContainsKey(name))
+            .Select(name =>
+                Finding.Forbidden(
+                    FieldPath.Spec.Field(client).Field("config").Key(name),
+                    $"only {string.Join(", ", supportedKeys.Keys)} can be set"
+                )
+            );
+
+    /// <summary>
+    /// Finds keys and variables that conflict with a generated environment variable. Some variables depend on the
+    /// cluster, the user or the registry, and are checked only if that resource is known.
+    /// </summary>
+    private static IEnumerable<Finding> CheckManagedKeys(Resource resource, RuleInput input)
+    {
+        var (identity, related) = (KarapaceIdentity.Of(resource)!, input.Related);
+        var dependencies = new KarapaceRelatedResources(
+            related.FindSiblingCluster(resource, identity.Spec.ClusterRef.Name) ?? new KafkaCluster(),
+            identity.Spec.UserRef is { } user ? related.FindSibling<KafkaUser>(resource, user.Name) : null,
+            identity.Spec is RestProxySpec { SchemaRegistryRef: { } registry }
+                ? related.FindSibling<SchemaRegistry>(resource, registry.Name)
+                : null
+        );
+        var listener = dependencies.ListenerFor(identity)
+            ?? new ListenerView(new ClusterIdentity(dependencies.Cluster, ""), Listener.Plain);
+        var usedVariables = KarapaceEnvironment
+            .Variables(identity, dependencies, listener)
+            .Select(variable => KarapaceEnvironment.Prefix + variable.Name)
+            .ToHashSet(StringComparer.Ordinal);
+        foreach (
+            var key in identity
+                .Spec.Config.Keys.Order(StringComparer.Ordinal)
+                .Where(key => !usedVariables.Add(KarapaceEnvironment.NameOf(key)))
+        )
+            yield return Finding.Forbidden(Settings.Path(key), "managed by GitOpsKafka; remove it");
+        foreach (
+            var (index, variable) in (identity.Spec.Template?.ExtraEnv ?? [])
+                .Index()
+                .Where(entry => entry.Item is not null && usedVariables.Contains(entry.Item.Name))
+        )
+            yield return Finding.Forbidden(
+                FieldPath.Spec.Field("template").Field("extraEnv").Index(index).Field("name"),
+                $"{Print.Value(variable.Name)} is already set by GitOpsKafka or by spec.config; remove it"
+            );
+    }
+
+    private static IEnumerable<Finding> CheckMode(SchemaMode? mode)
+    {
+        if (mode is SchemaMode.ReadOnly or SchemaMode.Import)
+            yield return Finding.Invalid(
+                FieldPath.Spec.Field("mode"),
+                Print.Value(Print.EnumValue(mode.Value)),
+                "only READWRITE is supported; remove the field"
+            );
+    }
+}

@@ -1,0 +1,19 @@
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Schemas.Rules;
+
+/// <summary>Finds the registry of a Schema and the other subjects in that registry.</summary>
+internal static class SchemaRelatedResources
+{
+    public static SchemaRegistry? RegistryOf(this IRelatedResources related, Schema schema) =>
+        related.FindSibling<SchemaRegistry>(schema, schema.Spec.SchemaRegistryRef.Name);
+
+    /// <summary>Returns the other Schemas in the same registry, by subject name.</summary>
+    public static Dictionary<string, Schema> OtherSubjectsInRegistry(this IRelatedResources related, Schema schema) =>
+        related
+            .ActiveSiblings(schema)
+            .Where(other => other.Spec.SchemaRegistryRef.Name == schema.Spec.SchemaRegistryRef.Name)
+            .DistinctBy(other => other.SubjectName)
+            .ToDictionary(other => other.SubjectName, StringComparer.Ordinal);
+}

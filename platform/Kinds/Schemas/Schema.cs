@@ -1,0 +1,116 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Schemas;
+
+/// <summary>A subject in a schema registry and its latest schema. Immutable.</summary>
+[Description("A subject in a schema registry. Each change to its schema is registered as a new version.")]
+public sealed record Schema : Resource
+{
+    public const string KindName = "Schema";
+
+    [Required]
+    public SchemaSpec Spec { get; init; } = new();
+
+    public SchemaStatus? Status { get; init; }
+
+    /// <summary>The subject name in the registry: <c>spec.subject</c>, or <c>metadata.name</c> by default.</summary>
+    public string SubjectName => Spec.Subject ?? Metadata.Name;
+
+    /// <summary>The key of the subject's SchemaRegistry, which is in the same namespace.</summary>
+    public ResourceKey RegistryKey =>
+        ResourceKey.Of(SchemaRegistry.KindName, Metadata.Namespace, Spec.SchemaRegistryRef.Name);
+}
+
+public sealed record SchemaSpec
+{
+    [Required, Description("The SchemaRegistry that the subject belongs to. Immutable.")]
+    public ObjectRef SchemaRegistryRef { get; init; } = new();
+
+    [MinLength(1), MaxLength(512)]
+    [Description("Name of the subject, such as orders.v1-value. Defaults to metadata.name. Immutable.")]
+    public string? Subject { get; init; }
+
+    [Description(
+        "Naming strategy that the subject name must follow: TopicNameStrategy (topic name plus -key or "
+            + "-value), RecordNameStrategy (record name) or TopicRecordNameStrategy (topic and record name). "
+            + "If omitted, any name is accepted."
+    )]
+    public SubjectNaming? Naming { get; init; }
+
+    [DefaultValue(SchemaType.Avro), Description("Schema format: AVRO, JSON or PROTOBUF.")]
+    public SchemaType Type { get; init; }
+
+    [MaxLength(1_000_000), Description("The schema definition. Required unless schemaFile is set.")]
+    public string Schema { get; init; } = "";
+
+    [MinLength(1), MaxLength(1024)]
+    [Description(
+        "Path to an .avsc, .proto or .json file that contains the schema, relative to the manifest, or to the "
+            + "repository root if it starts with /. Supported only for manifests in Git."
+    )]
+    public string? SchemaFile { get; init; }
+
+    [MaxLength(256), Description("References to schemas in other subjects.")]
+    public IReadOnlyList<SchemaReference> References { get; init; } = [];
+
+    [Description("Compatibility level of the subject. Defaults to the compatibility level of the SchemaRegistry.")]
+    public SchemaCompatibility? Compatibility { get; init; }
+
+    [Description("Mode of the subject. Only READWRITE is supported. Defaults to the mode of the SchemaRegistry.")]
+    public SchemaMode? Mode { get; init; }
+
+    [DefaultValue(false), Description("If true, the subject cannot be deleted.")]
+    public bool DeletionProtection { get; init; }
+}
+
+public enum SchemaType
+{
+    [JsonStringEnumMemberName("AVRO")]
+    Avro,
+
+    [JsonStringEnumMemberName("JSON")]
+    Json,
+
+    [JsonStringEnumMemberName("PROTOBUF")]
+    Protobuf,
+}
+
+/// <summary>
+/// The subject name strategies of serializers. Source:
+/// https://docs.confluent.io/platform/current/schema-registry/fundamentals/serdes-develop/index.html#subject-name-strategy.
+/// </summary>
+public enum SubjectNaming
+{
+    TopicNameStrategy,
+    RecordNameStrategy,
+    TopicRecordNameStrategy,
+}
+
+public sealed record SchemaReference
+{
+    [ListKey, Required, MinLength(1), MaxLength(512)]
+    [Description(
+        "Name that the schema uses for the reference: a fully qualified name in Avro, a file name in "
+            + "Protobuf, or a URL in JSON Schema. Must be unique in the list."
+    )]
+    public string Name { get; init; } = "";
+
+    [Required, MinLength(1), MaxLength(512), Description("Subject of the referenced schema.")]
+    public string Subject { get; init; } = "";
+
+    [Required, Range(1, int.MaxValue), Description("Version of the referenced schema.")]
+    public int Version { get; init; }
+}
+
+public sealed record SchemaStatus : ResourceStatus
+{
+    [Description("Schema ID, which serializers embed in records.")]
+    public int? Id { get; init; }
+
+    [Description("Latest version of the subject.")]
+    public int? Version { get; init; }
+}

@@ -1,0 +1,102 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Sources;
+
+/// <summary>A Git repository that the reconciler tracks. Immutable.</summary>
+[Description("A Git repository whose manifests GitOpsKafka applies.")]
+public sealed record GitSource : Resource
+{
+    public const string KindName = "GitSource";
+
+    [Required]
+    public GitSourceSpec Spec { get; init; } = new();
+
+    public GitSourceStatus? Status { get; init; }
+}
+
+public sealed record GitSourceSpec
+{
+    [Required, MaxLength(2048)]
+    [RegularExpression(
+        RepositoryUrls.Any,
+        ErrorMessage = "must be a URL such as https://git.example.com/platform.git or "
+            + "ssh://git@git.example.com/platform.git, without credentials"
+    )]
+    [Description(
+        "The clone URL of the repository, for example https://git.example.com/platform.git, "
+            + "ssh://git@git.example.com/platform.git or git@git.example.com:team/platform.git. "
+            + "It must not contain a password or token."
+    )]
+    public string Url { get; init; } = "";
+
+    [MinLength(1), MaxLength(250)]
+    [Description("Branch to track, such as main. Defaults to the repository's default branch (HEAD).")]
+    public string? Branch { get; init; }
+
+    [MaxLength(1024), Description("Directory that contains the manifests. Defaults to the repository root.")]
+    public string? Path { get; init; }
+
+    [MaxLength(63), RegularExpression(HelmSpec.NamespacePattern, ErrorMessage = HelmSpec.NamespaceHint)]
+    [Description(
+        "Namespace for resources that do not specify one. " + "If omitted, every resource must specify its namespace."
+    )]
+    public string? DefaultNamespace { get; init; }
+
+    [Description("Configures the Helm charts under the path.")]
+    public HelmSpec? Helm { get; init; }
+
+    [
+        DefaultValue("1m"),
+        MinLength(2),
+        MaxLength(16),
+        RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)
+    ]
+    [Description("Interval at which the branch is polled, such as 1m. A push webhook triggers an earlier fetch.")]
+    public string Interval { get; init; } = "1m";
+
+    [Description(
+        "Secret with the Git credentials: username and password, or token, for HTTPS; ssh-privatekey and "
+            + "known_hosts for SSH. Omit it for a public HTTPS repository."
+    )]
+    public ObjectRef? Credentials { get; init; }
+
+    [Description("CA certificates to trust for this repository instead of the default CAs, in PEM format.")]
+    public SecretValue? TrustedCertificates { get; init; }
+
+    [Description(
+        "Trusted signing keys, as an ssh-keygen allowed signers file or as ASCII-armored OpenPGP public keys. "
+            + "A commit that is not signed by one of these keys is rejected. If omitted, signatures are not verified."
+    )]
+    public SecretValue? Signers { get; init; }
+
+    [DefaultValue(true), Description("If true, resources are deleted when their manifests are removed from Git.")]
+    public bool Prune { get; init; } = true;
+
+    [DefaultValue(10), Range(0, 100_000)]
+    [Description(
+        "Maximum number of resources that one commit can delete. "
+            + "If a commit exceeds the limit, no resources are deleted."
+    )]
+    public int MaximumDeletes { get; init; } = 10;
+
+    [DefaultValue(true)]
+    [Description("If true, changes made outside Git (drift) are reverted. If false, they are only reported.")]
+    public bool RestoreDrift { get; init; } = true;
+
+    [DefaultValue(false), Description("If true, the repository is still fetched, but no changes are applied.")]
+    public bool Suspend { get; init; }
+}
+
+public sealed record GitSourceStatus : ResourceStatus
+{
+    [Description("The latest commit that was fetched from the branch.")]
+    public string? Head { get; init; }
+
+    [Description(
+        "Time of the last successful fetch, updated only when another status field changes. "
+            + "If fetching fails, it shows when the repository was last reachable."
+    )]
+    public DateTimeOffset? LastReadAt { get; init; }
+}

@@ -1,0 +1,30 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds.Sources;
+
+/// <summary>The reconciler's current information about a source that it tracks. Immutable.</summary>
+public sealed record SourceReport
+{
+    /// <summary>The reason why the last read of the repository failed, or null if it succeeded.</summary>
+    public BlockReason? Error { get; init; }
+
+    /// <summary>Whether the error can be fixed only by changing the spec or the name of the source.</summary>
+    public bool IsErrorPermanent { get; init; }
+
+    /// <summary>The revision of the latest commit, or null if no commit has been read yet.</summary>
+    public Revision? Latest { get; init; }
+
+    /// <summary>The latest valid revision, or null if there is none.</summary>
+    public Revision? Active { get; init; }
+
+    /// <summary>
+    /// The changes that are blocked because another source owns the resource. See <see cref="SourceOwnership"/>.
+    /// </summary>
+    public ImmutableArray<Change> HeldByOtherSources { get; init; } = [];
+
+    public bool IsSuspended { get; init; }
+
+    /// <summary>The time of the last successful read of the repository, or null if there has been none.</summary>
+    public DateTimeOffset? ReadAt { get; init; }
+}

@@ -1,0 +1,77 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Topics;
+
+/// <summary>A topic in a Kafka cluster. Immutable.</summary>
+[Description("A topic in a Kafka cluster.")]
+public sealed record KafkaTopic : Resource
+{
+    public const string KindName = "KafkaTopic";
+
+    [Required]
+    public KafkaTopicSpec Spec { get; init; } = new();
+
+    public KafkaTopicStatus? Status { get; init; }
+
+    /// <summary>The name in Kafka: <c>spec.topicName</c>, or <c>metadata.name</c> by default.</summary>
+    public string TopicName => Spec.TopicName ?? Metadata.Name;
+
+    /// <summary>The key of the topic's KafkaCluster, which is in the same namespace.</summary>
+    public ResourceKey ClusterKey => ResourceKey.Of(KafkaCluster.KindName, Metadata.Namespace, Spec.ClusterRef.Name);
+}
+
+public sealed record KafkaTopicSpec
+{
+    [Required, Description("The KafkaCluster that the topic belongs to, in the same namespace. Immutable.")]
+    public ClusterRef ClusterRef { get; init; } = new();
+
+    [MaxLength(249), Description("Name of the topic in Kafka. Defaults to metadata.name. Immutable.")]
+    public string? TopicName { get; init; }
+
+    [Range(1, 10_000)]
+    [Description(
+        "Number of partitions, from 1 to 10,000. Cannot be decreased. "
+            + "If omitted, a new topic gets the cluster's num.partitions, and an existing topic keeps its partitions."
+    )]
+    public int? Partitions { get; init; }
+
+    [Range(1, 32_767)]
+    [Description(
+        "Number of replicas of each partition. Cannot exceed the number of brokers. If omitted, a new topic "
+            + "gets the cluster's default.replication.factor, and an existing topic keeps its replicas."
+    )]
+    public int? ReplicationFactor { get; init; }
+
+    [Description("Topic configuration, such as retention.ms. Omitted keys use the broker defaults.")]
+    public IReadOnlyDictionary<string, ConfigValue> Config { get; init; } = new Dictionary<string, ConfigValue>();
+
+    [DefaultValue(false), Description("If true, the topic cannot be deleted.")]
+    public bool DeletionProtection { get; init; }
+
+    [MaxLength(16), Description("Temporary exceptions from validation rules for this topic.")]
+    public IReadOnlyList<RuleException> Exceptions { get; init; } = [];
+}
+
+public sealed record ClusterRef
+{
+    [
+        Required,
+        MinLength(1),
+        MaxLength(NamePatterns.MaxSubdomainLength),
+        RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
+    ]
+    [Description("Name of the KafkaCluster.")]
+    public string Name { get; init; } = "";
+}
+
+public sealed record KafkaTopicStatus : ResourceStatus
+{
+    [Description("Current number of partitions.")]
+    public int? Partitions { get; init; }
+
+    [Description("Current number of replicas of each partition.")]
+    public int? ReplicationFactor { get; init; }
+}

@@ -1,0 +1,78 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Scaling;
+
+namespace GitOpsKafka.Platform.Kinds.Topics;
+
+/// <summary>
+/// An effect on a topic. The name of each case is stored in events, so it must not change. A closed hierarchy.
+/// Immutable.
+/// </summary>
+public abstract record TopicEffect : Effect
+{
+    private TopicEffect() { }
+
+    /// <summary>Creates a topic.</summary>
+    /// <param name="Partitions">Null for the cluster's default.</param>
+    /// <param name="ReplicationFactor">Null for the cluster's default.</param>
+    public sealed record CreateTopic(
+        string Topic,
+        int? Partitions,
+        int? ReplicationFactor,
+        ImmutableSortedDictionary<string, string> Config
+    ) : TopicEffect
+    {
+        public override string Describe()
+        {
+            var partitions = Partitions is null
+                ? "the default number of partitions"
+                : Print.Count(Partitions.Value, "partition");
+            var factor = ReplicationFactor is null
+                ? "the default replication factor"
+                : $"replication factor {ReplicationFactor}";
+            return $"create topic {Topic} with {partitions}, {factor}";
+        }
+    }
+
+    /// <summary>Changes the configuration of a topic.</summary>
+    /// <param name="Changes">The new value of each key. Null removes the topic-level override.</param>
+    public sealed record AlterTopicConfig(string Topic, ImmutableSortedDictionary<string, string?> Changes)
+        : TopicEffect
+    {
+        public override string Describe() =>
+            $"set on topic {Topic}: "
+            + $"{string.Join(", ", Changes.Select(change => $"{change.Key}={change.Value ?? "<default>"}"))}";
+    }
+
+    public sealed record AddPartitions(string Topic, int From, int To) : TopicEffect
+    {
+        public override string Describe() => $"add partitions to topic {Topic}: {From} → {To}";
+    }
+
+    /// <summary>Changes the replication factor of a topic.</summary>
+    /// <param name="From">The current replica count of a partition that differs from the desired count.</param>
+    /// <param name="Plan">The required moves; null while the replica placement is unknown.</param>
+    public sealed record ChangeReplication(string Topic, int From, int To, MovePlan? Plan) : TopicEffect
+    {
+        public override string Describe() => ScalingText.Of(this);
+    }
+
+    public sealed record DeleteTopic(string Topic) : TopicEffect
+    {
+        public override string Describe() => $"delete topic {Topic} and its records";
+
+        public override RiskClass Risk => RiskClass.DataLoss;
+    }
+}

@@ -1,0 +1,45 @@
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Topics;
+
+/// <summary>
+/// Checks whether the partitions of a topic have the desired number of replicas, and plans the moves if they do not.
+/// Pure.
+/// </summary>
+public static class TopicReplicas
+{
+    /// <summary>
+    /// Returns whether replicas are being moved or have just arrived, which the throttle configuration of the topic
+    /// shows. Until then, old and new replicas are counted together, so the replica count is not meaningful.
+    /// </summary>
+    public static bool AreMoving(TopicView view) => view.Config.Keys.Any(ManagedSettings.IsManagedTopicSetting);
+
+    /// <returns>
+    /// The replica count of a partition that differs from the desired count; null if there is no such partition.
+    /// </returns>
+    /// <remarks>A manifest without a replication factor accepts any number of replicas.</remarks>
+    public static int? FindMismatchedCount(KafkaTopic topic, TopicView view)
+    {
+        if (topic.Spec.ReplicationFactor is not { } factor)
+            return null;
+        foreach (var partition in view.Partitions)
+        {
+            if (partition.Replicas.Length != factor)
+                return partition.Replicas.Length;
+        }
+
+        return null;
+    }
+
+    /// <param name="cluster">The live cluster. Brokers beyond its desired count are about to be removed.</param>
+    public static MovePlan Plan(KafkaTopic topic, KafkaCluster cluster, KafkaPlacementView view)
+    {
+        if (topic.Spec.ReplicationFactor is not { } factor)
+            return new MovePlan([], []);
+        var leaving = view.Cluster.Brokers.Select(broker => broker.Id).Where(id => id >= cluster.Spec.Brokers.Replicas);
+        return ReplicationFactorPlanner.Plan(PlacementReader.Read(view), topic.TopicName, factor, [.. leaving]);
+    }
+}

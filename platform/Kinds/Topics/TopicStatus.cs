@@ -1,0 +1,36 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.Topics;
+
+/// <summary>Computes the status of a KafkaTopic. Pure.</summary>
+public static class TopicStatus
+{
+    /// <summary>Returns the current status.</summary>
+    /// <param name="view">The topic in Kafka, or null if it does not exist or could not be described.</param>
+    public static KafkaTopicStatus Of(KubeObject live, TopicView? view, Health health, DateTimeOffset now)
+    {
+        var previous = ResourceJson.TryRead<KafkaTopic>(live.Json)?.Status;
+        return new KafkaTopicStatus
+        {
+            ObservedGeneration = live.Generation,
+            Conditions = Conditions.Next(previous?.Conditions ?? [], health, live.Generation, now),
+            Commit = live.Annotation(MetadataKeys.Commit),
+            Partitions = view?.Partitions.Length ?? previous?.Partitions,
+            ReplicationFactor = view?.ReplicationFactor ?? previous?.ReplicationFactor,
+        };
+    }
+
+    /// <summary>
+    /// Returns the status of a topic whose cluster does not exist or is being deleted. Returns null if the cluster
+    /// exists, or if the topic cannot be deserialized, because its previous status is then unknown.
+    /// </summary>
+    /// <inheritdoc cref="MissingParent.HealthOf"/>
+    public static KafkaTopicStatus? WithoutCluster(KubeObject live, ObservedState observed, DateTimeOffset now) =>
+        MissingParent.HealthOf(live, observed) is { } health && ResourceJson.TryRead<KafkaTopic>(live.Json) is not null
+            ? Of(live, null, health, now)
+            : null;
+}

@@ -1,0 +1,89 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Users;
+
+/// <summary>
+/// What clients need to connect to a cluster: its listeners, its trusted CAs and the CA that issues client
+/// certificates. Immutable. Its string form never contains a key.
+/// </summary>
+/// <param name="Listeners">The listeners that authenticate clients and have an address, in manifest order.</param>
+/// <param name="Trust">The cluster CAs in PEM format, or empty without TLS.</param>
+/// <param name="ClientsCaSecret">
+/// The Secret with the clients CA. Null without TLS, or if the Secret does not exist yet.
+/// </param>
+public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, string Trust, KubeObject? ClientsCaSecret)
+{
+    /// <summary>
+    /// A value that changes when the user Secrets that were generated from this instance become outdated.
+    /// </summary>
+    public string Fingerprint { get; } =
+        $"{string.Join(' ', Listeners)} {Trust} {SecretText.Read(ClientsCaSecret, CertificateSecrets.CertificateFile)}";
+
+    /// <param name="trustSecret">The Secret that publishes the cluster CAs, or null if it does not exist.</param>
+    /// <param name="clientsCaSecret">The Secret with the clients CA, or null if it does not exist.</param>
+    /// <param name="listenerSecrets">
+    /// The certificate Secret of each listener that has a user-provided certificate.
+    /// </param>
+    public static ClientAccess Of(
+        KafkaCluster cluster,
+        KubeObject? trustSecret,
+        KubeObject? clientsCaSecret,
+        IReadOnlyDictionary<string, KubeObject> listenerSecrets
+    )
+    {
+        var addresses = (cluster.Status?.Listeners ?? []).ToDictionary(
+            listener => listener.Name,
+            listener => listener.BootstrapServers,
+            StringComparer.Ordinal
+        );
+        return new ClientAccess(
+            [
+                .. from listener in new ClusterIdentity(cluster, "").Listeners
+                where
+                    listener.Spec.Authentication is not null
+                    && addresses.GetValueOrDefault(listener.Spec.Name) is not null
+                select new ClientListener(
+                    listener.Spec.Name,
+                    listener.Spec.Authentication!.Type,
+                    listener.Protocol,
+                    addresses[listener.Spec.Name]!
+                )
+                {
+                    Trust = listenerSecrets.TryGetValue(listener.Spec.Name, out var listenerSecret)
+                        ? ReadTrustedCas(listenerSecret)
+                        : null,
+                },
+            ],
+            SecretText.Read(trustSecret, CertificateSecrets.CertificateFile) ?? "",
+            clientsCaSecret
+        );
+    }
+
+    /// <summary>
+    /// Reads the CAs that an issuer stores next to a certificate. Public issuers store none, because every system
+    /// already trusts them.
+    /// </summary>
+    private static string ReadTrustedCas(KubeObject secret) =>
+        string.Concat(
+            Certificate
+                .ReadAllOrEmpty(SecretText.Read(secret, CertificateSecrets.CertificateFile))
+                .Select(certificate => certificate.Pem)
+        );
+}
+
+/// <summary>A listener that authenticates clients.</summary>
+/// <param name="Protocol">The value for Kafka's <c>security.protocol</c>.</param>
+public sealed record ClientListener(string Name, ListenerAuthenticationType Type, string Protocol, string Bootstrap)
+{
+    /// <summary>
+    /// The CAs of the listener's own certificate, in PEM format. Empty for a publicly trusted certificate, and null if
+    /// the listener serves the node certificates.
+    /// </summary>
+    public string? Trust { get; init; }
+}

@@ -1,0 +1,11 @@
+namespace GitOpsKafka.Platform.Kinds.Users;
+
+/// <summary>The reportable metadata of a credential, without the secret itself. Immutable.</summary>
+/// <param name="Secret">The name of the Secret that holds the credential.</param>
+/// <param name="Expiry">When the certificate expires, or null for a password.</param>
+/// <param name="RenewAt">When to check the credential for renewal. A password is never due.</param>
+/// <param name="Rotation">
+/// The rotation request that produced the credential
+/// (<see cref="GitOpsKafka.Platform.Resources.MetadataKeys.Rotate"/>), or null if there was none.
+/// </param>
+public sealed record CredentialInfo(string Secret, DateTimeOffset? Expiry, DateTimeOffset RenewAt, string? Rotation);

@@ -1,0 +1,73 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Users;
+
+/// <summary>A principal of a Kafka cluster. Immutable.</summary>
+[Description("A user of a Kafka cluster, with its credentials, ACLs and quotas.")]
+public sealed record KafkaUser : Resource
+{
+    public const string KindName = "KafkaUser";
+
+    [Required]
+    public KafkaUserSpec Spec { get; init; } = new();
+
+    public KafkaUserStatus? Status { get; init; }
+
+    /// <summary>The name in Kafka: <c>spec.userName</c>, or <c>metadata.name</c> by default.</summary>
+    public string UserName => Spec.UserName ?? Metadata.Name;
+
+    /// <summary>The key of the user's KafkaCluster, which is in the same namespace.</summary>
+    public ResourceKey ClusterKey => ResourceKey.Of(KafkaCluster.KindName, Metadata.Namespace, Spec.ClusterRef.Name);
+}
+
+public sealed record KafkaUserSpec
+{
+    [Required, Description("The KafkaCluster that the user belongs to, in the same namespace. Immutable.")]
+    public ClusterRef ClusterRef { get; init; } = new();
+
+    [MinLength(1), MaxLength(249)]
+    [Description("Name of the user in Kafka, without the \"User:\" prefix. Defaults to metadata.name. Immutable.")]
+    public string? UserName { get; init; }
+
+    [Description(
+        "How the user authenticates. If omitted, the operator manages only ACLs and quotas and "
+            + "issues no credentials."
+    )]
+    public UserAuthentication? Authentication { get; init; }
+
+    [MaxLength(256)]
+    [Description(
+        "ACLs of the user. If the cluster has authorization enabled, operations that no " + "ACL allows are denied."
+    )]
+    public IReadOnlyList<Acl> Acls { get; init; } = [];
+
+    [Description(
+        "Per-broker quotas, shared by all clients of the user. " + "If omitted, the cluster's default quotas apply."
+    )]
+    public UserQuotas? Quotas { get; init; }
+
+    [Description("Configures the generated Secret that contains the credentials and client properties.")]
+    public UserSecret Secret { get; init; } = new();
+
+    [DefaultValue(false), Description("If true, the user cannot be deleted.")]
+    public bool DeletionProtection { get; init; }
+}
+
+public sealed record KafkaUserStatus : ResourceStatus
+{
+    [Description("Name of the user in Kafka, without the \"User:\" prefix.")]
+    public string? UserName { get; init; }
+
+    [Description("Name of the Secret that contains the credentials and client properties.")]
+    public string? Secret { get; init; }
+
+    [Description("Expiration time of the client certificate. Set only for mtls.")]
+    public DateTimeOffset? CertificateExpiry { get; init; }
+
+    [Description("Last handled value of the gitopskafka.io/rotate annotation.")]
+    public string? Rotation { get; init; }
+}

@@ -1,0 +1,130 @@
+using System.Text;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Users.Rendering;
+
+/// <summary>
+/// Renders the Secret of a user, which has the credential and a client properties file for each listener that accepts
+/// it. Pure.
+/// </summary>
+public static class UserSecrets
+{
+    public const string PasswordFile = "password";
+
+    /// <summary>The file with the certificate and its intermediates.</summary>
+    public const string CertificateFile = "user.crt";
+
+    public const string KeyFile = "user.key";
+
+    private const string UsernameFile = "username";
+
+    private const string TrustFile = "ca.crt";
+
+    public static ObjectKey KeyOf(KafkaUser user) => KeyOf(user, user.Spec.Secret.Name ?? user.Metadata.Name);
+
+    public static ObjectKey KeyOf(KafkaUser user, string name) =>
+        new(ResourceType.Secrets, user.Metadata.Namespace, name);
+
+    /// <summary>
+    /// Returns whether a KafkaUser with this name owns the Secret, even if that KafkaUser has since been deleted and
+    /// recreated.
+    /// </summary>
+    public static bool IsOwnedBy(KafkaUser user, KubeObject secret) =>
+        secret.At("metadata", "ownerReferences") is { } owners
+        && owners
+            .EnumerateArray()
+            .Any(owner =>
+                owner.GetProperty("kind").ValueEquals(KafkaUser.KindName)
+                && owner.GetProperty("name").ValueEquals(user.Metadata.Name)
+            );
+
+    /// <param name="uid">The UID of the live KafkaUser, with which the Secret is garbage collected.</param>
+    /// <param name="rotation">
+    /// The rotation request that produced the credential (<see cref="MetadataKeys.Rotate"/>), or null if there was
+    /// none.
+    /// </param>
+    /// <param name="version">
+    /// The resource version of the live Secret, so that the write fails after a concurrent update. Null if the Secret
+    /// does not exist.
+    /// </param>
+    public static KubeObject Render(
+        KafkaUser user,
+        string uid,
+        UserCredential credential,
+        ClientAccess access,
+        string? rotation,
+        string? version
+    )
+    {
+        var annotations = new Dictionary<string, string>(user.Spec.Secret.Annotations, StringComparer.Ordinal);
+        if (rotation is not null)
+            annotations[MetadataKeys.Rotate] = rotation;
+        return Rendered.Object(
+            ResourceType.Secrets,
+            new V1Secret
+            {
+                ApiVersion = "v1",
+                Kind = "Secret",
+                Metadata = new V1ObjectMeta
+                {
+                    Name = KeyOf(user).Name,
+                    NamespaceProperty = user.Metadata.Namespace,
+                    ResourceVersion = version,
+                    Labels = new Dictionary<string, string>(user.Spec.Secret.Labels, StringComparer.Ordinal)
+                    {
+                        ["app.kubernetes.io/managed-by"] = MetadataKeys.FieldManager,
+                    },
+                    Annotations = annotations.Count == 0 ? null : annotations,
+                    OwnerReferences =
+                    [
+                        new V1OwnerReference
+                        {
+                            ApiVersion = ResourceKinds.ApiVersion,
+                            Kind = KafkaUser.KindName,
+                            Name = user.Metadata.Name,
+                            Uid = uid,
+                            Controller = true,
+                        },
+                    ],
+                },
+                Type = "Opaque",
+                Data = Files(user, credential, access)
+                    .ToDictionary(file => file.Name, file => Encoding.UTF8.GetBytes(file.Text), StringComparer.Ordinal),
+            }
+        );
+    }
+
+    private static IEnumerable<(string Name, string Text)> Files(
+        KafkaUser user,
+        UserCredential credential,
+        ClientAccess access
+    )
+    {
+        if (credential is UserCredential.WithPassword { Password: var password })
+        {
+            yield return (UsernameFile, user.UserName);
+            yield return (PasswordFile, password.Reveal());
+        }
+
+        if (credential is UserCredential.WithCertificate { Issued: var issued })
+        {
+            yield return (CertificateFile, issued.ChainPem);
+            yield return (KeyFile, issued.Key.Reveal());
+        }
+
+        var listeners = access.Listeners.Where(listener => listener.Type == user.Spec.Authentication?.Type).ToList();
+        var trust = string.Concat(
+            listeners.Select(listener => listener.Trust).Prepend(access.Trust).Distinct(StringComparer.Ordinal)
+        );
+        if (trust.Length > 0)
+            yield return (TrustFile, trust);
+        foreach (var listener in listeners)
+            yield return (
+                $"{listener.Name}.properties",
+                ClientProperties.Render(listener, user.UserName, credential, access.Trust)
+            );
+    }
+}

@@ -1,0 +1,234 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Rules;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Users.Rules;
+
+/// <summary>KU-01, KU-04, KU-05, KU-06 and KU-16: validates how a KafkaUser authenticates.</summary>
+internal static class CredentialRules
+{
+    /// <summary>
+    /// The annotation that confirms a change of <c>spec.authentication.type</c>. Its value is the new type or
+    /// <c>none</c>, so it does not also confirm a later change.
+    /// </summary>
+    public const string AllowChangeAnnotation = MetadataKeys.Prefix + "allow-credential-change";
+
+    private const int MinIterations = 4096;
+
+    private const int MaxIterations = 16_384;
+
+    private const string ConfirmationRequired =
+        "changing the type revokes the credential that clients use; "
+        + $"to confirm, set annotation {AllowChangeAnnotation}: ";
+
+    private const string MustBeSetTogether = "validityDays and renewalDays must be set together";
+
+    private const string LessThanValidity = "must be less than validityDays ";
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaUser>(
+            "KU-01",
+            Severity.Deny,
+            "A listener of the cluster supports the user's authentication type",
+            "The user could not authenticate on any listener.",
+            CheckListenerSupportsType
+        ),
+        Rule.State<KafkaUser>(
+                "KU-04",
+                Severity.Deny,
+                "SCRAM iterations are between 4096 and 16384",
+                "Kafka rejects other iteration counts. The field applies only to the type scram-sha-512.",
+                (user, _) => CheckAuthentication(user, CheckIterations)
+            )
+            .InPolicy(ScramOnlyConstraint("iterations")),
+        Rule.State<KafkaUser>(
+                "KU-05",
+                Severity.Deny,
+                "A password reference has a Secret name and a key",
+                "The worker cannot read the password without both. The field applies only to the type scram-sha-512.",
+                (user, _) => CheckAuthentication(user, CheckPassword)
+            )
+            .InPolicy(ScramOnlyConstraint("password")),
+        Rule.State<KafkaUser>(
+                "KU-06",
+                Severity.Deny,
+                "Certificates are renewed before they expire",
+                "Unless renewalDays is less than validityDays, a new certificate is immediately due for renewal. "
+                    + "The two fields must be set together, and only for the type mtls.",
+                (user, _) => CheckAuthentication(user, CheckRenewal)
+            )
+            .InSchema(
+                Constraint(
+                    "validityDays",
+                    "self.type == 'mtls' || !has(self.validityDays)",
+                    FieldErrorType.Forbidden,
+                    RequiresType(ListenerAuthenticationType.Mtls)
+                ),
+                Constraint(
+                    "renewalDays",
+                    "self.type == 'mtls' || !has(self.renewalDays)",
+                    FieldErrorType.Forbidden,
+                    RequiresType(ListenerAuthenticationType.Mtls)
+                ),
+                Constraint(
+                    "validityDays",
+                    "self.type != 'mtls' || has(self.validityDays) || !has(self.renewalDays)",
+                    FieldErrorType.Required,
+                    MustBeSetTogether
+                ),
+                Constraint(
+                    "renewalDays",
+                    "self.type != 'mtls' || has(self.renewalDays) || !has(self.validityDays)",
+                    FieldErrorType.Required,
+                    MustBeSetTogether
+                ),
+                Constraint(
+                    "renewalDays",
+                    "self.type != 'mtls' || !has(self.validityDays) || !has(self.renewalDays) || "
+                        + "self.renewalDays < self.validityDays",
+                    FieldErrorType.Invalid,
+                    $"{LessThanValidity}%d"
+                ) with
+                {
+                    Value = "self.validityDays",
+                }
+            ),
+        Rule.Transition<KafkaUser>(
+                "KU-16",
+                Severity.Deny,
+                "A change of authentication type is confirmed with an annotation",
+                "The old credential is revoked immediately, so clients that still use it can no longer connect.",
+                CheckTypeChangeIsConfirmed
+            )
+            .InPolicy(
+                new CelConstraint(
+                    "spec.authentication.type",
+                    $"!has(oldSelf.spec.authentication) || {TypeExpression("oldSelf")} == {TypeExpression("self")}"
+                        + $" || has(self.metadata.annotations) && '{AllowChangeAnnotation}' in "
+                        + $"self.metadata.annotations && self.metadata.annotations['{AllowChangeAnnotation}'] == "
+                        + $"{TypeExpression("self")}",
+                    FieldErrorType.Forbidden,
+                    $"{ConfirmationRequired}%s"
+                )
+                {
+                    Value = TypeExpression("self"),
+                }
+            ),
+    ];
+
+    private static FieldPath AuthenticationPath => FieldPath.Spec.Field("authentication");
+
+    private static IEnumerable<Finding> CheckAuthentication(
+        KafkaUser user,
+        Func<UserAuthentication, IEnumerable<Finding>> check
+    ) => user.Spec.Authentication is { } authentication ? check(authentication) : [];
+
+    private static IEnumerable<Finding> CheckListenerSupportsType(KafkaUser user, RuleInput input)
+    {
+        if (
+            user.Spec.Authentication is { } authentication
+            && input.Related.FindSiblingCluster(user, user.Spec.ClusterRef.Name) is { } cluster
+            && !ListenerRules
+                .ListenersOf(cluster)
+                .Any(entry => entry.Listener.Authentication?.Type == authentication.Type)
+        )
+        {
+            yield return Finding.Invalid(
+                AuthenticationPath.Field("type"),
+                Print.Value(Print.EnumValue(authentication.Type)),
+                $"no listener of cluster {Print.Value(cluster.Metadata.Name)} supports this type; "
+                    + "use the type of an existing listener or add a listener"
+            );
+        }
+    }
+
+    private static IEnumerable<Finding> CheckIterations(UserAuthentication authentication)
+    {
+        if (authentication.Iterations is not { } iterations)
+            yield break;
+        if (authentication.Type != ListenerAuthenticationType.ScramSha512)
+            yield return WrongType("iterations", ListenerAuthenticationType.ScramSha512);
+        else if (iterations is < MinIterations or > MaxIterations)
+            yield return Finding.Invalid(
+                AuthenticationPath.Field("iterations"),
+                iterations,
+                $"must be between {MinIterations} and {MaxIterations}"
+            );
+    }
+
+    private static IEnumerable<Finding> CheckPassword(UserAuthentication authentication)
+    {
+        if (authentication.Password is not { SecretKeyRef: var secret })
+            yield break;
+        var path = AuthenticationPath.Field("password").Field("secretKeyRef");
+        if (authentication.Type != ListenerAuthenticationType.ScramSha512)
+            yield return WrongType("password", ListenerAuthenticationType.ScramSha512);
+        if (string.IsNullOrEmpty(secret.Name))
+            yield return Finding.Required(path.Field("name"));
+        if (string.IsNullOrEmpty(secret.Key))
+            yield return Finding.Required(path.Field("key"));
+    }
+
+    private static IEnumerable<Finding> CheckRenewal(UserAuthentication authentication)
+    {
+        var (validity, renewal) = (authentication.ValidityDays, authentication.RenewalDays);
+        if (authentication.Type != ListenerAuthenticationType.Mtls)
+        {
+            if (validity is not null)
+                yield return WrongType("validityDays", ListenerAuthenticationType.Mtls);
+            if (renewal is not null)
+                yield return WrongType("renewalDays", ListenerAuthenticationType.Mtls);
+        }
+        else if (validity is null != renewal is null)
+        {
+            yield return Finding.Required(
+                AuthenticationPath.Field(validity is null ? "validityDays" : "renewalDays"),
+                MustBeSetTogether
+            );
+        }
+        else if (renewal >= validity)
+        {
+            yield return Finding.Invalid(
+                AuthenticationPath.Field("renewalDays"),
+                $"{renewal}",
+                $"{LessThanValidity}{validity}"
+            );
+        }
+    }
+
+    private static IEnumerable<Finding> CheckTypeChangeIsConfirmed(KafkaUser old, KafkaUser user, RuleInput input)
+    {
+        var type = TypeOf(user);
+        if (
+            old.Spec.Authentication is not null
+            && TypeOf(old) != type
+            && user.Metadata.Annotations.GetValueOrDefault(AllowChangeAnnotation) != type
+        )
+            yield return Finding.Forbidden(AuthenticationPath.Field("type"), $"{ConfirmationRequired}{type}");
+    }
+
+    private static string TypeOf(KafkaUser user) =>
+        user.Spec.Authentication is { Type: var type } ? Print.EnumValue(type) : "none";
+
+    private static string TypeExpression(string user) =>
+        $"(has({user}.spec.authentication) ? {user}.spec.authentication.type : 'none')";
+
+    private static Finding WrongType(string field, ListenerAuthenticationType type) =>
+        Finding.Forbidden(AuthenticationPath.Field(field), RequiresType(type));
+
+    private static string RequiresType(ListenerAuthenticationType type) =>
+        $"applies only to type {Print.EnumValue(type)}; remove it";
+
+    private static CelConstraint ScramOnlyConstraint(string field) =>
+        new(
+            $"{AuthenticationPath}.{field}",
+            $"!has(self.{AuthenticationPath}) || self.{AuthenticationPath}.type == 'scram-sha-512' || "
+                + $"!has(self.{AuthenticationPath}.{field})",
+            FieldErrorType.Forbidden,
+            RequiresType(ListenerAuthenticationType.ScramSha512)
+        );
+
+    private static CelConstraint Constraint(string field, string expression, FieldErrorType type, string detail) =>
+        new($"{AuthenticationPath}.{field}", expression, type, detail) { Scope = $"{AuthenticationPath}" };
+}

@@ -1,0 +1,128 @@
+using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
+
+namespace GitOpsKafka.Platform.Kinds.Users.Rules;
+
+/// <summary>KU-03, KU-15, KU-18, KU-21 and KU-101: validates the name of a user in Kafka.</summary>
+internal static class UserNameRules
+{
+    /// <summary>
+    /// The characters that Java escapes with a backslash in a certificate subject (RFC 2253), from which brokers take
+    /// the user name.
+    /// </summary>
+    private const string EscapedCharacters = ",=+<>#;\"\\";
+
+    private const string NameIsReserved = "is reserved; choose another name";
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaUser>(
+            "KU-03",
+            Severity.Deny,
+            "An mTLS user name is a valid certificate common name",
+            "Brokers take the user name from the common name, which is limited to 64 characters (RFC 5280). "
+                + "Special characters are escaped, so brokers would read a different name.",
+            CheckCommonName
+        ),
+        Rule.State<KafkaUser>(
+            "KU-15",
+            Severity.Deny,
+            "Only one KafkaUser manages each user",
+            "Two resources would keep overwriting each other's credentials and ACLs.",
+            CheckNameIsUnique
+        ),
+        Rule.State<KafkaUser>(
+                "KU-18",
+                Severity.Deny,
+                "The user name is not reserved for Kafka nodes or GitOpsKafka",
+                "Both principals are super users, so a user with either name would have every permission.",
+                CheckNotReserved
+            )
+            .InPolicy(
+                NotReservedConstraint("metadata.name", "has(self.spec.userName)"),
+                NotReservedConstraint("spec.userName", "!has(self.spec.userName)")
+            ),
+        Rule.State<KafkaUser>(
+            "KU-21",
+            Severity.Warn,
+            "The user name is the name that clients authenticate with",
+            "Otherwise the ACLs and quotas apply to no client, or to all of them.",
+            CheckMatchesClient
+        ),
+        ImmutableNameRule.Create<KafkaUser>(
+            "KU-101",
+            "The user name is immutable",
+            "Clients would keep using the old credential, and the old user's ACLs would no longer be managed.",
+            "userName",
+            user => user.UserName
+        ),
+    ];
+
+    private static IEnumerable<Finding> CheckCommonName(KafkaUser user, RuleInput input)
+    {
+        if (user.Spec.Authentication?.Type is not ListenerAuthenticationType.Mtls)
+            yield break;
+        var name = user.UserName;
+        if (name.Length > DistinguishedNames.MaxCommonNameLength)
+            yield return new Finding(
+                NamePath(user),
+                FieldErrorType.TooLong,
+                null,
+                $"must have at most {DistinguishedNames.MaxCommonNameLength} characters for type mtls"
+            );
+        if (name.Any(EscapedCharacters.Contains) || name != name.Trim())
+            yield return Finding.Invalid(
+                NamePath(user),
+                Print.Value(name),
+                $"must not contain any of {EscapedCharacters} or start or end with a space for type mtls, "
+                    + "because brokers would read a different name"
+            );
+    }
+
+    private static IEnumerable<Finding> CheckMatchesClient(KafkaUser user, RuleInput input)
+    {
+        var problem =
+            user.UserName == "*"
+                ? "is Kafka's wildcard principal, so these ACLs apply to every client"
+                : PrincipalNames.FindProblem(user.UserName);
+        if (problem is not null)
+            yield return Finding.Invalid(NamePath(user), Print.Value(user.UserName), problem);
+    }
+
+    private static IEnumerable<Finding> CheckNameIsUnique(KafkaUser user, RuleInput input) =>
+        input
+            .Related.ActiveSiblings(user)
+            .Where(other => other.Spec.ClusterRef.Name == user.Spec.ClusterRef.Name && other.UserName == user.UserName)
+            .Select(other =>
+                Finding.Duplicate(
+                    NamePath(user),
+                    Print.Value($"User:{user.UserName}"),
+                    $"also managed by KafkaUser {other.Metadata.Namespace}/{other.Metadata.Name}"
+                )
+            );
+
+    private static IEnumerable<Finding> CheckNotReserved(KafkaUser user, RuleInput input)
+    {
+        if (user.UserName is Principals.Node or Principals.Operator)
+            yield return Finding.Forbidden(NamePath(user), $"{Print.Value(user.UserName)} {NameIsReserved}");
+    }
+
+    /// <summary>Creates a policy constraint that rejects a reserved name in a field.</summary>
+    /// <param name="skipCondition">A CEL condition that is true if a different field sets the name in Kafka.</param>
+    private static CelConstraint NotReservedConstraint(string path, string skipCondition) =>
+        new(
+            path,
+            $"{skipCondition} || !(self.{path} in ['{Principals.Node}', '{Principals.Operator}'])",
+            FieldErrorType.Forbidden,
+            $"\"%s\" {NameIsReserved}"
+        )
+        {
+            Value = $"self.{path}",
+        };
+
+    private static FieldPath NamePath(KafkaUser user) =>
+        user.Spec.UserName is null ? FieldPath.Name : FieldPath.Spec.Field("userName");
+}

@@ -1,0 +1,41 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Users;
+
+/// <summary>Configures the credential of a user. Immutable.</summary>
+public sealed record UserAuthentication
+{
+    /// <summary>The number of SCRAM hash iterations if the manifest does not specify one.</summary>
+    public const int DefaultIterations = 4096;
+
+    [Required]
+    [Description(
+        "Either mtls (a client certificate that the operator issues and renews) or scram-sha-512 (a "
+            + "password). A listener of the cluster must support the type. "
+            + "Changing it requires the gitopskafka.io/allow-credential-change annotation."
+    )]
+    public ListenerAuthenticationType Type { get; init; }
+
+    [Description("Password for scram-sha-512. If omitted, the operator generates a password.")]
+    public SecretValue? Password { get; init; }
+
+    [Range(4096, 16_384)]
+    [Description("Number of hash iterations for scram-sha-512, from 4096 to 16384. Defaults to 4096.")]
+    public int? Iterations { get; init; }
+
+    [Range(1, 3650)]
+    [Description(
+        "Validity period of the mtls certificate in days. Must be set together with renewalDays. "
+            + "Defaults to the validity period of the cluster's other certificates."
+    )]
+    public int? ValidityDays { get; init; }
+
+    [Range(1, 3649)]
+    [Description(
+        "Number of days before expiration at which the mtls certificate is renewed. "
+            + "Must be set together with validityDays and be less than that value."
+    )]
+    public int? RenewalDays { get; init; }
+}

@@ -1,0 +1,66 @@
+using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Objects;
+
+namespace GitOpsKafka.Platform.Kinds.Users;
+
+/// <summary>
+/// Decides whether a user keeps its certificate or gets a new one. Its only impurity is the system's random number
+/// generator.
+/// </summary>
+public static class UserCertificates
+{
+    /// <summary>
+    /// Returns the current certificate, or a new one if renewal is due or the current clients CA did not issue it.
+    /// </summary>
+    /// <param name="current">The current certificate, or null if the user has none or must not keep it.</param>
+    /// <param name="caSecret">The Secret with the clients CA.</param>
+    /// <returns>Null if the user has no certificate and none can be issued now.</returns>
+    public static IssuedCertificate? KeepOrIssue(
+        IssuedCertificate? current,
+        KafkaUser user,
+        KubeObject? caSecret,
+        CertificateTimes times,
+        DateTimeOffset now
+    )
+    {
+        var result = CertificateAuthority.Read(
+            SecretText.Read(caSecret, CertificateSecrets.CertificateFile),
+            SecretText.ReadPrivateKey(caSecret, CertificateSecrets.KeyFile),
+            now
+        );
+        if (result is not CaReadResult.Usable { Ca: var issuer })
+            return current;
+        var lifetime = user.Spec.Authentication?.ValidityDays is { } days
+            ? TimeSpan.FromDays(days)
+            : times.LeafLifetime;
+        if (
+            current is not null
+            && current.Certificate.IssuerKeyId == issuer.Certificate.KeyId
+            && (RenewAt(current, user) > now || !WouldExpireLater(current, issuer, now + lifetime))
+        )
+            return current;
+        var crossSigned = Certificate
+            .ReadAllOrEmpty(SecretText.Read(caSecret, CertificateSecrets.CrossSignedFile))
+            .FirstOrDefault();
+        return CertificateIssuer.ForClient(issuer, crossSigned, user.UserName, lifetime, now);
+    }
+
+    public static DateTimeOffset RenewAt(IssuedCertificate issued, KafkaUser user) =>
+        user.Spec.Authentication?.RenewalDays is { } days
+            ? issued.Certificate.NotAfter - TimeSpan.FromDays(days)
+            : CertificateTimes.RenewAt(issued.Certificate);
+
+    /// <summary>
+    /// Returns whether a new certificate would expire later. Renewal is pointless if the CA's expiry would end the new
+    /// certificate just as early.
+    /// </summary>
+    private static bool WouldExpireLater(
+        IssuedCertificate current,
+        CertificateAuthority issuer,
+        DateTimeOffset newExpiry
+    ) =>
+        (newExpiry < issuer.Certificate.NotAfter ? newExpiry : issuer.Certificate.NotAfter)
+            - current.Certificate.NotAfter
+        >= TimeSpan.FromSeconds(1);
+}

@@ -1,0 +1,44 @@
+using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Platform.Kinds.Users.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Users;
+
+/// <summary>
+/// The credential with which a user authenticates. A closed hierarchy. Immutable. Its string form never contains a
+/// secret.
+/// </summary>
+public abstract record UserCredential
+{
+    private UserCredential() { }
+
+    public sealed record WithPassword(Password Password) : UserCredential;
+
+    public sealed record WithCertificate(IssuedCertificate Issued) : UserCredential;
+
+    /// <param name="secret">
+    /// The user's generated Secret (<see cref="UserSecrets"/>), or null if it does not exist.
+    /// </param>
+    /// <returns>Null if the Secret has no usable credential of that type.</returns>
+    public static UserCredential? Read(KubeObject? secret, ListenerAuthenticationType type) =>
+        type == ListenerAuthenticationType.Mtls ? ReadCertificate(secret)
+        : SecretText.Read(secret, UserSecrets.PasswordFile) is { Length: > 0 } text
+            ? new WithPassword(new Password(text))
+        : null;
+
+    private static WithCertificate? ReadCertificate(KubeObject? secret)
+    {
+        if (
+            SecretText.ReadPrivateKey(secret, UserSecrets.KeyFile) is not { } key
+            || Certificate.ReadAllOrEmpty(SecretText.Read(secret, UserSecrets.CertificateFile))
+                is not [var certificate, ..] chain
+        )
+            return null;
+        using var signingKey = SigningKey.TryRead(key);
+        return signingKey?.PublicKey == certificate.PublicKey
+            ? new WithCertificate(new IssuedCertificate(key, chain))
+            : null;
+    }
+}

@@ -1,0 +1,68 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Scaling;
+
+namespace GitOpsKafka.Platform.Kinds.Users;
+
+/// <summary>
+/// An effect on a user. The name of each case is stored in events, so it must not change. A closed hierarchy.
+/// Immutable.
+/// </summary>
+public abstract record UserEffect : Effect
+{
+    private UserEffect() { }
+
+    /// <summary>
+    /// Ensures that the generated Secret of a user contains a password or a certificate. A new credential is issued
+    /// only if there is none or a rotation was requested.
+    /// </summary>
+    public sealed record GiveCredential(string User, ListenerAuthenticationType Type) : UserEffect
+    {
+        public override string Describe() =>
+            $"issue a {(Type == ListenerAuthenticationType.Mtls ? "certificate" : "password")} for user {User}";
+    }
+
+    /// <summary>Deletes the password of a user, so that it can no longer be used to authenticate.</summary>
+    public sealed record TakePassword(string User) : UserEffect
+    {
+        public override string Describe() => $"revoke the password of user {User}";
+    }
+
+    /// <summary>Adds and removes ACLs of a user.</summary>
+    /// <param name="Added">Sorted by their text, like the removed ACLs.</param>
+    public sealed record AlterAcls(string User, ImmutableArray<AclBinding> Added, ImmutableArray<AclBinding> Removed)
+        : UserEffect
+    {
+        /// <summary>The maximum number of ACLs to list. The rest are counted.</summary>
+        private const int MaxListedAcls = 20;
+
+        public override string Describe()
+        {
+            string[] all = [.. Added.Select(acl => $"add {acl}"), .. Removed.Select(acl => $"remove {acl}")];
+            return $"ACLs of user {User}: "
+                + $"{string.Join("; ", all.Take(MaxListedAcls))}{(all.Length > MaxListedAcls ? $"; and {all.Length - MaxListedAcls} more" : "")}";
+        }
+    }
+
+    /// <summary>Sets the quotas of a user.</summary>
+    /// <param name="Limits">
+    /// All quotas of the user after the change. If there are none, the cluster's defaults apply.
+    /// </param>
+    public sealed record SetQuotas(string User, QuotaLimits Limits) : UserEffect
+    {
+        public override string Describe() =>
+            $"set quotas of user {User}: {(Limits == QuotaLimits.None ? "<default>" : Limits.ToString())}";
+    }
+}

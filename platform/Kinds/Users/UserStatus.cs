@@ -1,0 +1,49 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.Users;
+
+/// <summary>Computes the status of a KafkaUser. Pure.</summary>
+public static class UserStatus
+{
+    /// <summary>
+    /// Returns the status with updated conditions. It keeps the last reported user name and credential fields.
+    /// </summary>
+    public static KafkaUserStatus Of(KubeObject live, Health health, DateTimeOffset now)
+    {
+        var previous = ResourceJson.TryRead<KafkaUser>(live.Json)?.Status ?? new KafkaUserStatus();
+        return previous with
+        {
+            ObservedGeneration = live.Generation,
+            Conditions = Conditions.Next(previous.Conditions, health, live.Generation, now),
+            Commit = live.Annotation(MetadataKeys.Commit),
+        };
+    }
+
+    /// <summary>Returns the status of a user that is in the desired state.</summary>
+    /// <param name="credential">
+    /// The issued credential. Null if GitOpsKafka issues none for the user, or if the Secret was deleted, in which case
+    /// the reconciler requests a new credential.
+    /// </param>
+    public static KafkaUserStatus Ready(
+        KubeObject live,
+        string userName,
+        CredentialInfo? credential,
+        DateTimeOffset now
+    ) =>
+        Of(live, new Health.Ready("UserReady", $"user {userName} is up to date"), now) with
+        {
+            UserName = userName,
+            Secret = credential?.Secret,
+            CertificateExpiry = credential?.Expiry,
+            Rotation = credential?.Rotation,
+        };
+
+    /// <inheritdoc cref="MissingParent.HealthOf"/>
+    public static KafkaUserStatus? WithoutCluster(KubeObject live, ObservedState observed, DateTimeOffset now) =>
+        MissingParent.HealthOf(live, observed) is { } health && ResourceJson.TryRead<KafkaUser>(live.Json) is not null
+            ? Of(live, health, now)
+            : null;
+}

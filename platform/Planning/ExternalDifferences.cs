@@ -1,0 +1,89 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning.Diffing;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>The differences outside the resource itself, in its generated objects or in Kafka. Immutable.</summary>
+/// <param name="Managers">The field managers that wrote the differing values, as far as they are known.</param>
+/// <param name="Versions">
+/// Values that distinguish one occurrence from the next, so that a repeated manual change counts as new drift.
+/// </param>
+internal sealed record ExternalDifferences(
+    ImmutableArray<FieldDelta> Deltas,
+    ImmutableArray<string> Managers,
+    ImmutableArray<string> Versions
+)
+{
+    /// <summary>
+    /// Whether the differences are drift. Otherwise they are an older rendering, from an earlier release or from an
+    /// interrupted worker.
+    /// </summary>
+    public bool IsDrift { get; private init; }
+
+    /// <summary>
+    /// Whether the desired number of pods differs from the live one, and no other field manager is known to have
+    /// changed that number or anything else.
+    /// </summary>
+    public bool IsScaling { get; private init; }
+
+    public static ExternalDifferences None { get; } = new([], [], []);
+
+    /// <summary>
+    /// Collects the differences of the generated objects. An object that was never created is pending work, not a
+    /// difference.
+    /// </summary>
+    public static ExternalDifferences Of(ImmutableArray<ChildDifference> children, ObservedState observed)
+    {
+        var changed = children.Where(child => child.Live is not null).ToList();
+        FieldDelta[] deleted =
+        [
+            .. from child in children
+            where child.Live is null && observed.Deleted.ContainsKey(child.Desired.Key)
+            select observed.Deleted[child.Desired.Key].ToDelta(child.Desired.Key),
+        ];
+        string[] managers =
+        [
+            .. changed.SelectMany(child => FieldOwners.Of(child.Live!, child.AllDeltas)).Select(owner => owner.Manager),
+        ];
+        var hasExternalCause = managers.Length > 0 || deleted.Length > 0;
+        return new ExternalDifferences(
+            [.. changed.SelectMany(child => child.QualifiedDeltas()), .. deleted],
+            [.. managers],
+            [.. changed.Select(child => VersionOf(child.Live!))]
+        )
+        {
+            IsDrift = hasExternalCause || (changed.Count > 0 && !changed.Exists(child => child.IsFromOwnApply)),
+            IsScaling =
+                !hasExternalCause && changed.Exists(child => child.Deltas.Any(delta => delta.Path == "spec.replicas")),
+        };
+    }
+
+    /// <summary>Adds deltas that are drift outside the generated objects.</summary>
+    public ExternalDifferences With(IEnumerable<FieldDelta> deltas)
+    {
+        var all = Deltas.AddRange(deltas);
+        return this with
+        {
+            Deltas = all,
+            IsDrift = IsDrift || all.Length > Deltas.Length,
+            IsScaling = IsScaling && all.Length == Deltas.Length,
+        };
+    }
+
+    /// <summary>
+    /// Adds a voter change to the versions. The voters are not a field that any manager owns, but each voter change is
+    /// a separate occurrence.
+    /// </summary>
+    public ExternalDifferences With(ClusterEffect.ChangeVoters? voters) =>
+        voters is null ? this : this with { Versions = Versions.Add(voters.Describe()) };
+
+    /// <summary>
+    /// Identifies the version of an object. The generation is used if the object has one, so that a status update does
+    /// not count as a new version.
+    /// </summary>
+    private static string VersionOf(KubeObject live) =>
+        live.Generation > 0 ? $"{live.Uid}/{live.Generation}" : $"{live.Uid}@{live.ResourceVersion}";
+}

@@ -1,0 +1,89 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>
+/// Provides the live resources to the rules as related resources. A resource is parsed only when a rule needs it.
+/// Immutable and thread-safe.
+/// </summary>
+public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResources
+{
+    // A live object is immutable, so each one is parsed only once. This matters because validating one topic reads all
+    // other topics.
+    private static readonly ConditionalWeakTable<KubeObject, CacheEntry> ResourceCache = [];
+
+    // Snapshots are immutable too, so all rules and requests share one list per namespace until an object of the type
+    // changes.
+    private static readonly ConditionalWeakTable<
+        ImmutableDictionary<ObjectKey, KubeObject>,
+        ConcurrentDictionary<string, Resource[]>
+    > NamespaceCache = [];
+
+    public IEnumerable<KafkaCluster> Clusters =>
+        observed.OfType(ResourceKinds.Clusters).Values.Select(Read<KafkaCluster>).OfType<KafkaCluster>();
+
+    public KafkaCluster? FindCluster(ResourceKey key) => FindCached(key)?.Resource as KafkaCluster;
+
+    public CachedResource? FindCached(ResourceKey key) =>
+        observed.Find(ResourceKinds.ObjectOf(key)) is { } live && Read<Resource>(live) is { } resource
+            ? new CachedResource(live, resource)
+            : null;
+
+    public IEnumerable<KafkaTopic> TopicsOf(ResourceKey cluster) =>
+        OfKind<KafkaTopic>(cluster.Namespace).Where(topic => topic.Spec.ClusterRef.Name == cluster.Name);
+
+    public IEnumerable<T> OfKind<T>(string @namespace)
+        where T : Resource
+    {
+        var snapshot = observed.OfType(ResourceKinds.All.First(kind => kind.ClrType == typeof(T)).Type);
+        return NamespaceCache.GetOrCreateValue(snapshot).GetOrAdd(@namespace, ListOf, snapshot).OfType<T>();
+    }
+
+    public bool? AllowsVolumeExpansion(string storageClass) =>
+        observed.Objects.TryGetValue(ResourceType.StorageClasses, out var classes)
+        && classes.TryGetValue(new ObjectKey(ResourceType.StorageClasses, "", storageClass), out var found)
+            ? found.At("allowVolumeExpansion") is { ValueKind: JsonValueKind.True }
+            : null;
+
+    public Quantity? ClaimTemplateSize(string @namespace, string statefulSet, string template) =>
+        observed.Objects.TryGetValue(ResourceType.StatefulSets, out var statefulSets)
+        && statefulSets.TryGetValue(new ObjectKey(ResourceType.StatefulSets, @namespace, statefulSet), out var found)
+        && found.At("spec", "volumeClaimTemplates") is { ValueKind: JsonValueKind.Array } templates
+        && templates
+            .EnumerateArray()
+            .FirstOrDefault(candidate => candidate.GetProperty("metadata").GetProperty("name").ValueEquals(template))
+            is { ValueKind: JsonValueKind.Object } claimTemplate
+        && Quantity.TryParse(
+            claimTemplate
+                .GetProperty("spec")
+                .GetProperty("resources")
+                .GetProperty("requests")
+                .GetProperty("storage")
+                .ToString(),
+            out var size
+        )
+            ? size
+            : null;
+
+    private static Resource[] ListOf(string @namespace, ImmutableDictionary<ObjectKey, KubeObject> snapshot) =>
+        [.. snapshot.Values.Where(live => live.Key.Namespace == @namespace).Select(Read<Resource>).OfType<Resource>()];
+
+    /// <returns>Null if the object does not match its schema because it predates the current one.</returns>
+    private static T? Read<T>(KubeObject live)
+        where T : Resource =>
+        ResourceCache
+            .GetValue(live, static source => new CacheEntry(
+                ResourceJson.TryRead(ResourceKinds.Get(source.Key.Type.Kind), source.Json, out _)
+            ))
+            .Resource as T;
+
+    private sealed record CacheEntry(Resource? Resource);
+}

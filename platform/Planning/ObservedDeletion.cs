@@ -1,0 +1,21 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>An object whose deletion was observed and that has not been recreated. Immutable.</summary>
+/// <param name="Uid">The uid of the deleted object.</param>
+/// <param name="SourceLabel">For a resource, the value of its source label; null if no source owned it.</param>
+/// <param name="DesiredHash">For a resource, the hash of the last applied manifest; null if none was applied.</param>
+public sealed record ObservedDeletion(string Uid, string? SourceLabel, string? DesiredHash)
+{
+    /// <summary>
+    /// Returns the delta that is reported when the object is recreated. Its text is part of the change id.
+    /// </summary>
+    internal FieldDelta ToDelta(ObjectKey key) =>
+        new($"{key}", null, JsonSerializer.SerializeToElement($"recreated; uid {Uid} was deleted"));
+
+    public static ObservedDeletion Of(KubeObject deleted) =>
+        new(deleted.Uid, deleted.Label(MetadataKeys.Source), deleted.Annotation(MetadataKeys.DesiredHash));
+}

@@ -1,0 +1,52 @@
+using System.Runtime.InteropServices;
+using System.Text.Json;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>Blocks the changes that the plan policy does not allow. They stay in the plan with their reason.</summary>
+internal static class PolicyGate
+{
+    public const string Paused = nameof(Paused);
+
+    public const string DriftReportOnly = nameof(DriftReportOnly);
+
+    /// <summary>
+    /// The maximum size of a manifest in bytes of JSON. An event has at most 1,000,000 bytes, and the
+    /// <see cref="EventDeltas"/> and the other fields need some of them.
+    /// </summary>
+    private const int MaxManifestBytes = 600_000;
+
+    /// <summary>The maximum number of fields that a reason lists.</summary>
+    private const int MaxListedFields = 10;
+
+    public static Change Apply(Change change, PlanPolicy policy) =>
+        change.Blocked is not null ? change : change with { Blocked = Check(change, policy) };
+
+    private static BlockReason? Check(Change change, PlanPolicy policy) =>
+        policy switch
+        {
+            { IsPaused: true } => new BlockReason(Paused, "reconciliation is paused; resume it to apply this change"),
+            { RestoreDrift: false } when change.Operation == ChangeOperation.Restore => new BlockReason(
+                DriftReportOnly,
+                $"{DescribeFields(change)} changed in the cluster, and drift is only reported; "
+                    + "commit the change or revert it in the cluster"
+            ),
+            _ => CheckManifestSize(change.Manifest) is { } message
+                ? new BlockReason("ManifestTooLarge", message)
+                : null,
+        };
+
+    /// <summary>Returns why the manifest does not fit into an event, or null if it fits.</summary>
+    public static string? CheckManifestSize(JsonElement manifest)
+    {
+        var length = JsonMarshal.GetRawUtf8Value(manifest).Length;
+        return length <= MaxManifestBytes
+            ? null
+            : $"the manifest has {length} bytes, but an event can contain at most {MaxManifestBytes}; "
+                + "move scripts and files into images or ConfigMaps";
+    }
+
+    private static string DescribeFields(Change change) =>
+        string.Join(", ", change.Deltas.Take(MaxListedFields).Select(delta => delta.Path))
+        + (change.Deltas.Length > MaxListedFields ? $" and {change.Deltas.Length - MaxListedFields} more" : "");
+}

@@ -1,0 +1,35 @@
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>
+/// A blocked change as the status of a resource reports it. The <c>Blocked</c> condition exists only while a change is
+/// blocked. Immutable.
+/// </summary>
+/// <param name="Since">The transition time of the condition.</param>
+public sealed record ReportedBlock(ResourceKey Key, BlockReason Reason, DateTimeOffset Since)
+{
+    public const string ConditionType = "Blocked";
+
+    /// <summary>
+    /// Returns whether the status of the resource should report the block. A conflict with another source is not a
+    /// problem of the resource itself, and the reconciler owns the status of a GitSource.
+    /// </summary>
+    public static bool BelongsInStatus(ResourceKey key, BlockReason reason) =>
+        key.Kind != GitSource.KindName && reason.Code != SourceOwnership.Code;
+
+    /// <returns>Null if the status reports no block.</returns>
+    public static ReportedBlock? Of(KubeObject live) =>
+        ReconcileProgress.FindTrueCondition(live, ConditionType) is { } condition
+            ? new ReportedBlock(
+                ResourceKinds.ResourceOf(live.Key),
+                new BlockReason(
+                    condition.GetProperty("reason").GetString()!,
+                    condition.GetProperty("message").GetString()!
+                ),
+                condition.TryGetProperty("lastTransitionTime", out var since) ? since.GetDateTimeOffset() : default
+            )
+            : null;
+}

@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.RestProxies;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>
+/// Finds the blocks that a status still reports although they are resolved, because the change was reverted or is now
+/// allowed. Pure.
+/// </summary>
+internal static class ResolvedBlocks
+{
+    /// <param name="changes">All planned changes, including those in progress.</param>
+    /// <returns>The resolved blocks, sorted by key.</returns>
+    public static ImmutableArray<ReportedBlock> Of(
+        Revision revision,
+        ObservedState observed,
+        PlanPolicy policy,
+        ImmutableArray<Change> changes
+    )
+    {
+        var blocked = changes.Where(change => change.Blocked is not null).Select(change => change.Key).ToHashSet();
+        return
+        [
+            .. ResourceKinds
+                .All.SelectMany(kind => observed.OfType(kind.Type).Values)
+                .Select(ReportedBlock.Of)
+                .OfType<ReportedBlock>()
+                .Where(reported => !blocked.Contains(reported.Key))
+                .Where(reported =>
+                    observed.Find(ResourceKinds.ObjectOf(reported.Key)) is { IsTerminating: false } live
+                    && IsCoveredByPlan(live, revision, observed.Others, policy)
+                    && !MayStillApply(reported, live, observed)
+                )
+                .OrderBy(reported => reported.Key),
+        ];
+    }
+
+    /// <summary>
+    /// Returns whether this plan is responsible for the resource. If another source owns the resource or is about to
+    /// adopt it, the plan of that source is responsible.
+    /// </summary>
+    private static bool IsCoveredByPlan(
+        KubeObject live,
+        Revision revision,
+        OtherSources otherSources,
+        PlanPolicy policy
+    ) =>
+        ResourceKinds.ResourceOf(live.Key) is var key
+        && (
+            revision.Resources.ContainsKey(key)
+            || (
+                UnmanagedResources.IsUnmanaged(live)
+                    ? policy.ReconcileUnmanaged && !otherSources.Contain(key)
+                    : live.Label(MetadataKeys.Source) == revision.Commit.SourceLabel
+            )
+        );
+
+    /// <summary>Returns whether the block may still apply even though the current plan does not contain it.</summary>
+    private static bool MayStillApply(ReportedBlock reported, KubeObject live, ObservedState observed) =>
+        reported.Reason.Code switch
+        {
+            PolicyGate.Paused or PolicyGate.DriftReportOnly or TopicPlanning.PartitionsCannotDecrease =>
+                !IsServerObserved(live, observed),
+            FinalizePlanning.NotApproved => FinalizePlanning.IsAwaitingApproval(live),
+            _ => false,
+        };
+
+    private static bool IsServerObserved(KubeObject live, ObservedState observed) =>
+        live.Key.Type.Kind switch
+        {
+            KafkaTopic.KindName => ResourceJson.TryRead<KafkaTopic>(live.Json) is { } topic
+                && observed.Topics.ContainsKey(topic.ClusterKey),
+            SchemaRegistry.KindName or RestProxy.KindName or KafkaConnect.KindName => true,
+            Schema.KindName => ResourceKinds.ParentOf(live) is { } registry
+                && observed.Registries.ContainsKey(registry),
+            KafkaUser.KindName => ResourceJson.TryRead<KafkaUser>(live.Json) is { } user
+                && observed.Users.ContainsKey(user.ClusterKey),
+            KafkaConnector.KindName => ResourceKinds.ParentOf(live) is { } connect
+                && observed.Connectors.ContainsKey(connect),
+            _ => observed.Settings.ContainsKey(ResourceKinds.ResourceOf(live.Key)),
+        };
+}

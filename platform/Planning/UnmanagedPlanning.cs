@@ -1,0 +1,144 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>
+/// Plans the resources that are not managed by Git. They are validated here, because the webhook may have been
+/// unavailable or not yet installed when they were applied.
+/// </summary>
+internal static class UnmanagedPlanning
+{
+    private const int MaxListedViolations = 10;
+
+    public static IEnumerable<Change> Plan(
+        Revision revision,
+        ObservedState observed,
+        PlanPolicy policy,
+        bool includeInProgress
+    )
+    {
+        if (!policy.ReconcileUnmanaged)
+            return [];
+        var (terminating, active) = FindUnmanaged(revision, observed);
+        var byReadability = active.ToLookup(live => UnmanagedResources.DesiredOf(live) is not null);
+        return byReadability[true]
+            .SelectMany(live => PlanOne(live, revision.Commit, observed, includeInProgress))
+            .Concat(byReadability[false].Select(live => BlockUnreadable(live, revision.Commit)))
+            .Concat(
+                terminating
+                    .Select(live => Pruning.PlanOne(ResourceKinds.ResourceOf(live.Key), revision.Commit, observed))
+                    .OfType<Change>()
+            );
+    }
+
+    /// <summary>
+    /// Plans one resource. A new spec is validated first, because a cluster that violates the rules may not even be
+    /// renderable. An adopted resource stays reconciled even if the rules have become stricter.
+    /// </summary>
+    private static IEnumerable<Change> PlanOne(
+        KubeObject live,
+        Commit commit,
+        ObservedState observed,
+        bool includeInProgress
+    )
+    {
+        var desired = UnmanagedResources.DesiredOf(live)!;
+        var violations = UnmanagedResources.IsAdopted(live) ? null : CheckRules(desired.Value, observed);
+        if (desired.Value is KafkaCluster && violations is not null)
+            return
+            [
+                ResourceDifference.Of(desired, commit, observed).ToChange([], ExternalDifferences.None, violations),
+            ];
+        return Planner
+            .PlanEach([desired], commit, observed, includeInProgress)
+            .Select(change => change with { Blocked = violations ?? change.Blocked });
+    }
+
+    /// <summary>
+    /// Returns the terminating and the active resources. A terminating cluster is planned so that the audit log records
+    /// its deletion, although its worker needs no request. A terminating topic is omitted, because only its resource is
+    /// deleted.
+    /// </summary>
+    private static (IEnumerable<KubeObject> Terminating, IEnumerable<KubeObject> Active) FindUnmanaged(
+        Revision revision,
+        ObservedState observed
+    )
+    {
+        var byTermination = ResourceKinds
+            .All.SelectMany(kind => observed.OfType(kind.Type).Values)
+            .Where(live =>
+                UnmanagedResources.IsUnmanaged(live) && !IsInGit(ResourceKinds.ResourceOf(live.Key), revision, observed)
+            )
+            .OrderBy(live => ResourceKinds.Rank(live.Key.Type.Kind))
+            .ThenBy(live => ResourceKinds.ResourceOf(live.Key))
+            .ToLookup(live => live.IsTerminating);
+        return (byTermination[true].Where(live => live.Key.Type.Kind == KafkaCluster.KindName), byTermination[false]);
+    }
+
+    private static bool IsInGit(ResourceKey key, Revision revision, ObservedState observed) =>
+        revision.Resources.ContainsKey(key) || observed.Others.Contain(key);
+
+    /// <summary>
+    /// Returns why a live cluster cannot be adopted, or null if it can. Topics in Kafka count only as far as they were
+    /// observed.
+    /// </summary>
+    public static BlockReason? CheckCluster(KubeObject live, ObservedState observed)
+    {
+        if (UnmanagedResources.DesiredOf(live)?.Value is not KafkaCluster cluster)
+            return null;
+        var previous = UnmanagedResources.LastApplied(live) is { } lastApplied
+            ? ResourceJson.Read<KafkaCluster>(lastApplied.Json)
+            : null;
+        return CheckRules(cluster, observed)
+            ?? ClusterGuards.Check(cluster, ClusterObjects.Of(cluster, live.Uid, observed), observed, previous);
+    }
+
+    /// <summary>Returns the rule violations that deny the resource, or null if there are none.</summary>
+    private static BlockReason? CheckRules(Resource resource, ObservedState observed)
+    {
+        var denials = LiveRatchet
+            .Validate(new RuleInput(null, resource, new LiveRelatedResources(observed)), observed)
+            .Denials.ToList();
+        if (denials.Count == 0)
+            return null;
+        var messages = denials.Take(MaxListedViolations).Select(denial => denial.ToString());
+        return new BlockReason(
+            "RulesBroken",
+            string.Join(
+                "; ",
+                denials.Count > MaxListedViolations
+                    ? messages.Append($"and {denials.Count - MaxListedViolations} more")
+                    : messages
+            )
+        );
+    }
+
+    private static Change BlockUnreadable(KubeObject live, Commit commit)
+    {
+        var key = ResourceKinds.ResourceOf(live.Key);
+        return new Change(
+            Planner.Hash([
+                "unreadable",
+                key.ToString(),
+                live.Uid,
+                live.Generation.ToString(System.Globalization.CultureInfo.InvariantCulture),
+            ]),
+            key,
+            ChangeOperation.Update,
+            new Cause.FromKubectl(commit, []),
+            null,
+            live.At("spec") ?? default,
+            [],
+            [],
+            new BlockReason(
+                "Unreadable",
+                $"{key} does not match the schema of its kind; apply it again with a spec that matches the "
+                    + "current schema"
+            )
+        );
+    }
+}

@@ -1,0 +1,284 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Platform.Ports;
+
+/// <summary>
+/// A base class for decorators of <see cref="IKafkaAdmin"/>. Implement <see cref="CallAsync{T}"/> to intercept every
+/// call, and override a method to intercept only that call.
+/// </summary>
+public abstract class DelegatingKafkaAdmin : IKafkaAdmin
+{
+    public virtual Task<KafkaView> DescribeClusterAsync(CancellationToken cancellationToken) =>
+        ReadAsync("describe-cluster", admin => admin.DescribeClusterAsync(cancellationToken), cancellationToken);
+
+    public virtual Task<KafkaHealthView> DescribeHealthAsync(bool hasQuorum, CancellationToken cancellationToken) =>
+        ReadAsync(
+            "describe-health",
+            admin => admin.DescribeHealthAsync(hasQuorum, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task<KafkaPlacementView> DescribePlacementAsync(CancellationToken cancellationToken) =>
+        ReadAsync("describe-placement", admin => admin.DescribePlacementAsync(cancellationToken), cancellationToken);
+
+    public virtual Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
+        IReadOnlyCollection<string>? names,
+        CancellationToken cancellationToken
+    ) => ReadAsync("describe-topics", admin => admin.DescribeTopicsAsync(names, cancellationToken), cancellationToken);
+
+    public virtual Task CreateTopicAsync(
+        string name,
+        int partitions,
+        int replicationFactor,
+        IReadOnlyDictionary<string, string> config,
+        CancellationToken cancellationToken
+    ) =>
+        WriteWithoutResultAsync(
+            "create-topic",
+            name,
+            admin => admin.CreateTopicAsync(name, partitions, replicationFactor, config, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task AlterTopicConfigAsync(
+        string name,
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    ) =>
+        WriteWithoutResultAsync(
+            "alter-topic",
+            name,
+            admin => admin.AlterTopicConfigAsync(name, changes, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task IncreasePartitionsAsync(string name, int count, CancellationToken cancellationToken) =>
+        WriteWithoutResultAsync(
+            "add-partitions",
+            name,
+            admin => admin.IncreasePartitionsAsync(name, count, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task<bool> DeleteTopicAsync(string name, CancellationToken cancellationToken) =>
+        WriteAsync("delete-topic", name, admin => admin.DeleteTopicAsync(name, cancellationToken), cancellationToken);
+
+    public virtual Task<ClusterSettingsView> DescribeBrokerConfigsAsync(CancellationToken cancellationToken) =>
+        ReadAsync("describe-settings", admin => admin.DescribeBrokerConfigsAsync(cancellationToken), cancellationToken);
+
+    public virtual Task AlterBrokerConfigAsync(
+        int? broker,
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    ) =>
+        WriteWithoutResultAsync(
+            "alter-settings",
+            $"{broker}",
+            admin => admin.AlterBrokerConfigAsync(broker, changes, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task ValidateBrokerConfigAsync(
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    ) =>
+        ReadAsync(
+            "validate-settings",
+            admin => WithResultAsync(admin.ValidateBrokerConfigAsync(changes, cancellationToken)),
+            cancellationToken
+        );
+
+    public virtual Task ReloadCertificatesAsync(int broker, string listener, CancellationToken cancellationToken) =>
+        WriteWithoutResultAsync(
+            "reload",
+            $"{broker}",
+            admin => admin.ReloadCertificatesAsync(broker, listener, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task<ImmutableArray<ReassignmentView>> ListReassignmentsAsync(CancellationToken cancellationToken) =>
+        ReadAsync("list-reassignments", admin => admin.ListReassignmentsAsync(cancellationToken), cancellationToken);
+
+    public virtual Task<ImmutableArray<PartitionError>> ReassignAsync(
+        IReadOnlyCollection<PartitionPlacement> placements,
+        CancellationToken cancellationToken
+    ) => WriteAsync("reassign", "", admin => admin.ReassignAsync(placements, cancellationToken), cancellationToken);
+
+    public virtual Task<ImmutableArray<PartitionError>> CancelReassignmentsAsync(
+        IReadOnlyCollection<PartitionId> partitions,
+        CancellationToken cancellationToken
+    ) =>
+        WriteAsync(
+            "cancel-reassignments",
+            "",
+            admin => admin.CancelReassignmentsAsync(partitions, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task<ImmutableArray<PartitionError>> ElectPreferredLeadersAsync(
+        IReadOnlyCollection<PartitionId>? partitions,
+        CancellationToken cancellationToken
+    ) =>
+        WriteAsync(
+            "elect-leaders",
+            "",
+            admin => admin.ElectPreferredLeadersAsync(partitions, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task<ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirContents>>>> DescribeLogDirsAsync(
+        CancellationToken cancellationToken
+    ) => ReadAsync("describe-log-dirs", admin => admin.DescribeLogDirsAsync(cancellationToken), cancellationToken);
+
+    public virtual Task<QuorumView> DescribeQuorumAsync(CancellationToken cancellationToken) =>
+        ReadAsync("describe-quorum", admin => admin.DescribeQuorumAsync(cancellationToken), cancellationToken);
+
+    public virtual Task AddVoterAsync(string clusterId, NewVoter voter, CancellationToken cancellationToken) =>
+        WriteWithoutResultAsync(
+            "add-voter",
+            $"{voter.Id}",
+            admin => admin.AddVoterAsync(clusterId, voter, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task RemoveVoterAsync(
+        string clusterId,
+        int id,
+        DirectoryId directory,
+        CancellationToken cancellationToken
+    ) =>
+        WriteWithoutResultAsync(
+            "remove-voter",
+            $"{id}",
+            admin => admin.RemoveVoterAsync(clusterId, id, directory, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task<bool> UnregisterBrokerAsync(int id, CancellationToken cancellationToken) =>
+        WriteAsync(
+            "unregister-broker",
+            $"{id}",
+            admin => admin.UnregisterBrokerAsync(id, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task<FeaturesView> DescribeFeaturesAsync(CancellationToken cancellationToken) =>
+        ReadAsync("describe-features", admin => admin.DescribeFeaturesAsync(cancellationToken), cancellationToken);
+
+    public virtual Task UpgradeFeaturesAsync(
+        IReadOnlyDictionary<string, int> levels,
+        bool validateOnly,
+        CancellationToken cancellationToken
+    ) =>
+        validateOnly
+            ? CallAsync(
+                new KafkaCall("try-features", "", IsWrite: false),
+                admin => WithResultAsync(admin.UpgradeFeaturesAsync(levels, validateOnly, cancellationToken)),
+                cancellationToken
+            )
+            : WriteWithoutResultAsync(
+                "raise-features",
+                "",
+                admin => admin.UpgradeFeaturesAsync(levels, validateOnly, cancellationToken),
+                cancellationToken
+            );
+
+    public virtual Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
+        string? name,
+        CancellationToken cancellationToken
+    ) => ReadAsync("describe-users", admin => admin.DescribeUsersAsync(name, cancellationToken), cancellationToken);
+
+    public virtual Task SetPasswordAsync(
+        string user,
+        Password password,
+        int iterations,
+        CancellationToken cancellationToken
+    ) =>
+        WriteWithoutResultAsync(
+            "set-password",
+            user,
+            admin => admin.SetPasswordAsync(user, password, iterations, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task<bool> RemovePasswordAsync(string user, CancellationToken cancellationToken) =>
+        WriteAsync(
+            "remove-password",
+            user,
+            admin => admin.RemovePasswordAsync(user, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task AddAclsAsync(
+        string user,
+        IReadOnlyCollection<AclBinding> acls,
+        CancellationToken cancellationToken
+    ) =>
+        WriteWithoutResultAsync(
+            "add-acls",
+            user,
+            admin => admin.AddAclsAsync(user, acls, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task RemoveAclsAsync(
+        string user,
+        IReadOnlyCollection<AclBinding> acls,
+        CancellationToken cancellationToken
+    ) =>
+        WriteWithoutResultAsync(
+            "remove-acls",
+            user,
+            admin => admin.RemoveAclsAsync(user, acls, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task<ImmutableDictionary<QuotaEntity, QuotaLimits>> DescribeQuotasAsync(
+        CancellationToken cancellationToken
+    ) => ReadAsync("describe-quotas", admin => admin.DescribeQuotasAsync(cancellationToken), cancellationToken);
+
+    public virtual Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken) =>
+        WriteWithoutResultAsync(
+            "set-quota",
+            "",
+            admin => admin.SetQuotaAsync(entity, limits, cancellationToken),
+            cancellationToken
+        );
+
+    /// <summary>Intercepts a call.</summary>
+    /// <param name="call">The description of the call.</param>
+    /// <param name="invoke">Performs the call on the given admin client.</param>
+    protected abstract Task<T> CallAsync<T>(
+        KafkaCall call,
+        Func<IKafkaAdmin, Task<T>> invoke,
+        CancellationToken cancellationToken
+    );
+
+    private Task<T> ReadAsync<T>(
+        string operation,
+        Func<IKafkaAdmin, Task<T>> invoke,
+        CancellationToken cancellationToken
+    ) => CallAsync(new KafkaCall(operation, "", IsWrite: false), invoke, cancellationToken);
+
+    private Task<T> WriteAsync<T>(
+        string operation,
+        string target,
+        Func<IKafkaAdmin, Task<T>> invoke,
+        CancellationToken cancellationToken
+    ) => CallAsync(new KafkaCall(operation, target, IsWrite: true), invoke, cancellationToken);
+
+    private Task<bool> WriteWithoutResultAsync(
+        string operation,
+        string target,
+        Func<IKafkaAdmin, Task> invoke,
+        CancellationToken cancellationToken
+    ) => WriteAsync(operation, target, admin => WithResultAsync(invoke(admin)), cancellationToken);
+
+    private static async Task<bool> WithResultAsync(Task call)
+    {
+        await call;
+        return true;
+    }
+}

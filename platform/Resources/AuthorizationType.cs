@@ -1,9 +1,0 @@
-using System.Text.Json.Serialization;
-
-namespace GitOpsKafka.Platform.Resources;
-
-public enum AuthorizationType
-{
-    [JsonStringEnumMemberName("simple")]
-    Simple,
-}

@@ -1,0 +1,173 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
+
+namespace GitOpsKafka.Platform.Resources;
+
+/// <summary>The names of the labels, annotations, finalizers and field managers that GitOpsKafka uses.</summary>
+public static class MetadataKeys
+{
+    /// <summary>The default field manager of the objects that GitOpsKafka applies.</summary>
+    public const string FieldManager = "gitopskafka";
+
+    /// <summary>The field manager of the metadata on resources that are not managed by Git.</summary>
+    public const string UnmanagedResourceManager = "gitopskafka-hand-applied";
+
+    /// <summary>The field manager of the status.</summary>
+    public const string StatusManager = "gitopskafka-status";
+
+    /// <summary>The field manager of the condition that reports a blocked change.</summary>
+    public const string BlockManager = "gitopskafka-blocks";
+
+    /// <summary>
+    /// The field manager of the values that are set for nodes after they are scheduled or have formed a quorum.
+    /// </summary>
+    public const string NodeManager = "gitopskafka-node";
+
+    /// <summary>The field manager of the certificate annotations on pods.</summary>
+    public const string CertificateManager = "gitopskafka-certificates";
+
+    /// <summary>The field manager of the <see cref="Scaling"/> annotation.</summary>
+    public const string ScalingManager = "gitopskafka-scaling";
+
+    /// <summary>The field manager of requests from the CLI. The audit log records it as the requester.</summary>
+    public const string CliManager = "gitopskafka-cli";
+
+    /// <summary>The field manager of the number of brokers that can be evicted while replicas catch up.</summary>
+    public const string EvictionManager = "gitopskafka-evictions";
+
+    /// <summary>The field manager of the annotation that lists the configuration that Kafka rejected.</summary>
+    public const string ValidationManager = "gitopskafka-validation";
+
+    /// <summary>The field manager of the annotation that marks an incomplete configuration change.</summary>
+    public const string PendingSettingsManager = "gitopskafka-pending-config";
+
+    /// <summary>
+    /// The field managers that write without any user action, which are all of the above except that of the CLI.
+    /// </summary>
+    public static ImmutableArray<string> AutomatedManagers { get; } =
+    [
+        FieldManager,
+        UnmanagedResourceManager,
+        StatusManager,
+        BlockManager,
+        NodeManager,
+        CertificateManager,
+        ScalingManager,
+        EvictionManager,
+        ValidationManager,
+        PendingSettingsManager,
+    ];
+
+    /// <summary>The prefix of the labels and annotations that GitOpsKafka defines.</summary>
+    public const string Prefix = "gitopskafka.io/";
+
+    /// <summary>
+    /// The label that names the source of a resource that was applied from Git, in the format of
+    /// <see cref="SourceLabelOf"/>. A source can prune only the resources that have its label.
+    /// </summary>
+    public const string Source = Prefix + "source";
+
+    /// <summary>
+    /// The annotation that records the previous source of a resource that another source adopted, and the hash of its
+    /// manifest at that time, as <c>platform/HASH</c>. The previous source does not reclaim the resource unless its
+    /// manifest changes.
+    /// </summary>
+    public const string TakenFrom = Prefix + "taken-from";
+
+    /// <summary>
+    /// The annotation with the hash of the last applied manifest. It distinguishes a new commit from drift.
+    /// </summary>
+    public const string DesiredHash = Prefix + "desired-hash";
+
+    /// <summary>The annotation with the SHA of the last applied commit.</summary>
+    public const string Commit = Prefix + "commit";
+
+    /// <summary>
+    /// The annotation with the sequence number of the last applied commit. A worker drops events that are strictly
+    /// older.
+    /// </summary>
+    public const string Sequence = Prefix + "sequence";
+
+    /// <summary>
+    /// The annotation with the ID of the last applied change. It distinguishes a change that was applied before a crash
+    /// from a change that had nothing to do.
+    /// </summary>
+    public const string Change = Prefix + "change";
+
+    /// <summary>
+    /// The annotation with the last applied spec, as JSON, of a resource that is not managed by Git. It shows which
+    /// fields a user has changed since then.
+    /// </summary>
+    public const string AppliedSpec = Prefix + "applied-spec";
+
+    /// <summary>
+    /// The annotation on a KafkaCluster whose partitions have not been reassigned after scaling. It contains the lowest
+    /// desired and the highest actual broker count since the last completed reassignment, such as <c>3-5</c>.
+    /// </summary>
+    public const string Scaling = Prefix + "scaling";
+
+    /// <summary>
+    /// The label and annotations that record where an object came from. They are not part of the desired state.
+    /// </summary>
+    public static ImmutableArray<string> Provenance { get; } =
+    [Source, TakenFrom, DesiredHash, Commit, Sequence, Change, AppliedSpec];
+
+    /// <summary>
+    /// The annotation on a KafkaCluster that names the version whose upgrade may be finalized, if
+    /// <c>spec.upgrade.finalize</c> is Manual. A user sets it in Git or with kubectl.
+    /// </summary>
+    public const string Finalize = Prefix + "finalize";
+
+    /// <summary>
+    /// The annotation that requests one rebalance of a live KafkaCluster: <c>all</c>, <c>drain=3</c> or
+    /// <c>fill=4,5</c>. It is removed when the replicas have been moved.
+    /// </summary>
+    public const string Rebalance = Prefix + "rebalance";
+
+    /// <summary>
+    /// The annotation that requests a rotation of a KafkaUser's password or certificate. A user sets it to any new
+    /// value, in Git or with kubectl. On the user's Secret, it records the value for which the credential was
+    /// generated.
+    /// </summary>
+    public const string Rotate = Prefix + "rotate";
+
+    /// <summary>
+    /// The finalizer that delays the deletion of a KafkaCluster until its nodes have shut down in order, and of a
+    /// KafkaUser or KafkaConnector until it has been removed from Kafka.
+    /// </summary>
+    public const string TeardownFinalizer = Prefix + "teardown";
+
+    /// <summary>
+    /// The label with the value <c>true</c> on the namespace in which the worker is installed. It is on the namespace
+    /// because any tenant can label a pod, but not a namespace.
+    /// </summary>
+    public const string Operator = Prefix + "operator";
+
+    /// <summary>
+    /// The label on generated objects that names their owner. For a KafkaCluster, the value is its name. For a
+    /// KafkaConnect, SchemaRegistry or RestProxy, the name has the prefix <c>connect.</c>, <c>registry.</c> or
+    /// <c>proxy.</c>, which no cluster name can have. One watch therefore finds all generated objects.
+    /// </summary>
+    public const string Cluster = Prefix + "cluster";
+
+    /// <summary>
+    /// The label with the role of a node: <c>broker</c>, <c>controller</c>, <c>combined</c> or <c>zookeeper</c>.
+    /// </summary>
+    public const string Role = Prefix + "role";
+
+    private const int MaxLabelValueLength = 63;
+
+    /// <summary>
+    /// Returns the value of the <see cref="Source"/> label for a source: its name, such as <c>platform</c>, in the
+    /// namespace <c>gitopskafka</c>, and otherwise its namespace and name, such as <c>payments_platform</c>. Names
+    /// cannot contain an underscore, so two sources never have the same value.
+    /// </summary>
+    public static string SourceLabelOf(ResourceKey source)
+    {
+        var text = source.Namespace == "gitopskafka" ? source.Name : $"{source.Namespace}_{source.Name}";
+        return text.Length <= MaxLabelValueLength
+            ? text
+            : $"{text[..46]}_{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..16]}";
+    }
+}

@@ -1,0 +1,58 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Rules;
+
+/// <summary>
+/// The other resources that cross-resource rules check. A missing resource never causes a denial, because it may follow
+/// in the same commit, or the cache may lag.
+/// </summary>
+public interface IRelatedResources
+{
+    /// <summary>
+    /// Whether a resource that is not found is known not to exist. False while a cache is empty or syncing. Default
+    /// true.
+    /// </summary>
+    bool IsComplete => true;
+
+    /// <summary>The known clusters in all namespaces. The list may be incomplete. Default none.</summary>
+    IEnumerable<KafkaCluster> Clusters => [];
+
+    KafkaCluster? FindCluster(ResourceKey key);
+
+    /// <summary>
+    /// Returns the cached copy of an object, which may be older than the API server's, or null if it is unknown.
+    /// Default null.
+    /// </summary>
+    CachedResource? FindCached(ResourceKey key) => null;
+
+    /// <summary>Returns the known topics of a cluster. The list may be incomplete.</summary>
+    IEnumerable<KafkaTopic> TopicsOf(ResourceKey cluster);
+
+    /// <summary>
+    /// Returns the topics of a cluster whose names equal the given name if dots and underscores are treated alike. The
+    /// default scans all topics, so an implementation that validates every topic against all others should use an
+    /// index.
+    /// </summary>
+    IEnumerable<KafkaTopic> TopicsCollidingWith(ResourceKey cluster, string name) =>
+        TopicsOf(cluster).Where(topic => MetricNameComparer.Instance.Equals(topic.TopicName, name));
+
+    /// <summary>
+    /// Returns the known resources of a kind in a namespace, without duplicates. The list may be incomplete. Default
+    /// none.
+    /// </summary>
+    IEnumerable<T> OfKind<T>(string @namespace)
+        where T : Resource => [];
+
+    /// <summary>
+    /// Returns whether a storage class allows volume expansion, or null while that is unknown. Default null.
+    /// </summary>
+    bool? AllowsVolumeExpansion(string storageClass) => null;
+
+    /// <summary>
+    /// Returns the size in a volume claim template of a StatefulSet. During an expansion, this is still the old size.
+    /// Returns null if there is no such template or its size is unknown. Default null.
+    /// </summary>
+    Quantity? ClaimTemplateSize(string @namespace, string statefulSet, string template) => null;
+}

@@ -1,0 +1,17 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Rules;
+
+/// <summary>An empty set of related resources that reports itself as incomplete. Immutable and thread-safe.</summary>
+public sealed class NoRelatedResources : IRelatedResources
+{
+    public static NoRelatedResources Instance { get; } = new();
+
+    public bool IsComplete => false;
+
+    public KafkaCluster? FindCluster(ResourceKey key) => null;
+
+    public IEnumerable<KafkaTopic> TopicsOf(ResourceKey cluster) => [];
+}

@@ -1,0 +1,110 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Rules;
+
+/// <summary>
+/// Determines the severity of a violation for a specific resource. Profiles turn warnings into errors, and exceptions
+/// turn errors into warnings. This applies only to configurations that work but are risky. No exception allows what
+/// Kafka or Kubernetes cannot do. Pure.
+/// </summary>
+internal static class SeverityPolicy
+{
+    /// <summary>The rules that every profile enforces, because their violations have no legitimate use.</summary>
+    private static readonly ImmutableArray<string> DevelopmentErrors = ["KC-001", "KC-014", "KT-16"];
+
+    /// <summary>The production profile also enforces the rules whose violations can lose or expose records.</summary>
+    private static readonly ImmutableArray<string> ProductionErrors =
+    [
+        .. DevelopmentErrors,
+        "KC-002",
+        "KC-005",
+        "KC-016",
+        "KC-039",
+        "KC-041",
+        "KC-055",
+        "KT-13",
+        "KT-23",
+    ];
+
+    /// <summary>The sorted ids of the rules that an exception can waive.</summary>
+    public static ImmutableArray<string> WaivableRules { get; } =
+    [.. ProductionErrors.Concat(["KC-034", "KC-037", "KC-063"]).Order(StringComparer.Ordinal)];
+
+    /// <summary>Returns whether violations of the rule can be errors.</summary>
+    public static bool MayDeny(RuleInfo rule) => rule.Severity == Severity.Deny || ProductionErrors.Contains(rule.Id);
+
+    /// <summary>Returns the severity of the rule in words: <c>warning; error with any profile</c>.</summary>
+    public static string Describe(RuleInfo rule) =>
+        rule.Severity == Severity.Deny ? "error"
+        : DevelopmentErrors.Contains(rule.Id) ? "warning; error with any profile"
+        : MayDeny(rule) ? "warning; error with the production profile"
+        : "warning";
+
+    public static IEnumerable<Violation> Apply(IReadOnlyCollection<Violation> violations, RuleInput input)
+    {
+        if (violations.Count == 0)
+            return violations;
+        var escalated = ProfileOf(input) switch
+        {
+            ClusterProfile.Production => ProductionErrors,
+            ClusterProfile.Development => DevelopmentErrors,
+            _ => [],
+        };
+        var waived = ExceptionsOf(input.Subject)
+            .Select(entry => entry.Exception)
+            .Where(exception => IsActive(exception, input))
+            .Select(exception => exception.Rule)
+            .ToArray();
+        return escalated.IsEmpty && waived.Length == 0
+            ? violations
+            : violations.Select(violation =>
+                violation with
+                {
+                    Severity =
+                        waived.Contains(violation.RuleId) ? Severity.Warn
+                        : escalated.Contains(violation.RuleId) ? Severity.Deny
+                        : violation.Severity,
+                }
+            );
+    }
+
+    /// <summary>Returns the exceptions with their indexes in <c>spec.exceptions</c>.</summary>
+    public static IEnumerable<(int Index, RuleException Exception)> ExceptionsOf(Resource resource)
+    {
+        var exceptions = resource switch
+        {
+            KafkaCluster cluster => cluster.Spec.Exceptions,
+            KafkaTopic topic => topic.Spec.Exceptions,
+            _ => [],
+        };
+        return (exceptions ?? []).Index().Where(entry => entry.Item is not null);
+    }
+
+    /// <param name="time">The current time. If it is null, the exception counts as not expired.</param>
+    public static bool HasExpired(RuleException exception, DateTimeOffset? time) =>
+        time is { } now && exception.LastDay is { } lastDay && DateOnly.FromDateTime(now.UtcDateTime) > lastDay;
+
+    private static bool IsActive(RuleException exception, RuleInput input) =>
+        WaivableRules.Contains(exception.Rule)
+        && exception.LastDay is not null
+        && (!HasExpired(exception, input.Time) || MayPredateExpiry(input));
+
+    /// <summary>
+    /// Returns whether the violation may be older than the expiry of its exception. A worker recreates a resource from
+    /// its commit if the resource is lost.
+    /// </summary>
+    private static bool MayPredateExpiry(RuleInput input) =>
+        input.Old is null && (input.IsFromGit || input.Subject.Metadata.Labels.ContainsKey(MetadataKeys.Source));
+
+    /// <summary>Returns the profile of the cluster, or null for a topic whose cluster is unknown.</summary>
+    private static ClusterProfile? ProfileOf(RuleInput input) =>
+        input.Subject switch
+        {
+            KafkaCluster cluster => cluster.Spec.Profile,
+            KafkaTopic topic => input.Related.ClusterOf(topic)?.Spec.Profile,
+            _ => null,
+        };
+}

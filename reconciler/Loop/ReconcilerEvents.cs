@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Reconciler.Loop;
+
+/// <summary>Creates the events that report revisions and changes. Pure.</summary>
+internal static class ReconcilerEvents
+{
+    /// <summary>The maximum number of errors or warnings that one event lists. The rest are only counted.</summary>
+    private const int MaxListedErrors = 200;
+
+    public static PlatformEvent Of(Revision revision)
+    {
+        var problems = revision.IsValid ? revision.Warnings : revision.Errors;
+        var listed = problems.Take(MaxListedErrors).Select(problem => problem.ToString()).ToImmutableArray();
+        var omitted = problems.Length - listed.Length;
+        if (!revision.IsValid)
+            return new PlatformEvent.RevisionRejected(revision.Commit, listed) { OmittedErrors = omitted };
+        return new PlatformEvent.RevisionObserved(revision.Commit, revision.Resources.Count, listed)
+        {
+            OmittedWarnings = omitted,
+        };
+    }
+
+    public static PlatformEvent Of(ReportedBlock endedBlock) =>
+        new PlatformEvent.ChangeUnblocked(endedBlock.Key, endedBlock.Reason.Code, endedBlock.Since);
+
+    /// <summary>Returns the events for a change. Drift is reported before the change that reverts it.</summary>
+    public static IEnumerable<PlatformEvent> Of(Change change, Plan plan)
+    {
+        var cause = CauseData.Of(change);
+        var deltas = EventDeltas.Of(change.Deltas);
+        EffectData[] effects = [.. change.Effects.Select(EffectData.Of)];
+        if (change.Cause is Cause.FromDrift drift)
+            yield return new PlatformEvent.DriftDetected(change.Id, change.Key, drift.Commit, drift.Managers, deltas);
+        if (change.Blocked is { } reason)
+            yield return new PlatformEvent.ChangeBlocked(
+                change.Id,
+                change.Operation,
+                change.Key,
+                cause,
+                reason,
+                [.. effects]
+            );
+        else
+            yield return new PlatformEvent.ChangeRequested(
+                change.Id,
+                plan.Id,
+                change.Operation,
+                change.Key,
+                cause,
+                deltas,
+                [.. effects],
+                change.Manifest
+            );
+    }
+}

@@ -1,0 +1,117 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Reconciler.Git;
+
+namespace GitOpsKafka.Reconciler.Loop;
+
+/// <summary>
+/// Tracks the newest revision of a source. It polls the source when a Git webhook arrives, and at every poll interval.
+/// If the source cannot be read, the last valid revision stays active.
+/// </summary>
+internal sealed class RevisionTracker(
+    IDesiredSource source,
+    RevisionSequence sequence,
+    WatchCaches caches,
+    WakeUpSignal trigger,
+    LoopIntervals intervals,
+    TrackedSources sources,
+    ILogger<RevisionTracker> logger
+)
+{
+    private volatile Revision? _current;
+    private volatile Revision? _active;
+    private volatile DesiredSourceException? _lastError;
+    private long _successfulPolls;
+    private long _failedPolls;
+
+    public ResourceKey Key => source.Key;
+
+    /// <summary>All tracked sources, including this one.</summary>
+    public TrackedSources Sources => sources;
+
+    /// <summary>The newest revision, valid or not; null until the source has been read.</summary>
+    public Revision? Current => _current;
+
+    /// <summary>
+    /// The newest valid revision. A revision with errors leaves the previous one active. Null until there is a valid
+    /// revision, and after its signer is no longer allowed.
+    /// </summary>
+    public Revision? Active => _active;
+
+    /// <summary>The reason why the last poll failed; null if it succeeded.</summary>
+    public DesiredSourceException? LastError => _lastError;
+
+    /// <summary>The number of successful polls.</summary>
+    public long SuccessfulPolls => Interlocked.Read(ref _successfulPolls);
+
+    /// <summary>The number of failed polls.</summary>
+    public long FailedPolls => Interlocked.Read(ref _failedPolls);
+
+    /// <summary>Raised after each new revision.</summary>
+    public ChangeSignal Changed => sources.Changed;
+
+    /// <summary>Raised after each poll and after each pass.</summary>
+    public ChangeSignal Activity { get; } = new();
+
+    /// <summary>Triggers a poll before the interval ends.</summary>
+    public WakeUpSignal Trigger => trigger;
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        sources.Add(this);
+        await caches.WaitForSyncAsync(cancellationToken);
+        if (FindLastUsedCommit() is ({ } sha, var number))
+            sequence.RaiseTo(number, sha);
+        while (!cancellationToken.IsCancellationRequested)
+        {
+            await PollAsync(cancellationToken);
+            Activity.Raise();
+            await trigger.WaitAsync(_lastError is null ? intervals.Poll : intervals.Retry, cancellationToken);
+        }
+    }
+
+    private async Task PollAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            var revision = await source.ReadAsync(cancellationToken);
+            _lastError = null;
+            Interlocked.Increment(ref _successfulPolls);
+            if (ReferenceEquals(revision, _current))
+                return;
+            _current = revision;
+            _active = revision.IsValid ? revision : revision.LastValid;
+            Changed.Raise();
+        }
+        catch (DesiredSourceException exception)
+        {
+            if (_lastError?.Message != exception.Message)
+                logger.SourceReadFailed(exception.Reason, exception.Message);
+            _lastError = exception;
+            Interlocked.Increment(ref _failedPolls);
+        }
+    }
+
+    /// <summary>
+    /// Returns the commit with the highest sequence number on the source's live resources. Starting from it ensures
+    /// that sequence numbers never decrease, even after a restart or a force push.
+    /// </summary>
+    private (string? Sha, long Number) FindLastUsedCommit()
+    {
+        var sourceLabel = MetadataKeys.SourceLabelOf(source.Key);
+        return ResourceKinds
+            .All.SelectMany(kind => caches.Of(kind.Type).Snapshot.Values)
+            .Where(live => live.Label(MetadataKeys.Source) == sourceLabel)
+            .Select(live =>
+                (
+                    live.Annotation(MetadataKeys.Commit),
+                    long.TryParse(live.Annotation(MetadataKeys.Sequence), out var used) ? used : 0
+                )
+            )
+            .OrderByDescending(used => used.Item2)
+            .ThenBy(used => used.Item1, StringComparer.Ordinal)
+            .FirstOrDefault();
+    }
+}

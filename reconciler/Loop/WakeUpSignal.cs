@@ -1,0 +1,55 @@
+namespace GitOpsKafka.Reconciler.Loop;
+
+/// <summary>
+/// Wakes a loop before its interval ends. Signals coalesce: any number of signals before or during a wait cause one
+/// wake-up, and none is lost. Any thread may signal, but only one consumer may wait.
+/// </summary>
+public sealed class WakeUpSignal(TimeProvider time)
+{
+    private readonly Lock _gate = new();
+    private TaskCompletionSource _signal = CreateSignal();
+    private Task? _pendingWait;
+
+    public void Signal()
+    {
+        lock (_gate)
+            _signal.TrySetResult();
+    }
+
+    /// <summary>Waits for a signal and consumes it, or waits until the timeout expires.</summary>
+    /// <returns>True after a signal; false after the timeout.</returns>
+    public async Task<bool> WaitAsync(TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        // All waits share one task until a signal arrives. Otherwise, each poll without a signal would leak a task.
+        _pendingWait ??= WaitForSignalAsync();
+        try
+        {
+            await _pendingWait.WaitAsync(timeout, time, cancellationToken);
+        }
+        catch (TimeoutException)
+        {
+            // A signal that arrives at this moment is kept, so the next wait returns immediately.
+            return false;
+        }
+
+        _pendingWait = null;
+        lock (_gate)
+            _signal = CreateSignal();
+        return true;
+    }
+
+    /// <summary>
+    /// Awaits the signal in a separate method, so that <see cref="WaitAsync"/> resumes in its caller's context and not
+    /// on the thread pool.
+    /// </summary>
+    private async Task WaitForSignalAsync() => await CurrentSignal().Task;
+
+    private TaskCompletionSource CurrentSignal()
+    {
+        lock (_gate)
+            return _signal;
+    }
+
+    // The waiter resumes on its own scheduler and never inside Signal.
+    private static TaskCompletionSource CreateSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
+}

@@ -1,0 +1,112 @@
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Loop;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Reconciler.Sources;
+
+/// <summary>
+/// Tracks one GitSource with the same components as the repository in the reconciler's options. Thread-safe.
+/// </summary>
+/// <param name="services">
+/// Provides the services that all sources share: the caches, the Kafka clients and the event publisher.
+/// </param>
+internal sealed class GitSourceRunner(
+    IServiceProvider services,
+    IKubernetesApi kubernetes,
+    IOptions<GitSourceOptions> options,
+    IOptions<ReconcilerOptions> reconcilerOptions,
+    TimeProvider time
+) : IDisposable
+{
+    /// <summary>
+    /// The number of sources that parse manifests concurrently. Parsing needs more memory than the parsed result.
+    /// </summary>
+    private const int MaxConcurrentReads = 4;
+
+    private readonly SemaphoreSlim _readSlots = new(MaxConcurrentReads);
+
+    /// <summary>Runs until canceled.</summary>
+    /// <param name="stoppingToken">
+    /// Canceled when the process shuts down. Only then is the local copy kept for the next start.
+    /// </param>
+    public async Task RunAsync(KubeObject live, CancellationToken stoppingToken, CancellationToken cancellationToken)
+    {
+        var source = ResourceJson.Read<GitSource>(live.Json);
+        var reporter = Create<SourceStatusReporter>(live);
+        if (Validate(source) is { } reason)
+        {
+            // Report repeatedly, because the API server may have been unavailable. An unchanged status is not written
+            // again.
+            while (true)
+            {
+                await reporter.ReportAsync(reason, cancellationToken);
+                await Task.Delay(SourceSettings.MaxRetryDelay, time, cancellationToken);
+            }
+        }
+
+        var sequence = new RevisionSequence();
+        var reading = SourceSettings.CreateReading(options.Value.Namespace, services.GetRequiredService<WatchCaches>());
+        using var repository = new GitDesiredSource<ManifestFile>(
+            Options.Create(SourceSettings.ToGitOptions(source, options.Value)),
+            reading,
+            sequence,
+            time,
+            services.GetRequiredService<ILogger<GitDesiredSource<ManifestFile>>>()
+        )
+        {
+            AccessProvider = new SourceAccess(source, kubernetes).ReadAsync,
+            ReadSlots = _readSlots,
+        };
+        var tracker = Create<RevisionTracker>(
+            repository,
+            sequence,
+            new WakeUpSignal(time),
+            SourceSettings.ToIntervals(source)
+        );
+        var requests = new RequestLog(
+            time,
+            reconcilerOptions.Value.RepeatAfter,
+            services.GetRequiredService<DependencyStates>()
+        );
+        var reconciler = Create<Loop.Reconciler>(SourceSettings.ToPolicy(source, reconcilerOptions.Value), requests);
+        var passes = Create<PassLoop>(tracker, Create<CachedObserver>(tracker), reconciler);
+        try
+        {
+            await Loops.RunAsync(cancellationToken, tracker.RunAsync, passes.RunAsync, token =>
+                reporter.RunAsync(tracker, passes, source.Spec.Suspend, token)
+            );
+        }
+        finally
+        {
+            tracker.Sources.Remove(tracker);
+            repository.KeepsCopy = stoppingToken.IsCancellationRequested;
+        }
+    }
+
+    public void Dispose() => _readSlots.Dispose();
+
+    /// <summary>Returns a problem that only a change of the spec or the name can fix; null if there is none.</summary>
+    private BlockReason? Validate(GitSource source) =>
+        source.Key == services.GetRequiredService<IDesiredSource>().Key
+            ? new BlockReason(
+                "NameTaken",
+                "the repository in the reconciler's configuration already has this name; "
+                    + "rename this GitSource, or remove that repository from the configuration"
+            )
+        : GitUrl.Parse(source.Spec.Url).Transport is GitTransport.Local
+            ? new BlockReason("InvalidSpec", "spec.url must refer to a Git server")
+        : new GitSourceConsistencyValidator().Validate(null, SourceSettings.ToGitOptions(source, options.Value))
+            is { Failed: true, FailureMessage: { } message }
+            ? new BlockReason("InvalidSpec", message)
+        : null;
+
+    private T Create<T>(params object[] arguments) => ActivatorUtilities.CreateInstance<T>(services, arguments);
+}

@@ -1,0 +1,89 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Simulation.Kubernetes.Kinds;
+
+namespace GitOpsKafka.Simulation.Nodes;
+
+/// <summary>
+/// Binds PVCs immediately and expands their volumes after a delay, like a storage driver with online expansion. Not
+/// thread-safe.
+/// </summary>
+internal sealed class VolumeController(SimulatedKubernetes api, TimeProvider clock, NodeTiming timing)
+{
+    /// <summary>The default StorageClass of every simulated cluster. It allows volume expansion.</summary>
+    public const string StandardClass = "standard";
+
+    private readonly Dictionary<string, DateTimeOffset> _expansionDueAt = new(StringComparer.Ordinal);
+
+    /// <summary>The time at which the next expansion completes; null if none is in progress.</summary>
+    public DateTimeOffset? NextDue => _expansionDueAt.Count == 0 ? null : _expansionDueAt.Values.Min();
+
+    public void CreateDefaultStorageClass() =>
+        api.Verbs.Create(
+            KubeObject.Of(
+                ResourceType.StorageClasses,
+                new JsonObject
+                {
+                    ["apiVersion"] = ResourceType.StorageClasses.ApiVersion,
+                    ["kind"] = ResourceType.StorageClasses.Kind,
+                    ["metadata"] = new JsonObject
+                    {
+                        ["name"] = StandardClass,
+                        ["annotations"] = new JsonObject { ["storageclass.kubernetes.io/is-default-class"] = "true" },
+                    },
+                    ["provisioner"] = "simulated",
+                    ["allowVolumeExpansion"] = true,
+                }
+            ),
+            SimulatedUser.Controllers,
+            "kubectl"
+        );
+
+    public void Reconcile()
+    {
+        var pvcs = api.Store.List(ResourceType.PersistentVolumeClaims, null).Items;
+        foreach (
+            var deletedUid in _expansionDueAt.Keys.Except(pvcs.Select(pvc => pvc.Uid), StringComparer.Ordinal).ToArray()
+        )
+            _expansionDueAt.Remove(deletedUid);
+        foreach (var pvc in pvcs.Where(pvc => !HasRequestedSize(pvc)))
+        {
+            if (pvc.At("status", "phase")?.GetString() == "Pending")
+                Bind(pvc, isResizing: false);
+            else if (!_expansionDueAt.TryGetValue(pvc.Uid, out var due))
+                StartExpansion(pvc);
+            else if (due <= clock.GetUtcNow() && _expansionDueAt.Remove(pvc.Uid))
+                Bind(pvc, isResizing: false);
+        }
+    }
+
+    private static bool HasRequestedSize(KubeObject pvc) =>
+        Quantity.TryParse(pvc.At("status", "capacity", "storage")?.GetString(), out var capacity)
+        && capacity == PvcRules.SizeOf(pvc.ToNode());
+
+    private void StartExpansion(KubeObject pvc)
+    {
+        _expansionDueAt[pvc.Uid] = clock.GetUtcNow() + timing.VolumeExpansion;
+        Bind(pvc, isResizing: true);
+    }
+
+    private void Bind(KubeObject pvc, bool isResizing) =>
+        ConcurrentDeletion.Ignore(() =>
+            api.Verbs.Update(pvc.Key, new WriteRequest("storage-driver", "status", SimulatedUser.Controllers), json =>
+            {
+                var status = json.GetOrAddObject("status");
+                status["phase"] = "Bound";
+                status["accessModes"] = json.GetOrAddObject("spec")["accessModes"]?.DeepClone();
+                status.Remove("conditions");
+                if (isResizing)
+                    status["conditions"] = new JsonArray(new JsonObject { ["type"] = "Resizing", ["status"] = "True" });
+                else
+                    status["capacity"] = new JsonObject
+                    {
+                        ["storage"] = pvc.At("spec", "resources", "requests", "storage")?.GetString(),
+                    };
+            })
+        );
+}

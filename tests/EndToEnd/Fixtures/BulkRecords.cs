@@ -1,0 +1,56 @@
+using Confluent.Kafka;
+using Confluent.Kafka.Admin;
+
+namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
+
+/// <summary>
+/// Records of 10 kB each that give a reassignment data to copy. They are numbered like the records of a
+/// <see cref="VerifyingLoad"/>, so its consumers can read them.
+/// </summary>
+internal static class BulkRecords
+{
+    /// <summary>Produces the records evenly across the partitions of a topic.</summary>
+    public static async Task WriteAsync(string bootstrap, string topic, int partitions, int count)
+    {
+        using var producer = new ProducerBuilder<Null, string>(
+            new ProducerConfig
+            {
+                BootstrapServers = bootstrap,
+                EnableIdempotence = true,
+                LingerMs = 50,
+            }
+        ).Build();
+        // Produce in batches, because records stay in memory until the brokers acknowledge them.
+        foreach (var batch in Enumerable.Range(0, count).Chunk(1000))
+            await Task.WhenAll(
+                batch.Select(number =>
+                    producer.ProduceAsync(
+                        new TopicPartition(topic, number % partitions),
+                        new Message<Null, string> { Value = $"letter {number} ".PadRight(10_000, 'x') }
+                    )
+                )
+            );
+    }
+
+    /// <summary>
+    /// Asserts that each record is present exactly once by checking the end offsets. A leader that lacked records would
+    /// report a lower offset.
+    /// </summary>
+    public static async Task AssertAllPresentAsync(string bootstrap, string topic, int partitions, int count)
+    {
+        using var client = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = bootstrap }).Build();
+        var ends = await client.ListOffsetsAsync(
+            Enumerable
+                .Range(0, partitions)
+                .Select(number => new TopicPartitionOffsetSpec
+                {
+                    TopicPartition = new TopicPartition(topic, number),
+                    OffsetSpec = OffsetSpec.Latest(),
+                })
+        );
+        Assert.Equal(partitions, ends.ResultInfos.Count);
+        Assert.All(ends.ResultInfos, end =>
+            Assert.Equal(count / partitions, end.TopicPartitionOffsetError.Offset.Value)
+        );
+    }
+}

@@ -1,0 +1,125 @@
+using System.Diagnostics;
+using System.Text.Json;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.TestCluster;
+using k8s;
+using k8s.Models;
+
+namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
+
+/// <summary>Queries the pods of one namespace and runs commands in them.</summary>
+internal sealed class NamespacePods(IKubernetes kubernetes, Kubectl kubectl, string @namespace)
+{
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(3);
+
+    /// <summary>Returns the sorted names of the pods that are ready and not terminating.</summary>
+    public async Task<IReadOnlyList<string>> ListReadyAsync() =>
+        [
+            .. (await kubernetes.CoreV1.ListNamespacedPodAsync(@namespace))
+                .Items.Where(IsReady)
+                .Select(pod => pod.Name())
+                .Order(StringComparer.Ordinal),
+        ];
+
+    /// <summary>Returns the pod UIDs by name.</summary>
+    /// <param name="cluster">The KafkaCluster whose pods to return, or null for all pods.</param>
+    public async Task<IReadOnlyDictionary<string, string>> GetUidsAsync(string? cluster = null) =>
+        (
+            await kubernetes.CoreV1.ListNamespacedPodAsync(
+                @namespace,
+                labelSelector: cluster is null ? null : $"gitopskafka.io/cluster={cluster}"
+            )
+        ).Items.ToDictionary(pod => pod.Name(), pod => pod.Uid(), StringComparer.Ordinal);
+
+    /// <summary>Returns the sorted names of the pods that were recreated.</summary>
+    /// <param name="before">The earlier UIDs by name. Other pods are ignored.</param>
+    public async Task<IEnumerable<string>> ListRecreatedAsync(IReadOnlyDictionary<string, string> before) =>
+        (await GetUidsAsync())
+            .Where(pod => before.TryGetValue(pod.Key, out var uid) && uid != pod.Value)
+            .Select(pod => pod.Key)
+            .Order(StringComparer.Ordinal);
+
+    /// <summary>Returns the Kafka version that each pod was created with.</summary>
+    public async Task<IReadOnlyList<string>> GetVersionsAsync() =>
+        [
+            .. (await kubernetes.CoreV1.ListNamespacedPodAsync(@namespace)).Items.Select(pod =>
+                pod.Metadata.Annotations?[NodeAnnotations.Version] ?? ""
+            ),
+        ];
+
+    /// <summary>Returns how often the containers of a pod have restarted.</summary>
+    public async Task<int> GetRestartCountAsync(string pod) =>
+        (await kubernetes.CoreV1.ReadNamespacedPodAsync(pod, @namespace)).Status.ContainerStatuses.Sum(status =>
+            status.RestartCount
+        );
+
+    /// <summary>Returns the name of the Kubernetes node that runs a pod.</summary>
+    public async Task<string> GetNodeNameAsync(string pod) =>
+        (await kubernetes.CoreV1.ReadNamespacedPodAsync(pod, @namespace)).Spec.NodeName;
+
+    /// <summary>Waits until exactly <paramref name="count"/> pods are ready.</summary>
+    /// <returns>The time elapsed since the timestamp <paramref name="since"/>.</returns>
+    public async Task<TimeSpan> WaitForReadyAsync(int count, long since)
+    {
+        for (var started = Stopwatch.GetTimestamp(); (await ListReadyAsync()).Count != count; await Task.Delay(50))
+        {
+            if (Stopwatch.GetElapsedTime(started) > WaitTimeout)
+                Assert.Fail(
+                    $"Timed out waiting for {count} ready pods in {@namespace}.\n{await GetDiagnosticsAsync()}"
+                );
+        }
+
+        return Stopwatch.GetElapsedTime(since);
+    }
+
+    /// <summary>Runs a command in a pod's container and returns its output. Throws if the command fails.</summary>
+    public async Task<string> ExecAsync(string pod, string? input, params IEnumerable<string> commandLine) =>
+        (
+            await kubectl.RunAsync(
+                input,
+                CancellationToken.None,
+                ["exec", "--stdin", "--namespace", @namespace, pod, "--", .. commandLine]
+            )
+        )
+            .EnsureSuccess()
+            .Output;
+
+    /// <summary>
+    /// Runs a Kafka tool such as <c>kafka-configs.sh</c> in a pod. The tool runs for about a second, so the optimizing
+    /// JIT compiler is disabled to leave CPU time for the brokers.
+    /// </summary>
+    public Task<string> RunKafkaToolAsync(
+        string pod,
+        string? input,
+        string tool,
+        params IEnumerable<string> arguments
+    ) =>
+        ExecAsync(
+            pod,
+            input,
+            [
+                "env",
+                "KAFKA_HEAP_OPTS=-Xmx128m",
+                "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+                $"/opt/kafka/bin/{tool}",
+                .. arguments,
+            ]
+        );
+
+    private static bool IsReady(V1Pod pod) =>
+        pod.Metadata.DeletionTimestamp is null
+        && pod.Status.Conditions?.Any(condition => condition is { Type: "Ready", Status: "True" }) == true;
+
+    /// <summary>Returns the state of each pod, which helps to diagnose pods that do not become ready.</summary>
+    private async Task<string> GetDiagnosticsAsync()
+    {
+        var pods = await kubernetes.CoreV1.ListNamespacedPodAsync(@namespace);
+        return string.Join(
+            '\n',
+            pods.Items.Select(pod =>
+                $"{pod.Name()} on {pod.Spec.NodeName}: {pod.Status.Phase} "
+                + $"{JsonSerializer.Serialize(pod.Status.ContainerStatuses?.Select(status => status.State))}"
+            )
+        );
+    }
+}

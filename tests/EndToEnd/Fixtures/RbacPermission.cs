@@ -1,0 +1,68 @@
+using GitOpsKafka.TestCluster;
+using k8s;
+using k8s.Models;
+
+namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
+
+/// <summary>One RBAC permission of a service account. Immutable.</summary>
+/// <param name="Account">The name of the service account.</param>
+/// <param name="Resource">
+/// The resource, such as <c>kafkaclusters.gitopskafka.io/status</c>, or <c>pods</c> in the core group.
+/// </param>
+internal sealed record RbacPermission(string Account, string Verb, string Resource)
+{
+    /// <summary>Returns all permissions that the role bindings grant to service accounts.</summary>
+    /// <param name="yaml">The output of <c>kubectl kustomize</c>.</param>
+    public static IReadOnlySet<RbacPermission> GrantedBy(string yaml)
+    {
+        var objects = yaml.Split("\n---\n")
+            .Where(IsRbacObject)
+            .SelectMany(text => KubernetesYaml.LoadAllFromString(text))
+            .ToList();
+        var rules = objects
+            .OfType<V1ClusterRole>()
+            .Select(role => (Key: (role.Kind, role.Name()), role.Rules))
+            .Concat(objects.OfType<V1Role>().Select(role => (Key: (role.Kind, role.Name()), role.Rules)))
+            .ToDictionary(role => role.Key, role => role.Rules);
+        var bindings = objects
+            .OfType<V1ClusterRoleBinding>()
+            .Select(binding => (binding.RoleRef, binding.Subjects))
+            .Concat(objects.OfType<V1RoleBinding>().Select(binding => (binding.RoleRef, binding.Subjects)));
+        return (
+            from binding in bindings
+            from subject in binding.Subjects
+            from rule in rules[(binding.RoleRef.Kind, binding.RoleRef.Name)]
+            from @group in rule.ApiGroups
+            from resource in rule.Resources
+            from verb in rule.Verbs
+            select new RbacPermission(
+                subject.Name,
+                verb,
+                FormatResource(resource.Split('/')[0], @group, resource.Split('/').ElementAtOrDefault(1) ?? "")
+            )
+        ).ToHashSet();
+    }
+
+    /// <summary>
+    /// Returns the permissions that a request required. For a patch that creates the object, the API server also checks
+    /// the create permission. See https://kubernetes.io/docs/reference/using-api/server-side-apply/#api-implementation.
+    /// </summary>
+    public static IEnumerable<RbacPermission> RequiredBy(ApiServerAuditEntry entry)
+    {
+        var permission = new RbacPermission(
+            entry.User.Split(':')[^1],
+            entry.Verb,
+            FormatResource(entry.Resource, entry.Group, entry.Subresource)
+        );
+        return entry is { Verb: "patch", Code: 201 } ? [permission, permission with { Verb = "create" }] : [permission];
+    }
+
+    public override string ToString() => $"{Account}: {Verb} {Resource}";
+
+    private static bool IsRbacObject(string yaml) =>
+        yaml.Contains("\nkind: ClusterRole", StringComparison.Ordinal)
+        || yaml.Contains("\nkind: Role", StringComparison.Ordinal);
+
+    private static string FormatResource(string resource, string group, string subresource) =>
+        $"{resource}{(group.Length == 0 ? "" : $".{group}")}{(subresource.Length == 0 ? "" : $"/{subresource}")}";
+}

@@ -1,0 +1,95 @@
+using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.RestProxies;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Tests.Unit.Platform.Rules;
+
+namespace GitOpsKafka.Tests.Integration.Admission;
+
+/// <summary>
+/// A write that violates a rule, or a similar write that satisfies it, in a form that can be sent to an API server.
+/// Immutable.
+/// </summary>
+internal sealed partial record RuleExample(RuleCase Case, bool IsBad)
+{
+    /// <summary>The new object, or null for a delete.</summary>
+    public Resource? New => Input.New;
+
+    /// <summary>
+    /// The live object before the write, or null for a create. A new object has no status, so an example with a status
+    /// counts as an update.
+    /// </summary>
+    public Resource? Old => Input.Old ?? (ResourceManifest.StatusOf(Input.Subject) is null ? null : Input.New);
+
+    /// <summary>
+    /// All resources that must exist before the write. Terminating resources are omitted, because no rule considers
+    /// them.
+    /// </summary>
+    public IEnumerable<Resource> LiveResources => Old is null ? RelatedResources : [.. RelatedResources, Old];
+
+    private RuleInput Input => IsBad ? Case.Bad : Case.Good;
+
+    private IEnumerable<Resource> RelatedResources =>
+        Input
+            .Related.Clusters.Concat<Resource>(Input.Related.OfKind<KafkaTopic>(Input.Subject.Metadata.Namespace))
+            .Concat(Input.Related.OfKind<KafkaUser>(Input.Subject.Metadata.Namespace))
+            .Concat(Input.Related.OfKind<SchemaRegistry>(Input.Subject.Metadata.Namespace))
+            .Concat(Input.Related.OfKind<Schema>(Input.Subject.Metadata.Namespace))
+            .Concat(Input.Related.OfKind<KafkaConnect>(Input.Subject.Metadata.Namespace))
+            .Concat(Input.Related.OfKind<KafkaConnector>(Input.Subject.Metadata.Namespace))
+            .Concat(Input.Related.OfKind<RestProxy>(Input.Subject.Metadata.Namespace))
+            .Where(other => other.Metadata.DeletionTimestamp is null && other.Key != Input.Subject.Key);
+
+    /// <summary>Compares a response with what the rule requires.</summary>
+    /// <returns>A short description of the outcome, or null if the response contradicts the rule.</returns>
+    public string? Classify(KubectlResponse response) => IsBad ? ClassifyBad(response) : ClassifyGood(response);
+
+    public override string ToString() => $"{Case.Id}, {(IsBad ? "bad" : "good")} example of \"{Case.Message}\"";
+
+    private string? ClassifyBad(KubectlResponse response) =>
+        Case.Severity == Severity.Warn
+            ? (response.Warnings.Contains(Case.Message, StringComparison.Ordinal) ? "warned" : null)
+        : response.Rejection is not { } rejection ? null
+        : rejection.Contains(Case.Message, StringComparison.Ordinal) ? "rejected"
+        : IsSchemaRejection(rejection) ? "rejected by the schema"
+        : null;
+
+    /// <summary>
+    /// Classifies the response to an example that satisfies this rule. Another rule may still reject it, provided that
+    /// the rule set does so too.
+    /// </summary>
+    private string? ClassifyGood(KubectlResponse response) =>
+        IsEmptyStringRejectedAsNull(response) ? "rejected by an old server"
+        : response.IsAllowed != RuleSet.Validate(Input).IsAllowed ? null
+        : response.IsAllowed ? "passed"
+        : "rejected by another rule";
+
+    /// <summary>Kubernetes 1.20 treats some empty strings as null, regardless of the schema.</summary>
+    private static bool IsEmptyStringRejectedAsNull(KubectlResponse response) =>
+        response.Rejection?.Contains("must be of type string: \"null\"", StringComparison.Ordinal) ?? false;
+
+    /// <summary>
+    /// Returns whether the API server rejected the object against the schema, which it checks before it calls the
+    /// webhook. For a duplicate list item, the message omits the field, and on old servers also the index.
+    /// </summary>
+    private bool IsSchemaRejection(string rejection)
+    {
+        var path = Case.Message.Split(": ")[0];
+        var itemEnd = path.LastIndexOf(']') + 1;
+        var itemPath = itemEnd == 0 ? path : path[..itemEnd];
+        return !rejection.Contains($"[{Case.Id}]", StringComparison.Ordinal)
+            && (
+                rejection.Contains(itemPath, StringComparison.Ordinal)
+                || rejection.Contains(IndexPattern.Replace(itemPath, ""), StringComparison.Ordinal)
+            );
+    }
+
+    [GeneratedRegex(@"\[\d+\]")]
+    private static partial Regex IndexPattern { get; }
+}

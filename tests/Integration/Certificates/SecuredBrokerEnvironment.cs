@@ -1,0 +1,202 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Bus;
+using GitOpsKafka.TestCluster;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Tests.Integration.Certificates;
+
+/// <summary>
+/// A real broker of a KafkaCluster with <c>internalTls</c> and authorization. It uses the rendered configuration,
+/// except for folders and addresses, and the certificates that the worker manages in a simulated API server.
+/// </summary>
+internal sealed class SecuredBrokerEnvironment : IAsyncDisposable
+{
+    public static readonly ResourceKey Orders = ResourceKey.Parse("KafkaCluster/streaming/orders");
+
+    private readonly SimulatedClusterResources _cluster = new();
+    private readonly MountedSecretFolder _folder = new();
+    private readonly LoopbackPort _replication = LoopbackPort.Reserve();
+    private readonly LoopbackPort _external = LoopbackPort.Reserve();
+    private KafkaBroker? _broker;
+
+    public int BrokerId => _broker!.NodeId;
+
+    /// <summary>The port of the internal listener, which the nodes and the operator use.</summary>
+    public LoopbackPort Replication => _replication;
+
+    /// <summary>
+    /// The address of the listener for clients, which authenticate with certificates from the clients CA.
+    /// </summary>
+    public string External => _external.Address;
+
+    public static async Task<SecuredBrokerEnvironment> StartAsync(KafkaDistribution distribution)
+    {
+        var environment = new SecuredBrokerEnvironment();
+        await environment.BuildAsync(distribution);
+        return environment;
+    }
+
+    /// <summary>Creates the admin clients as the product's processes do.</summary>
+    /// <param name="time">The clock that determines when the clients check for a new certificate.</param>
+    public KafkaAdmins CreateAdmins(TimeProvider time) =>
+        new(
+            _cluster.Api,
+            Options.Create(
+                new KafkaAdminOptions { Bootstrap = { [Orders.ToString()] = $"ssl://{_replication.Address}" } }
+            ),
+            time,
+            NullLogger<KafkaAdmin>.Instance
+        );
+
+    public async Task<KafkaCredentials> GetOperatorCredentialsAsync() =>
+        KafkaCredentials.FromSecret(await _cluster.GetSecretAsync("orders-operator-certs"))!;
+
+    /// <summary>Deletes the operator's certificate and lets the worker issue a new one.</summary>
+    public Task RenewOperatorCertificateAsync() => RenewAsync("orders-operator-certs");
+
+    /// <summary>
+    /// Deletes the broker's certificate, lets the worker issue a new one and copies it to the broker's folder.
+    /// </summary>
+    /// <returns>The thumbprint of the new certificate.</returns>
+    public async Task<string> RenewNodeCertificateAsync()
+    {
+        await RenewAsync("orders-brokers-certs");
+        _folder.Update(await _cluster.GetSecretAsync("orders-brokers-certs"));
+        return Certificate
+            .ReadAll(await _cluster.ReadSecretTextAsync("orders-brokers-certs", "orders-brokers-0.crt"))[0]
+            .Thumbprint;
+    }
+
+    /// <summary>
+    /// Returns credentials for the client listener, with a certificate that the clients CA issued for the name.
+    /// </summary>
+    public async Task<KafkaCredentials> IssueClientCredentialsAsync(string name) =>
+        new(
+            await _cluster.ReadSecretTextAsync("orders-cluster-ca", "ca.crt"),
+            await _cluster.IssueClientCertificateAsync(name)
+        );
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_broker is not null)
+            await _broker.DisposeAsync();
+        _folder.Dispose();
+        _replication.Dispose();
+        _external.Dispose();
+    }
+
+    private async Task BuildAsync(KafkaDistribution distribution)
+    {
+        await _cluster.CreateAsync(
+            $$"""
+            {"version": "{{distribution.Version}}", "brokers": {"replicas": 1}, "internalTls": true,
+             "listeners": [{"name": "external", "port": {{_external.Number}}, "type": "nodeport", "tls": true, "authentication": {"type": "mtls"} }],
+             "authorization": {"type": "simple", "superUsers": ["admin"]} }
+            """
+        );
+        await ReconcileCertificatesAsync();
+        _folder.Update(await _cluster.GetSecretAsync("orders-brokers-certs"));
+        _broker = await KafkaBroker.FormatNewAsync(default, distribution);
+        await WriteSecuritySettingsAsync();
+        await _broker.StartAsync(default);
+    }
+
+    private async Task RenewAsync(string secret)
+    {
+        await _cluster.Api.DeleteAsync(new ObjectKey(ResourceType.Secrets, "streaming", secret), null, default);
+        await ReconcileCertificatesAsync();
+    }
+
+    private async Task ReconcileCertificatesAsync()
+    {
+        var observed = ObservedState.Unknown;
+        foreach (var type in new[] { ResourceType.Services, ResourceType.Pods })
+            observed = observed with
+            {
+                Objects = observed.Objects.Add(
+                    type,
+                    (await _cluster.Api.ListAsync(type, null, null, default)).Items.ToImmutableDictionary(item =>
+                        item.Key
+                    )
+                ),
+            };
+        var events = new KubernetesEventRecorder(
+            _cluster.Api,
+            TimeProvider.System,
+            new WorkerName("worker-0"),
+            NullLogger<KubernetesEventRecorder>.Instance
+        );
+        var reconciler = new CertificateReconciler(
+            _cluster.Api,
+            new SimulatedBus(TimeProvider.System, new Random(1)),
+            events,
+            new CertificateTimes(),
+            TimeProvider.System,
+            NullLogger<CertificateReconciler>.Instance
+        );
+        await reconciler.ReconcileAsync(await GetClusterAsync(), observed, default);
+    }
+
+    /// <summary>
+    /// Replaces the configuration of the test broker with the rendered one. The plaintext listener remains, because the
+    /// test uses it to detect that the node has started.
+    /// </summary>
+    private async Task WriteSecuritySettingsAsync()
+    {
+        var (replication, external) = ($"REPLICATION://{_replication.Address}", $"EXTERNAL://{_external.Address}");
+        var lines = await File.ReadAllLinesAsync(_broker!.SettingsFile);
+        await File.WriteAllLinesAsync(
+            _broker.SettingsFile,
+            [
+                .. lines.Select(line =>
+                    line.Split('=')[0] switch
+                    {
+                        "listeners" or "advertised.listeners" => $"{line},{replication},{external}",
+                        "listener.security.protocol.map" =>
+                            "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SSL,REPLICATION:SSL,EXTERNAL:SSL",
+                        "inter.broker.listener.name" => "inter.broker.listener.name=REPLICATION",
+                        _ => line,
+                    }
+                ),
+                .. await RenderSecuritySettingsAsync(),
+            ]
+        );
+    }
+
+    private async Task<IEnumerable<string>> RenderSecuritySettingsAsync()
+    {
+        var config = ClusterRenderer
+            .Render(await GetClusterAsync(), "11111111-2222-3333-4444-555555555555")
+            .Single(item => item.Key.Name == "orders-brokers-config");
+        string[] securityPrefixes = ["listener.name.", "ssl.", "authorizer.", "super.users"];
+        return config
+            .At("data", "server.properties")!
+            .Value.GetString()!
+            .Split('\n')
+            .Where(line => securityPrefixes.Any(prefix => line.StartsWith(prefix, StringComparison.Ordinal)))
+            .Select(line =>
+                line.Replace(
+                        "/etc/kafka-certs/@POD@.pem",
+                        _folder.File("orders-brokers-0.pem"),
+                        StringComparison.Ordinal
+                    )
+                    .Replace("/etc/kafka-certs", _folder.File("."), StringComparison.Ordinal)
+            );
+    }
+
+    private async Task<KafkaCluster> GetClusterAsync() =>
+        ResourceJson.Read<KafkaCluster>(
+            (await _cluster.Api.GetAsync(new ObjectKey(ResourceKinds.Clusters, "streaming", "orders"), default))!.Json
+        );
+}

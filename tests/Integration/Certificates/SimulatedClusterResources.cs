@@ -1,0 +1,69 @@
+using System.Text;
+using System.Text.Json;
+using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Kubernetes;
+
+namespace GitOpsKafka.Tests.Integration.Certificates;
+
+/// <summary>
+/// The KafkaCluster <c>orders</c> with one pod in a simulated API server, and the Secrets that a worker manages for it.
+/// </summary>
+internal sealed class SimulatedClusterResources
+{
+    public SimulatedKubernetes Api { get; } = new(TimeProvider.System, new Random(1));
+
+    public async Task CreateAsync(string spec)
+    {
+        var apply = new ApplyOptions(MetadataKeys.FieldManager);
+        await Api.ApplyAsync(
+            ParseObject(
+                ResourceKinds.Clusters,
+                $$"""
+                {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster", "metadata": {"name": "orders", "namespace": "streaming"}, "spec": {{spec}} }
+                """
+            ),
+            apply,
+            default
+        );
+        var pod = ParseObject(
+            ResourceType.Pods,
+            """
+            {"apiVersion": "v1", "kind": "Pod",
+             "metadata": {"name": "orders-brokers-0", "namespace": "streaming", "labels": {"gitopskafka.io/cluster": "orders", "gitopskafka.io/role": "combined"}},
+             "spec": {"containers": [{"name": "kafka", "image": "apache/kafka:4.3.1"}]}, "status": {"hostIP": "127.0.0.1"}}
+            """
+        );
+        await Api.ApplyAsync(pod, apply, default);
+        await Api.ApplyStatusAsync(pod, apply, default);
+    }
+
+    public async Task<KubeObject> GetSecretAsync(string name) =>
+        (await Api.GetAsync(new ObjectKey(ResourceType.Secrets, "streaming", name), default))!;
+
+    public async Task<string> ReadSecretTextAsync(string secret, string file) =>
+        Encoding.UTF8.GetString((await GetSecretAsync(secret)).At("data", file)!.Value.GetBytesFromBase64());
+
+    /// <summary>Issues a client certificate from the current clients CA.</summary>
+    public async Task<IssuedCertificate> IssueClientCertificateAsync(string client)
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        var clientsCa = CertificateAuthority.Read(
+            await ReadSecretTextAsync("orders-clients-ca-key", "ca.crt"),
+            new PrivateKeyPem(await ReadSecretTextAsync("orders-clients-ca-key", "ca.key")),
+            now
+        );
+        return CertificateIssuer.ForClient(
+            Assert.IsType<CaReadResult.Usable>(clientsCa).Ca,
+            null,
+            client,
+            TimeSpan.FromDays(1),
+            now
+        );
+    }
+
+    private static KubeObject ParseObject(ResourceType type, string json) =>
+        KubeObject.Of(type, JsonElement.Parse(json));
+}

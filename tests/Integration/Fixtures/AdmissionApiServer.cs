@@ -1,0 +1,129 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.TestCluster;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Tests.Integration.Fixtures;
+
+/// <summary>
+/// A real API server that calls the real webhook over TLS. No reconciler or worker runs, so tests can create any
+/// resource without side effects.
+/// </summary>
+public abstract class AdmissionApiServer(bool isModern) : IAsyncLifetime
+{
+    private static readonly CancellationToken None = CancellationToken.None;
+
+    /// <summary>The namespaces that the manifests of the tests, the samples and the demo use.</summary>
+    private static readonly string[] Namespaces =
+    [
+        "streaming",
+        "staging",
+        "shops",
+        "books",
+        "express",
+        "versions",
+        "trial",
+        "rush",
+        "corpus",
+    ];
+
+    /// <summary>A StorageClass that does not allow volume expansion.</summary>
+    private const string StorageClass =
+        "apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: local}\nprovisioner: "
+        + "kubernetes.io/no-provisioner\n";
+
+    private readonly TempFolder _folder = new("judged-server");
+    private ControlPlane? _controlPlane;
+    private ModernApiServer? _modernServer;
+
+    /// <summary>The reason why the tests cannot run on this machine, or null if they can.</summary>
+    public string? SkipReason { get; } =
+        isModern ? TestDependencies.Current.ModernApiServerSkipReason : TestDependencies.Current.ControlPlaneSkipReason;
+
+    public Kubectl Kubectl => _modernServer?.Kubectl ?? _controlPlane!.Kubectl;
+
+    /// <summary>The product's client for the API server.</summary>
+    public KubernetesHttpApi Api { get; private set; } = null!;
+
+    /// <summary>The CA that issued the webhook's certificate.</summary>
+    public CertificateAuthority Ca => _controlPlane!.Ca;
+
+    internal WebhookProcess Webhook { get; private set; } = null!;
+
+    public async Task InitializeAsync()
+    {
+        if (SkipReason is not null)
+            return;
+        _controlPlane = await ControlPlane.StartAsync(None);
+        if (isModern)
+            _modernServer = await ModernApiServer.StartBehindAsync(_controlPlane, None);
+        Api = new KubernetesHttpApi(
+            Options.Create(new KubernetesApiOptions { Kubeconfig = Kubectl.KubeconfigPath }),
+            TimeProvider.System,
+            new Random()
+        );
+        (
+            await Kubectl.RunAsync(
+                None,
+                "apply",
+                "--server-side",
+                "-f",
+                Path.Combine(Checkout.Root, "manifests", "crds")
+            )
+        ).EnsureSuccess();
+        await Kubectl.WaitForCrdsAsync(None);
+        (
+            await Kubectl.ApplyAsync(
+                string.Join(
+                    "---\n",
+                    Namespaces
+                        .Select(name => $"apiVersion: v1\nkind: Namespace\nmetadata: {{name: {name}}}\n")
+                        .Append(StorageClass)
+                ),
+                None
+            )
+        ).EnsureSuccess();
+        Webhook = new WebhookProcess(_folder.Path, Ca);
+        await Webhook.StartAsync(
+            Kubectl,
+            isModern ? await RenderCelWebhookConfigurationAsync() : WebhookAddress.ValidatingConfiguration,
+            None
+        );
+    }
+
+    public async Task DisposeAsync()
+    {
+        Api?.Dispose();
+        foreach (var server in new IAsyncDisposable?[] { Webhook, _modernServer, _controlPlane })
+        {
+            if (server is not null)
+                await server.DisposeAsync();
+        }
+
+        _folder.Dispose();
+    }
+
+    /// <summary>
+    /// Returns the webhook configuration for newer servers, which use match conditions to skip the reviews that no rule
+    /// needs.
+    /// </summary>
+    private async Task<string> RenderCelWebhookConfigurationAsync() =>
+        (await Kubectl.GetAsync(None, "kustomize", CelOverlay.Write(_folder)))
+            .Split("\n---\n")
+            .Single(manifest => manifest.Contains("kind: ValidatingWebhookConfiguration\n", StringComparison.Ordinal));
+}
+
+public sealed class OldAdmissionApiServer() : AdmissionApiServer(isModern: false);
+
+public sealed class ModernAdmissionApiServer() : AdmissionApiServer(isModern: true);
+
+[CollectionDefinition(Name)]
+public sealed class OldAdmissionCollection : ICollectionFixture<OldAdmissionApiServer>
+{
+    public const string Name = "Kubernetes 1.20 and a webhook";
+}
+
+[CollectionDefinition(Name)]
+public sealed class ModernAdmissionCollection : ICollectionFixture<ModernAdmissionApiServer>
+{
+    public const string Name = "Kubernetes 1.36 custom resources and a webhook";
+}

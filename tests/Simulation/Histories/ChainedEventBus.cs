@@ -1,0 +1,129 @@
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Bus;
+using GitOpsKafka.Simulation.Kubernetes;
+
+namespace GitOpsKafka.Tests.Simulation.Histories;
+
+/// <summary>
+/// Adds the behavior of the real publisher to the simulated bus: each event is sealed into its producer's hash chain,
+/// and consumers receive the event as decoded from its bytes.
+/// </summary>
+internal sealed class ChainedEventBus(
+    SimulatedBus bus,
+    SimulatedKubernetes api,
+    InMemoryRepository repository,
+    HistoryRecorder recorder,
+    TimeProvider clock
+)
+{
+    private const int MaxDeletes = 10;
+
+    private readonly Dictionary<string, ChainHead> _heads = new(StringComparer.Ordinal);
+    private readonly List<AuditLogRecord> _auditLog = [];
+    private readonly HashSet<string> _requestedIds = new(StringComparer.Ordinal);
+
+    public IEventPublisher For(string producer) => new Publisher(this, producer);
+
+    public AuditLogReport Verify() => AuditLogVerifier.Verify(_auditLog, [.. _heads.Values]);
+
+    private Task PublishAsync(string producer, IReadOnlyList<PlatformEvent> events, CancellationToken cancellationToken)
+    {
+        if (
+            events.OfType<PlatformEvent.ChangeRequested>().Count(request => request.Operation == ChangeOperation.Delete)
+            > MaxDeletes
+        )
+            recorder.RecordViolation("one batch requested more deletions than are allowed");
+        var published = events.Select(data => Seal(producer, data)).ToList();
+        var publishing = bus.PublishAsync(published, cancellationToken);
+        foreach (var request in published.OfType<PlatformEvent.ChangeRequested>())
+            recorder.Pump?.Supersede(request);
+        return publishing;
+    }
+
+    private PlatformEvent Seal(string producer, PlatformEvent data)
+    {
+        recorder.Increment($"event {data.EventType["io.gitopskafka.".Length..]}");
+        Check(producer, data);
+        var sealedEvent = EventChain.Seal(
+            data,
+            clock.GetUtcNow(),
+            $"/{producer}",
+            _heads.GetValueOrDefault(producer) ?? ChainHead.Start(producer),
+            null
+        );
+        _heads[producer] = sealedEvent.Head;
+        _auditLog.Add(
+            new AuditLogRecord(0, _auditLog.Count, data.About.ToString(), sealedEvent.Bytes, clock.GetUtcNow())
+        );
+        return ((DecodedEvent.Known)EventCodec.Decode(sealedEvent.Bytes)).Envelope.Data;
+    }
+
+    private void Check(string producer, PlatformEvent data)
+    {
+        switch (data)
+        {
+            case PlatformEvent.ChangeRequested request:
+                _requestedIds.Add(request.ChangeId);
+                CheckRequest(producer, request);
+                break;
+            case var other
+                when FinishedChangeIdOf(other) is { } id && (producer != "worker" || !_requestedIds.Contains(id)):
+                recorder.RecordViolation(
+                    $"{producer} published the outcome of {id}, but it is not the worker or the change was "
+                        + "never requested"
+                );
+                break;
+        }
+    }
+
+    private void CheckRequest(string producer, PlatformEvent.ChangeRequested request)
+    {
+        var revision = repository.RevisionOf(request.Cause.Commit.Sha);
+        var desired = revision.Resources.GetValueOrDefault(request.Resource);
+        var key = ResourceKinds.ObjectOf(request.Resource);
+        if (producer != "reconciler" || !revision.IsValid)
+            recorder.RecordViolation(
+                $"{request.Operation} of {request.Resource} was requested by {producer} from commit "
+                    + $"{revision.Commit.ShortSha}"
+            );
+        else if (
+            request.Operation != ChangeOperation.Delete
+            && desired?.Hash != DesiredResource.FromManifest(KubeObject.Of(key.Type, request.Manifest)).Hash
+        )
+            recorder.RecordViolation(
+                $"{request.Operation} of {request.Resource} does not match the manifest in commit "
+                    + $"{revision.Commit.ShortSha}"
+            );
+        else if (request.Operation == ChangeOperation.Delete && (desired is not null || revision.Resources.IsEmpty))
+            recorder.RecordViolation(
+                $"the deletion of {request.Resource} was requested, but commit {revision.Commit.ShortSha} "
+                    + $"{(desired is null ? "is empty" : "contains it")}"
+            );
+        else if (
+            request.Operation == ChangeOperation.Delete
+            && api.Store.Find(key)?.Object is { } live
+            && live.Label(MetadataKeys.Source) is null
+        )
+            recorder.RecordViolation($"the deletion of {request.Resource} was requested, but it is not managed by Git");
+    }
+
+    public static string? FinishedChangeIdOf(PlatformEvent data) =>
+        data switch
+        {
+            PlatformEvent.ChangeApplied change => change.ChangeId,
+            PlatformEvent.ChangeFailed change => change.ChangeId,
+            PlatformEvent.ChangeSuperseded change => change.ChangeId,
+            PlatformEvent.ChangeUnchanged change => change.ChangeId,
+            _ => null,
+        };
+
+    private sealed class Publisher(ChainedEventBus bus, string producer) : IEventPublisher
+    {
+        public Task PublishAsync(IReadOnlyList<PlatformEvent> events, CancellationToken cancellationToken) =>
+            bus.PublishAsync(producer, events, cancellationToken);
+    }
+}

@@ -1,0 +1,98 @@
+using System.Collections.Immutable;
+using System.Text;
+using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Reconciler.Git;
+
+namespace GitOpsKafka.Tests.Simulation.Histories;
+
+/// <summary>The content of one push. Immutable.</summary>
+/// <param name="CommitCount">The number of commits in the first-parent history.</param>
+internal sealed record Push(string Message, ImmutableSortedDictionary<string, string> Files, int CommitCount);
+
+/// <summary>An in-memory branch whose commits are read with the real parser and rules.</summary>
+internal sealed class InMemoryRepository(TimeProvider clock)
+{
+    private readonly List<Push> _pushes = [];
+    private readonly Dictionary<string, Revision> _revisions = new(StringComparer.Ordinal);
+
+    public static ResourceKey Source { get; } = ResourceKey.Of("GitSource", "gitopskafka", "platform");
+
+    public bool IsUnreachable { get; set; }
+
+    public string Head => ShaOf(_pushes.Count);
+
+    public int CommitCount => _pushes[^1].CommitCount;
+
+    /// <summary>The files of the last push.</summary>
+    public ImmutableSortedDictionary<string, string> Files => _pushes[^1].Files;
+
+    public void Push(Push push)
+    {
+        _pushes.Add(push);
+        _revisions[Head] = Read(push, Head);
+    }
+
+    /// <summary>Returns the revision of a commit as it was pushed. Its sequence number is 0.</summary>
+    public Revision RevisionOf(string sha) => _revisions[sha];
+
+    /// <summary>
+    /// Returns the number of the push that added the commit, or 0 for null. It gives the true order of commits,
+    /// regardless of the sequence numbers that the reconciler assigns.
+    /// </summary>
+    public static long PushNumberOf(string? sha) => sha is null ? 0 : Convert.ToInt64(sha[..8], 16);
+
+    private static string ShaOf(int number) => $"{number:x8}{new string('0', 32)}";
+
+    private Revision Read(Push push, string sha)
+    {
+        var commit = new Commit(
+            Source,
+            "https://git.example.com/platform.git",
+            "main",
+            sha,
+            "Ada <ada@example.com>",
+            "Ada <ada@example.com>",
+            push.Message,
+            clock.GetUtcNow(),
+            0
+        );
+        var files = push.Files.Select(file =>
+            ManifestParser.Parse(file.Key, Encoding.UTF8.GetBytes(file.Value), ManifestLimits.Default)
+        );
+        return RevisionReader.Read(commit, files);
+    }
+}
+
+/// <summary>
+/// The branch as one incarnation of the reconciler reads it. The product's own code assigns the sequence numbers.
+/// </summary>
+internal sealed class RepositorySource(InMemoryRepository repository, RevisionSequence sequence) : IDesiredSource
+{
+    private Revision? _lastRevision;
+    private Revision? _lastUsable;
+
+    public ResourceKey Key => InMemoryRepository.Source;
+
+    public Task<Revision> ReadAsync(CancellationToken cancellationToken)
+    {
+        if (repository.IsUnreachable)
+            return Task.FromException<Revision>(
+                new DesiredSourceException("Unreachable", "the repository did not respond")
+            );
+        if (_lastRevision?.Commit.Sha != repository.Head)
+        {
+            var revision = repository.RevisionOf(repository.Head);
+            _lastRevision = revision with
+            {
+                Commit = revision.Commit with { Sequence = sequence.Next(repository.Head, repository.CommitCount) },
+                LastValid = revision.IsValid ? null : _lastUsable,
+            };
+            _lastUsable = _lastRevision.IsValid ? _lastRevision : _lastUsable;
+        }
+
+        return Task.FromResult(_lastRevision!);
+    }
+}

@@ -1,0 +1,291 @@
+using System.Collections.Concurrent;
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Unit.Platform.Events;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
+
+public sealed class PumpDispatcherTests(MockBusFixture bus) : IClassFixture<MockBusFixture>
+{
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly ConcurrentDictionary<string, Gate> _gates = [];
+    private ChainHead _head = ChainHead.Start("reconciler-1");
+
+    [Fact]
+    public async Task Committable_offset_does_not_pass_an_unfinished_event()
+    {
+        var dispatcher = CreateDispatcher();
+        Accept(dispatcher, 0, "orders", 1);
+        Accept(dispatcher, 1, "bills", 2);
+        await GateOf("orders").Entered;
+        GateOf("bills").Open();
+        await GateOf("bills").Exited;
+
+        Assert.Equal((0, 0), Assert.Single(dispatcher.TakeCommittableOffsets()));
+        GateOf("orders").Open();
+        await WaitUntilAsync(() => dispatcher.OpenCount == 0);
+        Assert.Equal((0, 2), Assert.Single(dispatcher.TakeCommittableOffsets()));
+        Assert.Empty(dispatcher.TakeCommittableOffsets());
+    }
+
+    [Fact]
+    public void Record_that_needs_no_handler_counts_as_done()
+    {
+        var dispatcher = CreateDispatcher();
+        dispatcher.Accept(SampleAuditLog.Record(SampleAuditLog.Seal(1, 3, _head), 0, 0));
+        dispatcher.Accept(new AuditLogRecord(0, 1, "orders", "garbage"u8.ToArray(), SampleEvents.Noon));
+
+        Assert.Equal((0, 2), Assert.Single(dispatcher.TakeCommittableOffsets()));
+    }
+
+    [Fact]
+    public async Task Revocation_waits_for_running_handlers_and_starts_no_new_ones()
+    {
+        var dispatcher = CreateDispatcher();
+        Accept(dispatcher, 0, "orders", 1);
+        Accept(dispatcher, 1, "orders", 2);
+        await GateOf("orders").Entered;
+
+        var revoked = Task.Run(() => dispatcher.Revoke([0]));
+        Assert.True(SpinWait.SpinUntil(() => dispatcher.OpenCount == 0, WaitTimeout));
+        Assert.False(revoked.IsCompleted);
+        GateOf("orders").Open();
+
+        Assert.Equal((0, 1), Assert.Single(await revoked.WaitAsync(WaitTimeout)));
+        Assert.Equal(1, GateOf("orders").Count);
+    }
+
+    [Fact]
+    public async Task Handler_that_exceeds_the_grace_period_is_canceled_and_its_event_stays_unfinished()
+    {
+        var dispatcher = CreateDispatcher(new PumpOptions { RevokeGrace = TimeSpan.Zero });
+        Accept(dispatcher, 0, "orders", 1);
+        await GateOf("orders").Entered;
+
+        Assert.Equal((0, 0), Assert.Single(dispatcher.Revoke([0])));
+        await GateOf("orders").Exited;
+    }
+
+    [Fact]
+    public async Task Lost_partition_stores_no_offset_even_if_its_handler_succeeds()
+    {
+        var dispatcher = CreateDispatcher();
+        Accept(dispatcher, 0, "orders", 1);
+        await GateOf("orders").Entered;
+
+        dispatcher.Abort([0]);
+        GateOf("orders").Open();
+
+        await GateOf("orders").Exited;
+        Assert.Empty(dispatcher.TakeCommittableOffsets());
+        Assert.Equal(0, dispatcher.OpenCount);
+    }
+
+    [Fact]
+    public async Task Newer_change_supersedes_older_changes_of_the_same_key()
+    {
+        var superseded = new TaskCompletionSource<long>();
+        var dispatcher = CreateDispatcher(new PumpOptions(), async (delivery, cancellationToken) =>
+        {
+            var newer = new TaskCompletionSource();
+            await using var registration = delivery.Superseded.Register(newer.SetResult);
+            await newer.Task.WaitAsync(cancellationToken);
+            superseded.TrySetResult(((PlatformEvent.ChangeRequested)delivery.SupersededBy!.Data).Cause.Commit.Sequence);
+        });
+
+        Accept(dispatcher, 0, "orders", 7);
+        Accept(dispatcher, 1, "orders", 7);
+        Assert.False(superseded.Task.IsCompleted);
+        Accept(dispatcher, 2, "orders", 8);
+
+        Assert.Equal(8, await superseded.Task.WaitAsync(WaitTimeout));
+        dispatcher.Abort([0]);
+    }
+
+    [Fact]
+    public async Task Blocked_event_neither_waits_for_nor_cancels_work_on_its_resource()
+    {
+        var blockDelivered = new TaskCompletionSource();
+        var dispatcher = CreateDispatcher(new PumpOptions(), async (delivery, cancellationToken) =>
+        {
+            if (delivery.Envelope.Data is PlatformEvent.ChangeBlocked)
+                blockDelivered.SetResult();
+            else
+                await GateOf("orders").PassAsync(delivery.Superseded);
+        });
+
+        Accept(dispatcher, 0, "orders", 7);
+        await GateOf("orders").Entered;
+        Accept(dispatcher, 1, SampleEvents.OneOfEach.OfType<PlatformEvent.ChangeBlocked>().Single());
+        await blockDelivered.Task.WaitAsync(WaitTimeout);
+
+        GateOf("orders").Open();
+        await WaitUntilAsync(() => dispatcher.OpenCount == 0);
+        Assert.Equal((0, 2), Assert.Single(dispatcher.TakeCommittableOffsets()));
+    }
+
+    [Fact]
+    public async Task Topic_does_not_wait_for_a_slow_cluster_change()
+    {
+        var dispatcher = CreateDispatcher(new PumpOptions { Concurrency = 1, ClusterConcurrency = 1 });
+        Accept(dispatcher, 0, SampleEvents.Requested("c0", ResourceKey.Parse("KafkaCluster/streaming/prod")));
+        await GateOf("prod").Entered;
+
+        Accept(dispatcher, 1, "orders", 7);
+        await GateOf("orders").Entered;
+
+        GateOf("orders").Open();
+        GateOf("prod").Open();
+        await WaitUntilAsync(() => dispatcher.OpenCount == 0);
+    }
+
+    [Fact]
+    public async Task Topic_does_not_wait_for_a_replication_factor_change_of_another_topic()
+    {
+        var dispatcher = CreateDispatcher(new PumpOptions { Concurrency = 1, MoveConcurrency = 1 });
+        Accept(
+            dispatcher,
+            0,
+            SampleEvents.Requested("c0", SampleEvents.Topic("returns")) with
+            {
+                Deltas = [new FieldDelta("spec.replicationFactor", SampleEvents.Json("1"), SampleEvents.Json("3"))],
+            }
+        );
+        await GateOf("returns").Entered;
+
+        Accept(dispatcher, 1, "orders", 7);
+        await GateOf("orders").Entered;
+
+        GateOf("orders").Open();
+        GateOf("returns").Open();
+        await WaitUntilAsync(() => dispatcher.OpenCount == 0);
+    }
+
+    [Fact]
+    public async Task Topic_does_not_wait_for_the_topics_of_another_cluster()
+    {
+        var dispatcher = CreateDispatcher(new PumpOptions { Concurrency = 1 });
+        Accept(dispatcher, 0, InCluster("returns", "unreachable"));
+        await GateOf("returns").Entered;
+
+        Accept(dispatcher, 1, InCluster("orders", "healthy"));
+        await GateOf("orders").Entered.WaitAsync(WaitTimeout);
+
+        Assert.Equal(2, dispatcher.OpenCount);
+        GateOf("orders").Open();
+        GateOf("returns").Open();
+        await WaitUntilAsync(() => dispatcher.OpenCount == 0);
+
+        static PlatformEvent InCluster(string topic, string cluster)
+        {
+            var manifest = SampleEvents.Json($$"""{"spec": {"clusterRef": {"name": "{{cluster}}"} } }""");
+            return SampleEvents.Requested(topic, SampleEvents.Topic(topic)) with { Manifest = manifest };
+        }
+    }
+
+    [Fact]
+    public async Task Failing_event_is_retried_while_other_keys_continue()
+    {
+        var attempts = new ConcurrentQueue<int>();
+        var billsHandled = new TaskCompletionSource();
+        var dispatcher = CreateDispatcher(
+            new PumpOptions { Concurrency = 1, FirstPause = TimeSpan.FromMilliseconds(5) },
+            async (delivery, _) =>
+            {
+                if (delivery.Envelope.Subject.Name == "bills")
+                {
+                    billsHandled.TrySetResult();
+                    return;
+                }
+
+                attempts.Enqueue(delivery.Attempt);
+                // Fail until the other key has passed through the only slot, and at least twice.
+                if (!billsHandled.Task.IsCompleted || attempts.Count < 3)
+                    throw new InvalidOperationException("no broker answered");
+                await Task.CompletedTask;
+            }
+        );
+
+        Accept(dispatcher, 0, "orders", 1);
+        Accept(dispatcher, 1, "bills", 1);
+        await WaitUntilAsync(() => dispatcher.OpenCount == 0);
+
+        Assert.Equal(Enumerable.Range(1, attempts.Count), attempts);
+        Assert.True(attempts.Count >= 3);
+    }
+
+    private static async Task WaitUntilAsync(Func<bool> condition)
+    {
+        using var timeout = new CancellationTokenSource(WaitTimeout);
+        while (!condition())
+        {
+            timeout.Token.ThrowIfCancellationRequested();
+            await Task.Yield();
+        }
+    }
+
+    private PumpDispatcher CreateDispatcher(
+        PumpOptions? options = null,
+        Func<ChangeDelivery, CancellationToken, Task>? handler = null
+    )
+    {
+        var dispatcher = new PumpDispatcher(
+            options ?? new PumpOptions(),
+            handler
+                ?? (
+                    (delivery, cancellationToken) => GateOf(delivery.Envelope.Subject.Name).PassAsync(cancellationToken)
+                ),
+            TimeProvider.System,
+            bus.CreateMetrics(),
+            NullLogger.Instance
+        );
+        dispatcher.Assign([0]);
+        return dispatcher;
+    }
+
+    private void Accept(PumpDispatcher dispatcher, long offset, string topic, long commitSequence) =>
+        Accept(dispatcher, offset, SampleEvents.Requested($"c{offset}", SampleEvents.Topic(topic), commitSequence));
+
+    private void Accept(PumpDispatcher dispatcher, long offset, PlatformEvent data)
+    {
+        var sealedEvent = EventChain.Seal(data, SampleEvents.Noon, "/r", _head, null);
+        _head = sealedEvent.Head;
+        dispatcher.Accept(SampleAuditLog.Record(sealedEvent, 0, offset));
+    }
+
+    private Gate GateOf(string topic) => _gates.GetOrAdd(topic, _ => new Gate());
+
+    /// <summary>Blocks a handler until the test opens the gate.</summary>
+    private sealed class Gate
+    {
+        private readonly TaskCompletionSource _entered = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private readonly TaskCompletionSource _open = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private readonly TaskCompletionSource _exited = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public Task Entered => _entered.Task.WaitAsync(WaitTimeout);
+
+        public Task Exited => _exited.Task.WaitAsync(WaitTimeout);
+
+        public int Count { get; private set; }
+
+        public void Open() => _open.TrySetResult();
+
+        public async Task PassAsync(CancellationToken cancellationToken)
+        {
+            Count++;
+            _entered.TrySetResult();
+            try
+            {
+                await _open.Task.WaitAsync(cancellationToken);
+            }
+            finally
+            {
+                _exited.TrySetResult();
+            }
+        }
+    }
+}

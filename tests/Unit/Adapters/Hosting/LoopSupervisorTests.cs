@@ -1,0 +1,81 @@
+using System.Diagnostics.Metrics;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Tests.Unit.Reconciler.Git;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
+
+namespace GitOpsKafka.Tests.Unit.Adapters.Hosting;
+
+public sealed class LoopSupervisorTests : IDisposable
+{
+    private readonly FakeTimeProvider _clock = new();
+    private readonly MemoryLog<LoopSupervisor> _log = new();
+    private readonly ServiceProvider _services = new ServiceCollection().AddMetrics().BuildServiceProvider();
+    private readonly MeterListener _listener = new();
+    private readonly LoopSupervisor _supervisor;
+    private long _failureCount;
+
+    public LoopSupervisorTests()
+    {
+        var meters = _services.GetRequiredService<IMeterFactory>();
+        _listener.InstrumentPublished = (instrument, listener) =>
+        {
+            if (instrument.Meter.Scope == meters)
+                listener.EnableMeasurementEvents(instrument);
+        };
+        _listener.SetMeasurementEventCallback<long>((_, count, _, _) => _failureCount += count);
+        _listener.Start();
+        _supervisor = new LoopSupervisor(meters, _clock, _log);
+    }
+
+    public void Dispose()
+    {
+        _listener.Dispose();
+        _services.Dispose();
+    }
+
+    [Fact]
+    public async Task Failed_loop_is_restarted_and_runs_until_it_is_stopped()
+    {
+        using var stop = new CancellationTokenSource();
+        var restarted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var runs = 0;
+
+        var running = _supervisor.RunAsync("QuorumLoop", RunAsync, stop.Token);
+        Assert.Equal(1, runs);
+        _clock.Advance(TimeSpan.FromSeconds(5));
+        await restarted.Task;
+        await stop.CancelAsync();
+        await running;
+
+        Assert.Equal((2, 1L), (runs, _failureCount));
+        Assert.Contains("QuorumLoop failed unexpectedly", Assert.Single(_log.Lines), StringComparison.Ordinal);
+
+        async Task RunAsync(CancellationToken cancellationToken)
+        {
+            if (++runs == 1)
+                throw new InvalidOperationException("kafkaclusters was not observed");
+            restarted.SetResult();
+            await Task.Delay(Timeout.Infinite, cancellationToken);
+        }
+    }
+
+    [Fact]
+    public void Every_failure_is_counted_but_each_reason_is_logged_once_an_hour()
+    {
+        ReportFailure("kafkaclusters was not observed");
+        ReportFailure("kafkaclusters was not observed");
+        Assert.Single(_log.Lines);
+
+        ReportFailure("the spool is full");
+        Assert.Equal(2, _log.Lines.Count);
+
+        _clock.Advance(TimeSpan.FromHours(1));
+        ReportFailure("the spool is full");
+        Assert.Equal(3, _log.Lines.Count);
+        Assert.Equal(4, _failureCount);
+    }
+
+    private void ReportFailure(string reason) =>
+        _supervisor.ReportFailure("QuorumLoop", new InvalidOperationException(reason));
+}

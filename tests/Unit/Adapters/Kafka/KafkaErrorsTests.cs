@@ -1,0 +1,49 @@
+using Confluent.Kafka;
+using Confluent.Kafka.Admin;
+using GitOpsKafka.Adapters.Kafka;
+
+namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;
+
+public sealed class KafkaErrorsTests
+{
+    [Theory]
+    [InlineData(ErrorCode.InvalidConfig, true)]
+    [InlineData(ErrorCode.PolicyViolation, true)]
+    [InlineData(ErrorCode.InvalidPartitions, true)]
+    [InlineData(ErrorCode.InvalidReplicationFactor, false)]
+    [InlineData(ErrorCode.NotController, false)]
+    [InlineData(ErrorCode.Local_TimedOut, false)]
+    [InlineData(ErrorCode.Local_Transport, false)]
+    [InlineData(ErrorCode.UnknownTopicOrPart, false)]
+    public void Error_is_a_rejection_only_if_a_retry_cannot_succeed(ErrorCode code, bool isRejection) =>
+        Assert.Equal(isRejection, KafkaErrors.ToException("create topic orders", new Error(code)).IsRejection);
+
+    [Fact]
+    public void Topic_error_takes_precedence_over_the_request_error()
+    {
+        var report = new CreatePartitionsReport
+        {
+            Topic = "orders",
+            Error = new Error(ErrorCode.InvalidPartitions, "Topic already has 6 partitions"),
+        };
+
+        var error = KafkaErrors.ToException(
+            "increase the partition count of topic orders to 3",
+            AdminClientErrors.ErrorOf(new CreatePartitionsException([report]))
+        );
+
+        Assert.True(error.IsRejection);
+        Assert.Equal(ErrorCode.InvalidPartitions, (ErrorCode?)error.Code);
+        Assert.Equal(
+            "increase the partition count of topic orders to 3: InvalidPartitions: Topic already has 6 partitions",
+            error.Message
+        );
+    }
+
+    [Fact]
+    public void Only_a_broker_error_proves_that_a_topic_does_not_exist()
+    {
+        Assert.True(KafkaErrors.IsNoSuchTopic(new Error(ErrorCode.UnknownTopicOrPart)));
+        Assert.False(KafkaErrors.IsNoSuchTopic(new Error(ErrorCode.Local_UnknownTopic)));
+    }
+}

@@ -1,0 +1,180 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Moving;
+
+public sealed class ReplicaMoverTests
+{
+    private static readonly KafkaPlacementView View = new(
+        new KafkaView("id", 0, []),
+        [],
+        [],
+        ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirContents>>>.Empty
+    );
+
+    private static readonly MovePlan LeaderChanges = new(
+        [
+            .. Enumerable
+                .Range(0, 4_500)
+                .Select(id => new PartitionMove("orders.v1", id, [0, 1], [1, 0], 0, "broker 0 is busy")),
+        ],
+        []
+    );
+
+    [Fact]
+    public async Task Thousands_of_leader_changes_are_one_step_split_into_several_requests()
+    {
+        var kafka = new ControllerFake(unreachableAfter: int.MaxValue);
+
+        var (step, errors) = await MoveAsync(kafka);
+
+        Assert.Equal(4_500, Assert.IsType<MoveStep.Begin>(step).Batch.Moves.Length);
+        Assert.Empty(errors);
+        Assert.Equal([2_000, 2_000, 500], kafka.RequestSizes);
+    }
+
+    [Fact]
+    public async Task Moves_that_had_not_started_when_Kafka_became_unreachable_are_reported_as_errors()
+    {
+        var (_, errors) = await MoveAsync(new ControllerFake(unreachableAfter: 1));
+
+        Assert.Equal(Enumerable.Range(2_000, 2_500), errors.Select(error => error.Partition.Number));
+        Assert.Equal("no broker answered in 15 s", errors[0].Message);
+        await Assert.ThrowsAsync<KafkaAdminException>(() => MoveAsync(new ControllerFake(unreachableAfter: 0)));
+    }
+
+    /// <summary>Otherwise a replica that was offline would catch up no faster than the throttle allows.</summary>
+    [Fact]
+    public async Task Throttle_is_removed_from_finished_topics_while_other_topics_still_move()
+    {
+        var kafka = new TopicAdminFake("orders.v1", "returns");
+        var mover = new ReplicaMover(kafka, bytesPerSecond: 1_000_000);
+
+        Assert.Equal(["orders.v1", "returns"], await GetThrottledTopicsAsync(kafka, mover, "orders.v1", "returns"));
+        Assert.Equal(["returns"], await GetThrottledTopicsAsync(kafka, mover, "returns"));
+    }
+
+    /// <summary>
+    /// Runs one step while the given topics are being reassigned, and returns the topics that have throttled replicas.
+    /// </summary>
+    private static async Task<IEnumerable<string>> GetThrottledTopicsAsync(
+        TopicAdminFake kafka,
+        ReplicaMover mover,
+        params string[] moving
+    )
+    {
+        var view = View with
+        {
+            Partitions = kafka.Placements,
+            Reassignments =
+            [
+                .. moving.Select(topic => new ReassignmentView(new PartitionId(topic, 0), [2, 1, 0], [2], [0])),
+            ],
+        };
+        Assert.IsType<MoveStep.Wait>(
+            (
+                await mover.TakeStepAsync(
+                    view,
+                    new MovePlan([], []),
+                    BalanceRequest.Rebalance,
+                    mayCancel: false,
+                    default
+                )
+            ).Step
+        );
+        return kafka.ThrottledTopics;
+    }
+
+    /// <summary>
+    /// Runs one step with a throttle limit. The mover sets no throttle when it copies no data, so the controller
+    /// receives only reassignment requests.
+    /// </summary>
+    private static Task<(MoveStep Step, ImmutableArray<PartitionError> Faults)> MoveAsync(ControllerFake kafka) =>
+        new ReplicaMover(kafka, bytesPerSecond: 1_000_000).TakeStepAsync(
+            View,
+            LeaderChanges,
+            BalanceRequest.Rebalance,
+            mayCancel: false,
+            default
+        );
+
+    /// <summary>A fake controller that records reassignment requests.</summary>
+    /// <param name="unreachableAfter">
+    /// The number of requests that succeed before the controller becomes unreachable.
+    /// </param>
+    private sealed class ControllerFake(int unreachableAfter) : KafkaAdminStub
+    {
+        /// <summary>The number of partitions in each request.</summary>
+        public List<int> RequestSizes { get; } = [];
+
+        public override Task<ImmutableArray<PartitionError>> ReassignAsync(
+            IReadOnlyCollection<PartitionPlacement> placements,
+            CancellationToken cancellationToken
+        )
+        {
+            if (RequestSizes.Count >= unreachableAfter)
+                throw new KafkaAdminException(isRejection: false, "no broker answered in 15 s");
+            RequestSizes.Add(placements.Count);
+            return Task.FromResult(ImmutableArray<PartitionError>.Empty);
+        }
+    }
+
+    /// <summary>
+    /// A fake cluster whose topics have one partition each and whose brokers have no dynamic configuration.
+    /// </summary>
+    private sealed class TopicAdminFake(params string[] topicNames) : KafkaAdminStub
+    {
+        private readonly SortedDictionary<string, TopicView> _topics = new(
+            topicNames.ToDictionary(
+                name => name,
+                name => new TopicView(
+                    name,
+                    [new PartitionView(0, 0, [0, 1], [0, 1])],
+                    ImmutableSortedDictionary<string, string>.Empty
+                )
+            ),
+            StringComparer.Ordinal
+        );
+
+        public ImmutableArray<PartitionPlacement> Placements =>
+            [.. _topics.Keys.Select(topic => new PartitionPlacement(new PartitionId(topic, 0), [0, 1]))];
+
+        public IEnumerable<string> ThrottledTopics =>
+            [.. _topics.Values.Where(topic => !topic.Config.IsEmpty).Select(topic => topic.Name)];
+
+        public override Task<ClusterSettingsView> DescribeBrokerConfigsAsync(CancellationToken cancellationToken) =>
+            Task.FromResult(
+                new ClusterSettingsView(
+                    "id",
+                    ImmutableSortedDictionary<int, ImmutableSortedDictionary<string, BrokerSetting>>.Empty
+                )
+            );
+
+        public override Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
+            IReadOnlyCollection<string>? names,
+            CancellationToken cancellationToken
+        ) =>
+            Task.FromResult(
+                _topics.Where(topic => names!.Contains(topic.Key)).ToImmutableSortedDictionary(StringComparer.Ordinal)
+            );
+
+        public override Task AlterTopicConfigAsync(
+            string name,
+            IReadOnlyDictionary<string, string?> changes,
+            CancellationToken cancellationToken
+        )
+        {
+            var added = changes
+                .Where(change => change.Value is not null)
+                .Select(change => KeyValuePair.Create(change.Key, change.Value!));
+            _topics[name] = _topics[name] with
+            {
+                Config = _topics[name].Config.RemoveRange(changes.Keys).AddRange(added),
+            };
+            return Task.CompletedTask;
+        }
+    }
+}

@@ -1,0 +1,237 @@
+using GitOpsKafka.Adapters.Registries;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+
+namespace GitOpsKafka.Tests.Unit.Adapters.Registries;
+
+/// <summary>Tests the registry client with responses of Karapace 6.2.0.</summary>
+public sealed class RegistryClientTests : IDisposable
+{
+    private const string SubjectNotFound = """{"error_code":40401,"message":"Subject 'orders-value' not found."}""";
+
+    private static readonly Schema Subject = (Schema)World.Subject().Value;
+
+    private readonly RegistryFake _fake = new();
+    private readonly RegistryClient _registry;
+    private int _connectionCount;
+
+    public RegistryClientTests() =>
+        _registry = new RegistryClient(
+            new RegistryCalls(_ =>
+            {
+                _connectionCount++;
+                return Task.FromResult(
+                    new HttpClient(_fake, disposeHandler: false) { BaseAddress = new Uri("http://shop-registry:8081") }
+                );
+            })
+        );
+
+    public void Dispose() => _fake.Dispose();
+
+    [Fact]
+    public async Task Deleted_subject_is_omitted_even_if_the_schema_list_contains_it()
+    {
+        SetResponse("GET /config", 200, """{"compatibilityLevel":"FULL"}""");
+        SetResponse("GET /subjects", 200, """["orders-value"]""");
+        SetResponse(
+            "GET /schemas?latestOnly=true",
+            200,
+            """[{"subject":"gone","version":1,"id":1,"schema":"\"int\""},{"subject":"orders-value","version":3,"id":7,"schema":"\"string\""}]"""
+        );
+        SetResponse(
+            "GET /config/orders-value",
+            404,
+            """{"error_code":40408,"message":"Subject 'orders-value' does not have subject-level compatibility configured"}"""
+        );
+
+        var view = await _registry.DescribeAsync(["orders-value"], default);
+
+        Assert.Equal(KeyValuePair.Create("orders-value", 3), Assert.Single(view.Subjects));
+        Assert.Equal(SchemaCompatibility.Full, view.Compatibility);
+        Assert.Null(view.Levels["orders-value"]);
+        Assert.Empty(_fake.Writes);
+    }
+
+    [Fact]
+    public async Task Lookup_returns_the_version_and_id_of_a_schema()
+    {
+        SetVersions("[1]", all: "[1,2]");
+        SetResponse(
+            "POST /subjects/orders-value",
+            200,
+            """{"subject":"orders-value","version":1,"id":7,"schema":"{}"}"""
+        );
+        SetResponse("GET /config/orders-value", 200, """{"compatibilityLevel":"NONE"}""");
+
+        var view = await _registry.FindAsync(Subject, default);
+
+        Assert.Equal(new SchemaRegistration(1, 7), view.Place);
+        Assert.Equal(2, view.Subjects["orders-value"]);
+        Assert.Equal(SchemaCompatibility.None, view.Levels["orders-value"]);
+    }
+
+    /// <summary>The registry explains why it cannot parse the schema when the client tries to register it.</summary>
+    [Fact]
+    public async Task Schema_that_the_registry_cannot_parse_is_not_found()
+    {
+        SetVersions("[1]", all: "[1]");
+        SetResponse(
+            "POST /subjects/orders-value",
+            422,
+            """{"error_code":42201,"message":"Error while looking up schema under subject orders-value"}"""
+        );
+        SetResponse("GET /config/orders-value", 404, SubjectNotFound);
+
+        Assert.Equal(SchemaRegistration.None, (await _registry.FindAsync(Subject, default)).Place);
+    }
+
+    [Fact]
+    public async Task Rejection_is_truncated_when_the_registry_echoes_a_long_schema()
+    {
+        SetResponse(
+            "POST /subjects/orders-value/versions",
+            422,
+            $$"""{"error_code":42201,"message":"Invalid AVRO schema. Error: Invalid schema {{new string('x', 100_000)}}"}"""
+        );
+
+        Assert.InRange(
+            (await Assert.ThrowsAsync<KafkaAdminException>(() => _registry.RegisterAsync(Subject, default)))
+                .Message
+                .Length,
+            500,
+            600
+        );
+    }
+
+    [Fact]
+    public async Task Failure_without_a_message_reports_the_HTTP_status()
+    {
+        SetResponse("POST /subjects/orders-value/versions", 500, "Internal Server Error");
+
+        var failure = await Assert.ThrowsAsync<KafkaAdminException>(() => _registry.RegisterAsync(Subject, default));
+
+        Assert.Equal(
+            (false, "register the schema of subject orders-value: HTTP 500"),
+            (failure.IsRejection, failure.Message)
+        );
+    }
+
+    [Fact]
+    public async Task Rejection_includes_the_message_of_the_registry()
+    {
+        SetResponse(
+            "POST /subjects/orders-value/versions",
+            409,
+            """{"error_code":409,"message":"Incompatible schema, compatibility_mode=BACKWARD."}"""
+        );
+
+        var rejection = await Assert.ThrowsAsync<KafkaAdminException>(() => _registry.RegisterAsync(Subject, default));
+
+        Assert.Equal(
+            (
+                true,
+                "Registry",
+                "register the schema of subject orders-value: Incompatible schema, compatibility_mode=BACKWARD."
+            ),
+            (rejection.IsRejection, rejection.Server, rejection.Message)
+        );
+        Assert.Equal(
+            ["""POST /subjects/orders-value/versions {"schema":"{\"type\":\"string\"}","schemaType":"AVRO"}"""],
+            _fake.Writes.Select(write => write.Replace("\\u0022", "\\\"", StringComparison.Ordinal))
+        );
+    }
+
+    [Fact]
+    public async Task Schema_is_not_registered_until_its_references_exist()
+    {
+        SetVersions("[1]", all: "[1]");
+        SetResponse("GET /config/orders-value", 404, SubjectNotFound);
+        SetResponse("GET /subjects/address-value/versions/2", 404, SubjectNotFound);
+        var schema = Subject with
+        {
+            Spec = Subject.Spec with
+            {
+                References =
+                [
+                    new SchemaReference
+                    {
+                        Name = "Address",
+                        Subject = "address-value",
+                        Version = 2,
+                    },
+                ],
+            },
+        };
+
+        var position = (await _registry.FindAsync(schema, default)).Place;
+        var failure = await Assert.ThrowsAsync<KafkaAdminException>(() => _registry.RegisterAsync(schema, default));
+
+        Assert.Equal(SchemaRegistration.None, position);
+        Assert.False(failure.IsRejection);
+        Assert.Empty(_fake.Writes);
+    }
+
+    [Fact]
+    public async Task Generic_404_from_another_server_does_not_mean_that_the_subject_is_missing()
+    {
+        var failure = await Assert.ThrowsAsync<KafkaAdminException>(() => _registry.FindAsync(Subject, default));
+        Assert.False(failure.IsRejection);
+
+        SetResponse("GET /subjects/orders-value/versions", 404, SubjectNotFound);
+        SetResponse("GET /config/orders-value", 404, SubjectNotFound);
+        Assert.Equal(SchemaRegistration.None, (await _registry.FindAsync(Subject, default)).Place);
+        Assert.Equal(2, _connectionCount);
+    }
+
+    [Theory]
+    [InlineData(200, "[1,2]", true)]
+    [InlineData(404, SubjectNotFound, false)]
+    public async Task Delete_returns_whether_the_subject_existed(int status, string body, bool expected)
+    {
+        SetResponse("DELETE /subjects/orders-value", status, body);
+
+        Assert.Equal(expected, await _registry.DeleteAsync("orders-value", default));
+    }
+
+    /// <summary>
+    /// Karapace rejects the deletion even if the schemas that reference the subject have been deleted.
+    /// </summary>
+    [Theory]
+    [InlineData("""[{"subject":"invoices-value","version":1}]""", true)]
+    [InlineData("[]", false)]
+    public async Task Referenced_subject_is_retried_while_referrers_exist_and_kept_once_they_are_deleted(
+        string referencingVersions,
+        bool isRetriable
+    )
+    {
+        SetResponse(
+            "DELETE /subjects/orders-value",
+            422,
+            """{"error_code":42206,"message":"One or more references exist to the schema"}"""
+        );
+        SetResponse("GET /subjects/orders-value/versions/latest/referencedby", 200, "[3]");
+        SetResponse("GET /schemas/ids/3/versions", 200, referencingVersions);
+
+        if (isRetriable)
+            Assert.False(
+                (
+                    await Assert.ThrowsAsync<KafkaAdminException>(() => _registry.DeleteAsync("orders-value", default))
+                ).IsRejection
+            );
+        else
+            Assert.False(await _registry.DeleteAsync("orders-value", default));
+    }
+
+    private void SetResponse(string request, int status, string body) => _fake.Responses[request] = (status, body);
+
+    /// <summary>Sets the responses that list the versions of the subject.</summary>
+    /// <param name="all">The versions, including the deleted ones.</param>
+    private void SetVersions(string active, string all)
+    {
+        SetResponse("GET /subjects/orders-value/versions", 200, active);
+        SetResponse("GET /subjects/orders-value/versions?deleted=true", 200, all);
+    }
+}

@@ -1,0 +1,14 @@
+using GitOpsKafka.Cli.Audit;
+using GitOpsKafka.Platform.Events;
+
+namespace GitOpsKafka.Tests.Unit.Cli;
+
+/// <summary>An in-memory audit log. Following it stops after the last record.</summary>
+internal sealed class AuditLogSourceFake(IReadOnlyCollection<AuditLogRecord> records) : IAuditLogSource
+{
+    public IAsyncEnumerable<AuditLogRecord> ReadAsync(DateTimeOffset? since, CancellationToken cancellationToken) =>
+        records.Where(record => since is null || record.Timestamp >= since).ToAsyncEnumerable();
+
+    public IAsyncEnumerable<AuditLogRecord> FollowAsync(DateTimeOffset? since, CancellationToken cancellationToken) =>
+        ReadAsync(since, cancellationToken);
+}

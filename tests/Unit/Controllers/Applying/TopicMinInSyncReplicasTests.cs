@@ -1,0 +1,55 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+
+public sealed class TopicMinInSyncReplicasTests
+{
+    private readonly SimulatedPlatform _platform = new();
+
+    /// <summary>
+    /// Kafka would discard the eligible leader replicas of that partition, which would then never get a leader again.
+    /// </summary>
+    [Fact]
+    public void Only_min_insync_replicas_waits_for_a_partition_without_in_sync_replicas() =>
+        _platform.Run(async () =>
+        {
+            Assert.IsType<Outcome.Applied>(
+                await ShortLivedWorker.ApplyAsync(_platform, _platform.Api, _platform.Kafka, World.Cluster(4))
+            );
+            Assert.IsType<Outcome.Applied>(await ApplyAsync(World.Topic()));
+            foreach (var broker in Enumerable.Range(0, 3))
+                await _platform.DeletePodAsync($"orders-brokers-{broker}");
+
+            var change = ApplyAsync(World.Topic(config: """{"min.insync.replicas": 2, "retention.ms": 1000}"""));
+            await _platform.WaitAsync(2);
+
+            Assert.Equal(["retention.ms"], (await DescribeTopicAsync()).Config.Keys);
+            var ready = (await _platform.Api.GetAsync(World.Topic().Manifest.Key, default))!
+                .At("status", "conditions")!
+                .Value[0];
+            Assert.Equal(
+                "waiting for a replica of orders.v1-0 to be in sync before min.insync.replicas changes",
+                ready.GetProperty("message").GetString()
+            );
+
+            Assert.IsType<Outcome.Applied>(await change);
+            Assert.Equal("2", (await DescribeTopicAsync()).Config["min.insync.replicas"]);
+            Assert.All((await DescribeTopicAsync()).Partitions, partition => Assert.NotNull(partition.Leader));
+        });
+
+    private async Task<Outcome> ApplyAsync(DesiredResource topic)
+    {
+        await using var services = TestWorkerServices
+            .Create(_platform.Api, _platform.Kafka, _platform.Clock)
+            .BuildServiceProvider();
+        return await services.ApplyAsync(ChangeRequests.Of(topic), topic);
+    }
+
+    private async Task<TopicView> DescribeTopicAsync() =>
+        (await _platform.Orders.DescribeTopicsAsync(["orders.v1"], default))["orders.v1"];
+}

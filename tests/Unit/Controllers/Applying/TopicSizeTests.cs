@@ -1,0 +1,108 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+
+public sealed class TopicSizeTests
+{
+    private static readonly DesiredResource Cluster = World.Desired(
+        """
+        {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster",
+         "metadata": {"name": "orders", "namespace": "streaming"},
+         "spec": {"version": "4.2.1", "controllers": {"replicas": 1}, "brokers": {"replicas": 3},
+                  "config": {"num.partitions": 4, "default.replication.factor": 2}}}
+        """
+    );
+
+    private readonly SimulatedPlatform _platform = new();
+
+    [Fact]
+    public void New_topic_gets_the_defaults_of_the_cluster_and_reports_them_in_its_status() =>
+        Run(async () =>
+        {
+            Assert.IsType<Outcome.Applied>(await ApplyAsync(World.TopicWithDefaults()));
+
+            var status = (await _platform.Api.GetAsync(World.Topic().Manifest.Key, default))!.At("status")!.Value;
+            Assert.Equal(4, status.GetProperty("partitions").GetInt32());
+            Assert.Equal(2, status.GetProperty("replicationFactor").GetInt32());
+        });
+
+    [Fact]
+    public void Removing_the_fields_leaves_an_existing_topic_unchanged() =>
+        Run(async () =>
+        {
+            await ApplyAsync(World.Topic(partitions: 2, replicas: 3));
+
+            Assert.IsType<Outcome.Applied>(await ApplyAsync(World.TopicWithDefaults()));
+
+            var topic = await DescribeTopicAsync();
+            Assert.Equal((2, 3), (topic.Partitions.Length, topic.ReplicationFactor));
+        });
+
+    [Fact]
+    public void Topic_with_more_records_than_one_request_allows_is_created() =>
+        Run(async () =>
+        {
+            var large = World.Topic(partitions: 10_000, config: """{"retention.ms": 1000}""");
+
+            Assert.IsType<Outcome.Applied>(await ApplyAsync(large));
+
+            Assert.Equal(10_000, (await DescribeTopicAsync()).Partitions.Length);
+        });
+
+    [Fact]
+    public void Partitions_that_an_earlier_request_added_do_not_fail_the_change() =>
+        Run(async () =>
+        {
+            await ApplyAsync(World.Topic(partitions: 6));
+            var kafka = new ResendingKafka(_platform.Orders);
+
+            var outcome = await ApplyAsync(World.Topic(partitions: 12), kafka);
+
+            Assert.IsType<Outcome.Applied>(outcome);
+            Assert.Equal(12, (await DescribeTopicAsync()).Partitions.Length);
+        });
+
+    private void Run(Func<Task> test) =>
+        _platform.Run(async () =>
+        {
+            Assert.IsType<Outcome.Applied>(
+                await ShortLivedWorker.ApplyAsync(_platform, _platform.Api, _platform.Kafka, Cluster)
+            );
+            await test();
+        });
+
+    private async Task<Outcome> ApplyAsync(DesiredResource topic, IKafkaAdminProvider? kafka = null)
+    {
+        await using var services = TestWorkerServices
+            .Create(_platform.Api, kafka ?? _platform.Kafka, _platform.Clock)
+            .BuildServiceProvider();
+        return await services.ApplyAsync(ChangeRequests.Of(topic), topic);
+    }
+
+    private async Task<TopicView> DescribeTopicAsync() =>
+        (await _platform.Orders.DescribeTopicsAsync(["orders.v1"], default))["orders.v1"];
+
+    /// <summary>Sends each write twice, like a client that lost the first response.</summary>
+    private sealed class ResendingKafka(IKafkaAdmin admin) : DelegatingKafkaAdmin, IKafkaAdminProvider
+    {
+        public IKafkaAdmin For(ResourceKey cluster) => this;
+
+        protected override async Task<T> CallAsync<T>(
+            KafkaCall call,
+            Func<IKafkaAdmin, Task<T>> invoke,
+            CancellationToken cancellationToken
+        )
+        {
+            if (call.IsWrite)
+                await invoke(admin);
+            return await invoke(admin);
+        }
+    }
+}

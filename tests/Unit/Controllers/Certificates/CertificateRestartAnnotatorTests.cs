@@ -1,0 +1,68 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Kubernetes;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Certificates;
+
+public sealed class CertificateRestartAnnotatorTests
+{
+    private static readonly ResourceKey Orders = ResourceKey.Parse("KafkaCluster/streaming/orders");
+    private static readonly ObjectKey Pod = new(ResourceType.Pods, "streaming", "orders-brokers-0");
+
+    private readonly SimulatedKubernetes _api = new(new FakeTimeProvider(), new Random(1));
+
+    [Fact]
+    public async Task Pod_is_annotated_once_and_keeps_its_other_annotations()
+    {
+        await _api.ApplyAsync(
+            KubeObject.Of(
+                ResourceType.Pods,
+                JsonElement.Parse(
+                    """
+                    {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "orders-brokers-0", "namespace": "streaming", "annotations": {"gitopskafka.io/rack": "zone-1"}},
+                     "spec": {"containers": [{"name": "kafka", "image": "apache/kafka:4.3.1"}]}}
+                    """
+                )
+            ),
+            new ApplyOptions(MetadataKeys.NodeManager),
+            default
+        );
+
+        await AnnotateAsync("orders-brokers-0", "orders-brokers-1");
+        var annotated = await GetPodAsync();
+        await AnnotateAsync("orders-brokers-0");
+
+        Assert.Equal("the certificate it was started with", annotated.Annotation("gitopskafka.io/restart-for"));
+        Assert.Equal("zone-1", annotated.Annotation("gitopskafka.io/rack"));
+        Assert.Equal(annotated.ResourceVersion, (await GetPodAsync()).ResourceVersion);
+    }
+
+    private async Task AnnotateAsync(params ImmutableArray<string> pods)
+    {
+        var observed = ObservedState.Unknown;
+        observed = observed with
+        {
+            Objects = observed.Objects.Add(
+                ResourceType.Pods,
+                (await _api.ListAsync(ResourceType.Pods, null, null, default)).Items.ToImmutableDictionary(pod =>
+                    pod.Key
+                )
+            ),
+        };
+        await new CertificateRestartAnnotator(_api, NullLogger<CertificateRestartAnnotator>.Instance).AnnotateAsync(
+            Orders,
+            pods,
+            observed,
+            default
+        );
+    }
+
+    private async Task<KubeObject> GetPodAsync() => (await _api.GetAsync(Pod, default))!;
+}

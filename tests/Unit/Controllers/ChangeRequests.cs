@@ -1,0 +1,27 @@
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+
+namespace GitOpsKafka.Tests.Unit.Controllers;
+
+/// <summary>Creates the change requests that a commit sends to a worker.</summary>
+internal static class ChangeRequests
+{
+    /// <summary>Creates the request for a resource.</summary>
+    /// <param name="id">The change id, or null to derive it from the hash of the desired resource.</param>
+    public static PlatformEvent.ChangeRequested Of(
+        DesiredResource desired,
+        string? id = null,
+        ChangeOperation operation = ChangeOperation.Update
+    ) =>
+        new(
+            id ?? $"change-{desired.Hash[..8]}",
+            "plan-1",
+            operation,
+            desired.Key,
+            CauseData.Of(new Cause.FromCommit(World.Commit)),
+            [],
+            [],
+            desired.Manifest.Json
+        );
+}

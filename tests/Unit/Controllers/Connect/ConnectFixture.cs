@@ -1,0 +1,102 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Connect;
+using GitOpsKafka.Controllers.Connectors;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Simulation.Connect;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
+using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Connect;
+
+/// <summary>
+/// A simulated platform with a KafkaCluster and Kafka Connect pods, and the GitOpsKafka workers that manage them.
+/// </summary>
+internal sealed class ConnectFixture
+{
+    public static readonly ObjectKey Connector = World.Connector().Manifest.Key;
+
+    private readonly SimulatedPlatform _platform = new();
+    private readonly SimulatedConnects _connects;
+    private int _changeCount;
+
+    public ConnectFixture() => _connects = new SimulatedConnects(_platform.Api);
+
+    /// <summary>The simulated Kafka Connect cluster that runs in the pods.</summary>
+    public SimulatedConnect ConnectCluster => _connects.Group(World.Connect().Key);
+
+    public void Run(Func<Task> test) =>
+        _platform.Run(async () =>
+        {
+            await _platform.ApplyAsync(OrdersCluster("""{"version": "4.2.1"}"""));
+            await test();
+        });
+
+    public Task WaitAsync(double seconds) => _platform.WaitAsync(seconds);
+
+    public Task<KubeObject?> FindAsync(ObjectKey key) => _platform.Api.GetAsync(key, default);
+
+    public Task DeleteAsync(ObjectKey key) => _platform.Api.DeleteAsync(key, null, default);
+
+    /// <summary>Requests a restart of the connector, as <c>kubectl annotate</c> would.</summary>
+    public Task RequestRestartAsync(string reason) =>
+        _platform.Api.PatchAsync(
+            Connector,
+            Patch($$"""{"metadata": {"annotations": {"gitopskafka.io/restart-for": "{{reason}}"} } }"""),
+            "kubectl-annotate",
+            default
+        );
+
+    /// <summary>Applies one change with a new worker.</summary>
+    /// <param name="onWrite">Called before each write to Kubernetes.</param>
+    /// <param name="rewrite">
+    /// Mutates each written object, as an admission policy would. Null leaves objects unchanged.
+    /// </param>
+    public async Task<Outcome> ApplyAsync(
+        DesiredResource desired,
+        Action<string>? onWrite = null,
+        Func<KubeObject, KubeObject>? rewrite = null
+    )
+    {
+        await using var services = CreateServices(
+                new GitOpsKafka.Tests.Unit.Controllers.Applying.InterceptingKubernetesApi(_platform.Api, onWrite, null)
+                {
+                    Mutate = rewrite ?? (written => written),
+                }
+            )
+            .BuildServiceProvider();
+        return await services.ApplyAsync(ChangeRequests.Of(desired, $"change-{++_changeCount}"), desired);
+    }
+
+    /// <summary>
+    /// Runs the test while a worker's loops report the status of connectors and remove deleted connectors.
+    /// </summary>
+    public async Task RunWithLoopsAsync(Func<Task> test)
+    {
+        using var stop = new CancellationTokenSource();
+        // The container compiles a service on the thread pool when it is resolved twice, so register an instance
+        // instead of resolving it.
+        var caches = new WatchCaches(_platform.Api, null, _platform.Clock, new Random(1), NullLoggerFactory.Instance);
+        await using var services = CreateServices(_platform.Api)
+            .AddSingleton(caches)
+            .AddSingleton<ConnectLoop>()
+            .AddSingleton<ConnectorRemovalLoop>()
+            .BuildServiceProvider();
+        var running = Task.WhenAll(
+            caches.RunAsync(stop.Token),
+            services.GetRequiredService<ConnectLoop>().RunAsync(stop.Token),
+            services.GetRequiredService<ConnectorRemovalLoop>().RunAsync(stop.Token)
+        );
+        await test();
+        stop.Cancel();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+    }
+
+    private IServiceCollection CreateServices(IKubernetesApi api) =>
+        TestWorkerServices.Create(api, _platform.Kafka, _platform.Clock).AddSingleton<IConnectApiProvider>(_connects);
+}

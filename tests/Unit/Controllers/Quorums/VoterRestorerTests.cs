@@ -1,0 +1,46 @@
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Clusters.Quorums;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Quorums;
+
+public sealed class VoterRestorerTests
+{
+    [Theory]
+    [InlineData(true, new[] { 1000, 1001, 1002 })]
+    [InlineData(false, new[] { 1000, 1002 })]
+    public void Only_the_assigned_worker_restores_a_lost_voter_without_a_change_request(bool isAssigned, int[] voters)
+    {
+        var platform = new SimulatedPlatform();
+        platform.Run(async () =>
+        {
+            Assert.IsType<Outcome.Applied>(
+                await ShortLivedWorker.ApplyAsync(platform, platform.Api, platform.Kafka, World.Cluster())
+            );
+            var lost = (await platform.Orders.DescribeQuorumAsync(default)).Voters.Single(voter => voter.Id == 1001);
+            await platform.Orders.RemoveVoterAsync("", lost.Id, lost.Directory!, default);
+
+            await using var services = TestWorkerServices
+                .Create(platform.Api, platform.Kafka, platform.Clock)
+                .AddSingleton<QuorumLoop>()
+                .BuildServiceProvider();
+            if (!isAssigned)
+                services.GetRequiredService<WorkerAssignment>().Update([], 12);
+            using var stop = new CancellationTokenSource();
+            var loops = new[]
+            {
+                services.GetRequiredService<WatchCaches>().RunAsync(stop.Token),
+                services.GetRequiredService<QuorumLoop>().RunAsync(stop.Token),
+            };
+            await platform.WaitAsync(5);
+
+            Assert.Equal(voters, (await platform.Orders.DescribeQuorumAsync(default)).Voters.Select(voter => voter.Id));
+            stop.Cancel();
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll(loops));
+        });
+    }
+}

@@ -1,0 +1,256 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Bus;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Scaling;
+
+/// <summary>Tests changes of a topic's replication factor in a cluster with <c>min.insync.replicas=2</c>.</summary>
+public sealed class ReplicationFactorTests
+{
+    private static readonly DesiredResource Cluster = World.Cluster(4, config: """{"min.insync.replicas":2}""");
+
+    private readonly SimulatedPlatform _platform = new();
+    private readonly SimulatedBus _bus;
+
+    public ReplicationFactorTests() => _bus = new SimulatedBus(_platform.Clock, new Random(1));
+
+    [Theory]
+    [InlineData(1, 3)]
+    [InlineData(3, 1)]
+    [InlineData(2, 3)]
+    public void Every_partition_gets_the_desired_replication_factor(int from, int to) =>
+        Run(async () =>
+        {
+            await ApplyAsync(World.Topic(replicas: from));
+
+            var outcome = Assert.IsType<Outcome.Applied>(await ApplyAsync(World.Topic(replicas: to)));
+
+            Assert.Contains($"change replication factor of topic orders.v1 to {to}", outcome.Effects);
+            await AssertSettledAsync(to);
+            var reportedMoves = _bus
+                .Records.Select(record => record.Event)
+                .OfType<PlatformEvent.ChangeProgressed>()
+                .SelectMany(progress => progress.Moves ?? [])
+                .ToList();
+            Assert.Equal(6, reportedMoves.Count);
+            Assert.All(reportedMoves, move => Assert.Equal((from, to), (move.From.Length, move.To.Length)));
+        });
+
+    [Fact]
+    public void New_partitions_are_added_after_the_replication_factor_changes_and_use_the_new_factor() =>
+        Run(async () =>
+        {
+            await ApplyAsync(World.Topic(replicas: 1));
+
+            Assert.IsType<Outcome.Applied>(await ApplyAsync(World.Topic(partitions: 9, replicas: 3)));
+
+            await AssertSettledAsync(3, partitions: 9);
+        });
+
+    [Fact]
+    public void Status_reports_the_progress_of_the_reassignment() =>
+        Run(async () =>
+        {
+            await ApplyAsync(World.Topic(replicas: 1));
+
+            var change = ApplyAsync(World.Topic(replicas: 3));
+            await _platform.WaitAsync(5);
+
+            var ready = (await _platform.Api.GetAsync(World.Topic().Manifest.Key, default))!
+                .At("status", "conditions")!
+                .Value[0];
+            Assert.Equal("Unknown", ready.GetProperty("status").GetString());
+            Assert.Matches(
+                @"^change replication factor of topic orders\.v1 to 3: \d of 6 partitions moved; .* left at .*/s, about .*; copying orders\.v1-\d",
+                ready.GetProperty("message").GetString()
+            );
+            Assert.IsType<Outcome.Applied>(await change);
+        });
+
+    /// <summary>
+    /// With more frequent writes, a worker that watches topics would wake itself and query Kafka for the replica
+    /// placement several times a second.
+    /// </summary>
+    [Fact]
+    public void Status_is_written_at_most_every_two_seconds() =>
+        Run(async () =>
+        {
+            await ApplyAsync(World.Topic(replicas: 1));
+            var change = ApplyAsync(World.Topic(replicas: 3));
+
+            var versions = new HashSet<string>();
+            for (var tenth = 0; tenth < 100; tenth++)
+            {
+                await _platform.WaitAsync(0.1);
+                versions.Add((await _platform.Api.GetAsync(World.Topic().Manifest.Key, default))!.ResourceVersion);
+            }
+
+            Assert.InRange(versions.Count, 3, 7);
+            Assert.IsType<Outcome.Applied>(await change);
+        });
+
+    [Fact]
+    public void Changed_throttle_applies_to_reassignments_in_progress() =>
+        Run(async () =>
+        {
+            await ApplyAsync(World.Topic(replicas: 1));
+            var change = ApplyAsync(World.Topic(replicas: 3));
+            await _platform.WaitAsync(2);
+
+            var limit = new JsonObject
+            {
+                ["spec"] = new JsonObject { ["rebalance"] = new JsonObject { ["throttleBytesPerSecond"] = "1Mi" } },
+            };
+            await _platform.Api.PatchAsync(Cluster.Manifest.Key, limit, "kubectl-edit", default);
+            await _platform.WaitAsync(3);
+
+            Assert.Equal(
+                "1048576",
+                _platform.OrdersCluster.SettingsOf(0).GetValueOrDefault(MoveThrottle.FollowerRate)?.PerBroker
+            );
+            Assert.IsType<Outcome.Applied>(await change);
+        });
+
+    [Fact]
+    public void Reverted_change_cancels_its_reassignments_and_leaves_the_topic_settled() =>
+        Run(async () =>
+        {
+            await ApplyAsync(World.Topic(replicas: 1));
+            using var superseded = new CancellationTokenSource();
+            var change = ApplyAsync(World.Topic(replicas: 3), superseded: superseded.Token);
+            await _platform.WaitAsync(2);
+#pragma warning disable VSTHRD103 // CancelAsync would leave the simulation's thread.
+            superseded.Cancel();
+#pragma warning restore VSTHRD103
+            Assert.IsType<Outcome.Superseded>(await change);
+
+            var startedAt = _platform.Clock.Elapsed;
+            Assert.Contains(
+                "cancel 6 obsolete reassignments",
+                Assert.IsType<Outcome.Applied>(await ApplyAsync(World.Topic(replicas: 1))).Effects
+            );
+
+            await AssertSettledAsync(1);
+            Assert.InRange(_platform.Clock.Elapsed - startedAt, TimeSpan.Zero, TimeSpan.FromSeconds(5));
+        });
+
+    /// <summary>An immediate, endless retry would flood both Kafka and Kubernetes with requests.</summary>
+    [Fact]
+    public void Cancellation_that_Kafka_rejects_is_retried_after_a_delay() =>
+        Run(async () =>
+        {
+            await ApplyAsync(World.Topic(replicas: 1));
+            await _platform.Orders.ReassignAsync(
+                [new PartitionPlacement(new PartitionId("orders.v1", 0), [0, 1, 2])],
+                default
+            );
+            var kafka = new CancellationRejectingKafka(_platform.Kafka, _platform.Clock);
+
+            Assert.Contains(
+                "cancel 1 obsolete reassignment",
+                Assert.IsType<Outcome.Applied>(await ApplyAsync(World.Topic(replicas: 1), kafka)).Effects
+            );
+
+            Assert.Equal(3, kafka.RejectionTimes.Distinct().Count());
+            Assert.All((await DescribeTopicAsync()).Partitions, partition => Assert.Single(partition.Replicas));
+        });
+
+    /// <summary>
+    /// A move must not raise the number of in-sync replicas that a write requires: producers with acks=all must not
+    /// notice it.
+    /// </summary>
+    [Fact]
+    public void Partitions_with_one_replica_accept_writes_while_they_move_to_another_broker() =>
+        Run(async () =>
+        {
+            await ApplyAsync(World.Topic(replicas: 1));
+            var drain = new JsonObject
+            {
+                ["metadata"] = new JsonObject
+                {
+                    ["annotations"] = new JsonObject { [MetadataKeys.Rebalance] = "drain=3" },
+                },
+            };
+            await _platform.Api.PatchAsync(Cluster.Manifest.Key, drain, "kubectl-annotate", default);
+
+            Assert.IsType<Outcome.Applied>(
+                await ShortLivedWorker.ApplyAsync(
+                    _platform,
+                    _platform.Api,
+                    _platform.Kafka,
+                    Cluster,
+                    (await ShortLivedWorker.PlanAsync(_platform, Cluster))!
+                )
+            );
+
+            await AssertSettledAsync(1);
+            Assert.DoesNotContain((await DescribeTopicAsync()).Partitions, partition => partition.Replicas.Contains(3));
+        });
+
+    private void Run(Func<Task> test) =>
+        _platform.Run(async () =>
+        {
+            Assert.IsType<Outcome.Applied>(
+                await ShortLivedWorker.ApplyAsync(_platform, _platform.Api, _platform.Kafka, Cluster)
+            );
+            await test();
+        });
+
+    private async Task<Outcome> ApplyAsync(
+        DesiredResource topic,
+        IKafkaAdminProvider? kafka = null,
+        CancellationToken superseded = default
+    )
+    {
+        await using var services = TestWorkerServices
+            .Create(_platform.Api, kafka ?? _platform.Kafka, _platform.Clock)
+            .AddSingleton<IEventPublisher>(_bus)
+            .BuildServiceProvider();
+        var request = new PlatformEvent.ChangeRequested(
+            $"change-{topic.Hash[..8]}",
+            "plan-1",
+            ChangeOperation.Update,
+            topic.Key,
+            CauseData.Of(new Cause.FromCommit(World.Commit)),
+            [],
+            [],
+            topic.Manifest.Json
+        );
+        return await services
+            .GetServices<IApplier>()
+            .Single(applier => applier.Kind == KafkaTopic.KindName)
+            .ApplyAsync(request, topic, superseded, default);
+    }
+
+    private async Task<TopicView> DescribeTopicAsync() =>
+        (await _platform.Orders.DescribeTopicsAsync(["orders.v1"], default))["orders.v1"];
+
+    /// <summary>
+    /// Asserts that all replicas exist and are in sync, that the throttle is removed, and that Kafka rejected no write.
+    /// </summary>
+    private async Task AssertSettledAsync(int replicas, int partitions = 6)
+    {
+        var topic = await DescribeTopicAsync();
+        Assert.Equal(partitions, topic.Partitions.Length);
+        Assert.All(topic.Partitions, partition =>
+            Assert.Equal((replicas, replicas), (partition.Replicas.Length, partition.InSyncReplicas.Length))
+        );
+        Assert.Empty(topic.Config);
+        Assert.All(Enumerable.Range(0, 4), broker =>
+            Assert.Null(
+                _platform.OrdersCluster.SettingsOf(broker).GetValueOrDefault(MoveThrottle.FollowerRate)?.PerBroker
+            )
+        );
+        Assert.Equal(0, _platform.Kafka.UnavailableWrites);
+    }
+}

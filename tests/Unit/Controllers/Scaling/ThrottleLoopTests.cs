@@ -1,0 +1,103 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Clusters.Scaling;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Scaling;
+
+/// <summary>
+/// Tests a cluster that has a throttle but no reassignment in progress, because its data has not been moved after
+/// scaling.
+/// </summary>
+public sealed class ThrottleLoopTests
+{
+    private readonly ScalingFixture _cluster = new();
+
+    [Theory]
+    [InlineData("Reconciling", "1000")]
+    [InlineData("Stalled", null)]
+    public void Throttle_is_kept_only_while_the_cluster_is_reconciling(string condition, string? expected) =>
+        _cluster.Run(3, async () =>
+        {
+            var platform = _cluster.Platform;
+            var live = (await platform.Api.GetAsync(ResourceKinds.ObjectOf(World.OrdersCluster), default))!;
+            await new ScalingAnnotationWriter(platform.Api).WriteAsync(live, "2-3", default);
+            await platform.Api.ApplyStatusAsync(
+                KubeObject.Of(
+                    live.Key.Type,
+                    new JsonObject
+                    {
+                        ["metadata"] = new JsonObject { ["name"] = live.Key.Name, ["namespace"] = live.Key.Namespace },
+                        ["status"] = new JsonObject
+                        {
+                            ["conditions"] = new JsonArray(
+                                new JsonObject { ["type"] = condition, ["status"] = "True" }
+                            ),
+                        },
+                    }
+                ),
+                new ApplyOptions(MetadataKeys.StatusManager),
+                default
+            );
+            await platform.Orders.AlterBrokerConfigAsync(
+                0,
+                new Dictionary<string, string?> { [MoveThrottle.FollowerRate] = "1000" },
+                default
+            );
+
+            await RunLoopAsync(platform);
+
+            Assert.Equal(
+                expected,
+                platform.OrdersCluster.SettingsOf(0).GetValueOrDefault(MoveThrottle.FollowerRate)?.PerBroker
+            );
+        });
+
+    /// <summary>Otherwise the planning of these topics would keep treating their replicas as moving.</summary>
+    [Fact]
+    public void Throttled_replica_lists_are_removed_from_topics_even_without_a_rate_limit() =>
+        _cluster.Run(3, async () =>
+        {
+            await new ReplicaThrottle(_cluster.Platform.Orders).SetAsync(
+                null,
+                ["orders.v1"],
+                [new ReassignmentView(new PartitionId("orders.v1", 0), [0, 1, 2, 3], [3], [0])],
+                default
+            );
+            Assert.Contains((await _cluster.DescribeTopicsAsync()).SelectMany(topic => topic.Config.Keys), name =>
+                name == MoveThrottle.FollowerReplicas
+            );
+
+            await RunLoopAsync(_cluster.Platform);
+
+            Assert.DoesNotContain((await _cluster.DescribeTopicsAsync()).SelectMany(topic => topic.Config.Keys), name =>
+                name == MoveThrottle.FollowerReplicas
+            );
+        });
+
+    /// <summary>Runs the loop long enough for two polls.</summary>
+    private static async Task RunLoopAsync(SimulatedPlatform platform)
+    {
+        var caches = new WatchCaches(platform.Api, null, platform.Clock, new Random(1), NullLoggerFactory.Instance);
+        using var stop = new CancellationTokenSource();
+        var running = Task.WhenAll(
+            caches.RunAsync(stop.Token),
+            new ThrottleLoop(caches, platform.Kafka, platform.Clock, NullLogger<ThrottleLoop>.Instance).RunAsync(
+                stop.Token
+            )
+        );
+        await platform.WaitAsync(660);
+#pragma warning disable VSTHRD103 // CancelAsync would leave the simulation's thread.
+        stop.Cancel();
+#pragma warning restore VSTHRD103
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+    }
+}

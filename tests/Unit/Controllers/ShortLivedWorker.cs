@@ -1,0 +1,82 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Clusters;
+using GitOpsKafka.Controllers.Clusters.Health;
+using GitOpsKafka.Controllers.Clusters.Quorums;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Tests.Unit.Controllers;
+
+/// <summary>Runs a worker, including its status loop, for one change of a cluster and a short time afterward.</summary>
+internal static class ShortLivedWorker
+{
+    /// <summary>Returns the change that the reconciler would request, or null if the cluster is in sync.</summary>
+    public static async Task<Change?> PlanAsync(SimulatedPlatform platform, DesiredResource desired)
+    {
+        await using var provider = TestWorkerServices
+            .Create(platform.Api, platform.Kafka, platform.Clock)
+            .BuildServiceProvider();
+        return Planner.PlanOne(
+            desired,
+            World.Commit,
+            await provider.GetRequiredService<UncachedObserver>().ObserveClusterAsync(desired.Manifest.Key, default)
+        );
+    }
+
+    /// <summary>Applies one change and lets the loops run for another 10 seconds.</summary>
+    /// <param name="change">The planned change, or null to apply the whole desired resource.</param>
+    /// <param name="publisher">The event publisher, or null to discard the events.</param>
+    public static async Task<Outcome> ApplyAsync(
+        SimulatedPlatform platform,
+        IKubernetesApi kubernetes,
+        IKafkaAdminProvider kafka,
+        DesiredResource desired,
+        Change? change = null,
+        IEventPublisher? publisher = null,
+        CancellationToken superseded = default
+    )
+    {
+        var services = TestWorkerServices
+            .Create(kubernetes, kafka, platform.Clock)
+            .AddSingleton(publisher ?? new NullEventPublisher())
+            .AddSingleton<ClusterIdCache>()
+            .AddSingleton<HealthResultCache>()
+            .AddSingleton<ClusterStatusLoop>()
+            .AddSingleton<QuorumLoop>();
+        await using var provider = services.BuildServiceProvider();
+        // The container compiles a service on the thread pool when it is resolved twice, so take the registered
+        // instance.
+        var caches = (WatchCaches)
+            services.Single(service => service.ServiceType == typeof(WatchCaches)).ImplementationInstance!;
+        using var stop = new CancellationTokenSource();
+        var running = Task.WhenAll(
+            caches.RunAsync(stop.Token),
+            provider.GetRequiredService<ClusterStatusLoop>().RunAsync(stop.Token),
+            provider.GetRequiredService<QuorumLoop>().RunAsync(stop.Token)
+        );
+        try
+        {
+            var outcome = await provider.ApplyAsync(
+                ChangeRequests.Of(desired, change?.Id) with
+                {
+                    Deltas = change?.Deltas ?? [],
+                },
+                desired,
+                superseded
+            );
+            await platform.WaitAsync(10);
+            return outcome;
+        }
+        finally
+        {
+#pragma warning disable VSTHRD103 // CancelAsync would leave the simulation's thread.
+            stop.Cancel();
+#pragma warning restore VSTHRD103
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+        }
+    }
+}

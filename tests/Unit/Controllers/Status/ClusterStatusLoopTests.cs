@@ -1,0 +1,252 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Clusters;
+using GitOpsKafka.Controllers.Clusters.Health;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Tests.Unit.Controllers.Applying;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Reconciler.Git;
+using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Status;
+
+/// <summary>Tests a worker that writes the status of clusters on a simulated platform.</summary>
+public sealed class ClusterStatusLoopTests
+{
+    [Fact]
+    public void Unreadable_cluster_is_reported_and_does_not_block_other_clusters() =>
+        Run(
+            async (platform, _) =>
+            {
+                var broken = World.Cluster().Manifest.ToNode();
+                broken["metadata"]!["name"] = "broken";
+                broken["spec"]!["config"] = new JsonObject { ["x"] = new JsonObject() };
+                var unreadable = KubeObject.Of(World.Cluster().Manifest.Key.Type, broken);
+                await platform.ApplyAsync(unreadable);
+                await platform.WaitAsync(5);
+                await platform.ApplyAsync(World.Cluster().Manifest);
+                await platform.WaitAsync(5);
+
+                Assert.Equal("Unreadable", await GetReadyReasonAsync(platform, unreadable.Key));
+                Assert.Equal("Progressing", await GetReadyReasonAsync(platform, World.Cluster().Manifest.Key));
+                var before = (await platform.Api.GetAsync(unreadable.Key, default))!.ResourceVersion;
+                await platform.WaitAsync(60);
+                Assert.Equal(before, (await platform.Api.GetAsync(unreadable.Key, default))!.ResourceVersion);
+            }
+        );
+
+    [Fact]
+    public void Failure_is_reported_until_the_nodes_become_ready() =>
+        Run(
+            async (platform, worker) =>
+            {
+                var cluster = RollingRestartFixture.Cluster("good");
+                platform.Nodes.StartOnly(pod => pod.Key.Name != "orders-brokers-2");
+
+                await worker.GetRequiredService<ChangeHandler>().HandleAsync(Request(cluster), 1, default, default);
+                await platform.WaitAsync(5);
+                Assert.Equal("DeadlineExceeded", await GetReadyReasonAsync(platform, cluster.Manifest.Key));
+
+                platform.Nodes.StartOnly(_ => true);
+                await platform.DeletePodAsync("orders-brokers-2");
+                await platform.WaitAsync(40);
+                Assert.Equal("AllNodesReady", await GetReadyReasonAsync(platform, cluster.Manifest.Key));
+
+                await platform.DeletePodAsync("orders-brokers-1");
+                await platform.WaitAsync(2);
+                Assert.Equal("NodesNotReady", await GetReadyReasonAsync(platform, cluster.Manifest.Key));
+            }
+        );
+
+    [Fact]
+    public void Impossible_rebalance_is_reported_until_its_request_is_removed() =>
+        Run(
+            async (platform, worker) =>
+            {
+                var (cluster, handler) = (
+                    RollingRestartFixture.Cluster("good"),
+                    worker.GetRequiredService<ChangeHandler>()
+                );
+                await handler.HandleAsync(Request(cluster), 1, default, default);
+                await platform.Orders.CreateTopicAsync("orders.v1", 6, 3, new Dictionary<string, string>(), default);
+
+                await RequestRebalanceAsync(platform, cluster, "drain=2");
+                await handler.HandleAsync(
+                    Request(cluster) with
+                    {
+                        ChangeId = (await ShortLivedWorker.PlanAsync(platform, cluster))!.Id,
+                    },
+                    1,
+                    default,
+                    default
+                );
+                await platform.WaitAsync(5);
+                Assert.Equal("BrokersCannotBeDrained", await GetReadyReasonAsync(platform, cluster.Manifest.Key));
+
+                await RequestRebalanceAsync(platform, cluster, null);
+                await platform.WaitAsync(5);
+                Assert.Equal("AllNodesReady", await GetReadyReasonAsync(platform, cluster.Manifest.Key));
+            }
+        );
+
+    /// <summary>Git reverts to the live state, so no field differs.</summary>
+    [Fact]
+    public void Rejected_change_is_reported_until_it_is_reverted() =>
+        Run(
+            async (platform, worker) =>
+            {
+                var (cluster, handler) = (
+                    RollingRestartFixture.Cluster("good"),
+                    worker.GetRequiredService<ChangeHandler>()
+                );
+                await handler.HandleAsync(Request(cluster), 1, default, default);
+
+                platform.Api.UseAdmission(review => DeniedDeleteTests.Respond(review, isAllowed: false));
+                await handler.HandleAsync(
+                    ChangeRequests.Of(RollingRestartFixture.Cluster("better")),
+                    1,
+                    default,
+                    default
+                );
+                platform.Api.UseAdmission(null);
+                await platform.WaitAsync(60);
+                Assert.Equal("Invalid", await GetReadyReasonAsync(platform, cluster.Manifest.Key));
+
+                var observer = worker.GetRequiredService<UncachedObserver>();
+                var change = Planner.PlanOne(
+                    cluster,
+                    World.Commit,
+                    await observer.WithSettingsAsync(
+                        await observer.ObserveClusterAsync(cluster.Manifest.Key, default),
+                        cluster.Key,
+                        default
+                    )
+                );
+                Assert.Empty(change!.Effects);
+                await handler.HandleAsync(ChangeRequests.Of(cluster, change.Id), 1, default, default);
+                await platform.WaitAsync(5);
+                Assert.Equal("AllNodesReady", await GetReadyReasonAsync(platform, cluster.Manifest.Key));
+            }
+        );
+
+    [Fact]
+    public void Only_the_worker_assigned_to_the_cluster_writes_its_status() =>
+        Run(
+            async (platform, worker) =>
+            {
+                var (assignment, tracker) = (
+                    worker.GetRequiredService<WorkerAssignment>(),
+                    worker.GetRequiredService<WorkTracker>()
+                );
+                var cluster = World.Cluster();
+                assignment.Update([], 12);
+                tracker.Set(cluster.Key, new Work("what another worker does by now"));
+                await platform.ApplyAsync(cluster.Manifest);
+                await platform.WaitAsync(5);
+                Assert.Null((await platform.Api.GetAsync(cluster.Manifest.Key, default))!.At("status", "conditions"));
+                Assert.Null(tracker.Get(cluster.Key));
+
+                assignment.Update([.. Enumerable.Range(0, 12)], 12);
+                await platform.WaitAsync(5);
+                Assert.Equal("Progressing", await GetReadyReasonAsync(platform, cluster.Manifest.Key));
+            }
+        );
+
+    /// <summary>
+    /// The worker may lack the RBAC permission to write the status, and that may go unfixed overnight.
+    /// </summary>
+    [Fact]
+    public void Rejected_status_write_is_retried_and_logged_once()
+    {
+        var log = new MemoryLog<ClusterStatusLoop>();
+        StatusForbiddenKubernetes? forbidding = null;
+        Run(
+            async (platform, _) =>
+            {
+                await platform.ApplyAsync(World.Cluster().Manifest);
+                await platform.WaitAsync(60);
+            },
+            (platform, services) =>
+                services
+                    .AddSingleton<ILogger<ClusterStatusLoop>>(log)
+                    .AddSingleton<IKubernetesApi>(forbidding = new StatusForbiddenKubernetes(platform.Api))
+        );
+
+        Assert.InRange(forbidding!.Rejections, 10, 60);
+        Assert.Contains(
+            "Failed to update the status of KafkaCluster/streaming/orders",
+            Assert.Single(log.Lines),
+            StringComparison.Ordinal
+        );
+    }
+
+    private static PlatformEvent.ChangeRequested Request(DesiredResource cluster) =>
+        ChangeRequests.Of(cluster, "change-1", ChangeOperation.Create);
+
+    private static Task<KubeObject> RequestRebalanceAsync(
+        SimulatedPlatform platform,
+        DesiredResource cluster,
+        string? request
+    ) =>
+        platform.Api.PatchAsync(
+            cluster.Manifest.Key,
+            new JsonObject
+            {
+                ["metadata"] = new JsonObject
+                {
+                    ["annotations"] = new JsonObject { [MetadataKeys.Rebalance] = request },
+                },
+            },
+            "kubectl-annotate",
+            default
+        );
+
+    /// <summary>Runs the test while the loop is running.</summary>
+    /// <param name="configure">Registers services that replace the default ones.</param>
+    private static void Run(
+        Func<SimulatedPlatform, IServiceProvider, Task> test,
+        Action<SimulatedPlatform, IServiceCollection>? configure = null
+    )
+    {
+        var platform = new SimulatedPlatform();
+        platform.Run(async () =>
+        {
+            var services = TestWorkerServices
+                .Create(platform.Api, platform.Kafka, platform.Clock)
+                .AddSingleton<ClusterIdCache>()
+                .AddSingleton<HealthResultCache>()
+                .AddSingleton<ClusterStatusLoop>();
+            configure?.Invoke(platform, services);
+            await using var worker = services.BuildServiceProvider();
+            using var stop = new CancellationTokenSource();
+            // Resolve the caches as a list, because the container compiles a service on the thread pool when its type
+            // is resolved twice.
+            var loops = new[]
+            {
+                worker.GetServices<WatchCaches>().Single().RunAsync(stop.Token),
+                worker.GetRequiredService<ClusterStatusLoop>().RunAsync(stop.Token),
+            };
+            await test(platform, worker);
+            stop.Cancel();
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll(loops));
+        });
+    }
+
+    /// <summary>Returns the reason of the cluster's Ready condition.</summary>
+    private static async Task<string?> GetReadyReasonAsync(SimulatedPlatform platform, ObjectKey cluster) =>
+        (await platform.Api.GetAsync(cluster, default))!
+            .At("status", "conditions")!
+            .Value.EnumerateArray()
+            .Single(condition => condition.GetProperty("type").ValueEquals("Ready"))
+            .GetProperty("reason")
+            .GetString();
+}

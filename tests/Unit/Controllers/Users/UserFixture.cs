@@ -1,0 +1,184 @@
+using System.Net;
+using System.Text;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
+using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Users;
+
+/// <summary>
+/// A simulated cluster with authorization and a SCRAM listener, and the workers that manage its users.
+/// </summary>
+internal sealed class UserFixture
+{
+    public static readonly ObjectKey User = World.User().Manifest.Key;
+
+    public static readonly ObjectKey Secret = new(ResourceType.Secrets, "streaming", "checkout");
+
+    private readonly SimulatedPlatform _platform = new();
+    private int _changeCount;
+
+    public IKafkaAdmin Kafka => _platform.Orders;
+
+    /// <summary>Whether the loops' writes to Kafka fail as if no broker responded.</summary>
+    public bool IsKafkaUnavailable { get; set; }
+
+    /// <summary>
+    /// A write of the loops that Kubernetes always rejects, such as <c>apply Secret/streaming/checkout</c>.
+    /// </summary>
+    public string? RejectedWrite { get; set; }
+
+    /// <summary>Whether the worker's cache keeps the users as they were when its loops started.</summary>
+    public bool IsUserCacheStale { get; set; }
+
+    public void Run(Func<Task> test) =>
+        _platform.Run(async () =>
+        {
+            await _platform.ApplyAsync(
+                OrdersCluster(
+                    """{"version": "4.2.1", "authorization": {"type": "simple"}, "listeners": [{"name": "login", "port": 9093, "authentication": {"type": "scram-sha-512"} }] }"""
+                )
+            );
+            await SetBootstrapAddressAsync("orders-bootstrap:9093");
+            await _platform.ApplyAsync(Brokers());
+            await _platform.WaitAsync(15);
+            await test();
+        });
+
+    /// <summary>Sets the bootstrap address in the cluster's status.</summary>
+    public Task SetBootstrapAddressAsync(string bootstrap) =>
+        _platform.Api.ApplyStatusAsync(
+            Of(
+                Clusters,
+                $$"""{"metadata": {"name": "orders", "namespace": "streaming"}, "status": {"listeners": [{"name": "login", "bootstrapServers": "{{bootstrap}}"}] } }"""
+            ),
+            new ApplyOptions(MetadataKeys.StatusManager),
+            default
+        );
+
+    public Task WaitAsync(double seconds) => _platform.WaitAsync(seconds);
+
+    public Task<KubeObject?> FindAsync(ObjectKey key) => _platform.Api.GetAsync(key, default);
+
+    public Task DeleteAsync(ObjectKey key) => _platform.Api.DeleteAsync(key, null, default);
+
+    public Task RotateAsync(string value) =>
+        _platform.Api.PatchAsync(
+            User,
+            Patch($$"""{"metadata": {"annotations": {"gitopskafka.io/rotate": "{{value}}"} } }"""),
+            "kubectl-annotate",
+            default
+        );
+
+    public async Task<string> GetPasswordAsync() =>
+        Encoding.UTF8.GetString((await FindAsync(Secret))!.At("data", "password")!.Value.GetBytesFromBase64());
+
+    /// <summary>Returns whether Kafka accepts the password in the user's Secret.</summary>
+    public async Task<bool> CanAuthenticateAsync() =>
+        _platform.OrdersCluster.Accepts("checkout", await GetPasswordAsync());
+
+    public bool Accepts(string password) => _platform.OrdersCluster.Accepts("checkout", password);
+
+    /// <summary>Applies an object, such as a Secret, directly to the API server.</summary>
+    public Task ApplyObjectAsync(KubeObject resource) => _platform.ApplyAsync(resource);
+
+    /// <summary>Applies one change with a new worker.</summary>
+    /// <param name="onWrite">Called with each write, either before or after it.</param>
+    public async Task<Outcome> ApplyAsync(
+        DesiredResource desired,
+        Action<string>? onWrite = null,
+        bool callAfterWrite = false
+    )
+    {
+        var (before, after) = (callAfterWrite ? null : onWrite, callAfterWrite ? onWrite : null);
+        await using var services = TestWorkerServices
+            .Create(
+                new GitOpsKafka.Tests.Unit.Controllers.Applying.InterceptingKubernetesApi(_platform.Api, before, after),
+                new InterceptingKafka(_platform.Kafka, before, after),
+                _platform.Clock
+            )
+            .BuildServiceProvider();
+        return await services.ApplyAsync(ChangeRequests.Of(desired, $"change-{++_changeCount}"), desired);
+    }
+
+    /// <summary>Deletes the user, as a commit that removes its manifest would.</summary>
+    public async Task<Outcome> PruneAsync(ServiceProvider worker)
+    {
+        var change = Planner.PlanDelete(
+            World.User().Key,
+            World.Commit,
+            await worker.GetRequiredService<UncachedObserver>().ObserveResourceAsync(User, default)
+        )!;
+        return await worker
+            .GetRequiredService<DeleteHandler>()
+            .DeleteAsync(ChangeRequests.Of(World.User(), change.Id, ChangeOperation.Delete), default, default);
+    }
+
+    /// <summary>Runs the test while a worker's loops remove deleted users and update the Secrets of users.</summary>
+    public async Task RunWithLoopsAsync(Func<ServiceProvider, Task> test)
+    {
+        using var stop = new CancellationTokenSource();
+        // The container compiles a service on the thread pool when it is resolved twice, so register an instance
+        // instead of resolving it.
+        var caches = new WatchCaches(
+            IsUserCacheStale
+                ? new GitOpsKafka.Tests.Unit.Controllers.Teardowns.StaleWatchKubernetes(
+                    _platform.Api,
+                    ResourceKinds.Users
+                )
+                {
+                    HasInitialList = true,
+                }
+                : _platform.Api,
+            null,
+            _platform.Clock,
+            new Random(1),
+            NullLoggerFactory.Instance
+        );
+        var kafka = new InterceptingKafka(_platform.Kafka, _ =>
+        {
+            if (IsKafkaUnavailable)
+                throw new KafkaAdminException(isRejection: false, "no broker answered in 15 s");
+        });
+        var kubernetes = new GitOpsKafka.Tests.Unit.Controllers.Applying.InterceptingKubernetesApi(
+            _platform.Api,
+            write =>
+            {
+                if (write == RejectedWrite)
+                    throw new KubernetesApiException(
+                        HttpStatusCode.UnprocessableEntity,
+                        "Invalid",
+                        "field is immutable when `immutable` is set"
+                    );
+            },
+            null
+        );
+        await using var services = TestWorkerServices
+            .Create(kubernetes, kafka, _platform.Clock)
+            .AddSingleton(caches)
+            .AddSingleton(new ProgressDeadlineFactory(_platform.Clock, caches, new Random(1)))
+            .AddSingleton(Options.Create(new CertificateOptions()))
+            .AddSingleton<UserRemovalLoop>()
+            .AddSingleton<UserSecretLoop>()
+            .BuildServiceProvider();
+        var running = Task.WhenAll(
+            caches.RunAsync(stop.Token),
+            services.GetRequiredService<UserRemovalLoop>().RunAsync(stop.Token),
+            services.GetRequiredService<UserSecretLoop>().RunAsync(stop.Token)
+        );
+        await test(services);
+        stop.Cancel();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+    }
+}

@@ -1,0 +1,69 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.RestProxies;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Schemas;
+using GitOpsKafka.Tests.Unit.Platform.Schemas;
+
+namespace GitOpsKafka.Tests.Unit.Platform.Rules;
+
+public sealed class CommonRuleTests
+{
+    public static TheoryData<string> Kinds => AllKinds.Names;
+
+    /// <summary>Each example is validated together with all the others, because they form one platform.</summary>
+    [Theory]
+    [MemberData(nameof(Kinds))]
+    public void Example_manifest_has_no_violations(string kind) =>
+        Assert.Empty(
+            RuleSet.Validate(new RuleInput(null, Examples.Of(kind), Examples.All(isComplete: false))).Violations
+        );
+
+    /// <summary>Covers rule GEN-07.</summary>
+    [Theory]
+    [InlineData(KafkaUser.KindName)]
+    [InlineData(SchemaRegistry.KindName)]
+    [InlineData(Schema.KindName)]
+    [InlineData(KafkaConnect.KindName)]
+    [InlineData(KafkaConnector.KindName)]
+    [InlineData(RestProxy.KindName)]
+    public void Protected_resource_cannot_be_deleted(string kind)
+    {
+        var manifest = JsonElement.Parse(
+            $$$"""{"apiVersion":"gitopskafka.io/v1alpha1","kind":"{{{kind}}}","metadata":{"name":"shop","namespace":"streaming"},"spec":{"deletionProtection":true}}"""
+        );
+
+        Assert.Equal(
+            ["GEN-07"],
+            RuleSet
+                .Validate(Samples.Delete(ResourceJson.Read(ResourceKinds.Get(kind), manifest)))
+                .Denials.Select(violation => violation.RuleId)
+        );
+    }
+
+    /// <summary>The OpenAPI schema enforces SR-01, so it needs no separate rule.</summary>
+    [Fact]
+    public void OpenAPI_schema_rejects_an_unknown_compatibility_level()
+    {
+        var manifest = JsonElement.Parse(
+            """
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"SchemaRegistry","metadata":{"name":"shop","namespace":"streaming"},"spec":{"clusterRef":{"name":"prod"},"compatibility":"BACKWARDS"}}
+            """
+        );
+
+        var violation = Assert.Single(
+            SchemaCheck.Check(KindSchema.Of(ResourceKinds.Get(SchemaRegistry.KindName)).Manifest, manifest)
+        );
+
+        Assert.StartsWith(
+            "spec.compatibility: Unsupported value: \"BACKWARDS\": must be one of NONE, BACKWARD",
+            violation.ToString(),
+            StringComparison.Ordinal
+        );
+    }
+}

@@ -1,0 +1,9 @@
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Tests.Unit.Platform.Schemas;
+
+/// <summary>Provides the names of all kinds as theory data.</summary>
+internal static class AllKinds
+{
+    public static TheoryData<string> Names => [.. ResourceKinds.All.Select(kind => kind.Type.Kind)];
+}

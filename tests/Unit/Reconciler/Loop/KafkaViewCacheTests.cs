@@ -1,0 +1,182 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Reconciler.Loop;
+using GitOpsKafka.Tests.Unit.Cli;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Reconciler.Git;
+
+namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;
+
+public sealed class KafkaViewCacheTests
+{
+    private static readonly ResourceKey OtherCluster = ResourceKey.Of("KafkaCluster", "streaming", "other");
+
+    private readonly KafkaFake _kafka = new();
+    private readonly MemoryLog<KafkaViewCache> _log = new();
+    private readonly KafkaViewCache _cache;
+
+    public KafkaViewCacheTests()
+    {
+        _cache = new KafkaViewCache(_kafka, _log);
+        foreach (var cluster in new[] { World.OrdersCluster, OtherCluster })
+        {
+            _kafka.Topics[cluster] = ImmutableSortedDictionary.Create<string, TopicView>(StringComparer.Ordinal);
+            _kafka.Settings[cluster] = new ClusterSettingsView(
+                "id",
+                ImmutableSortedDictionary<int, ImmutableSortedDictionary<string, BrokerSetting>>.Empty
+            );
+        }
+    }
+
+    [Fact]
+    public async Task View_of_a_cluster_is_invalidated_only_by_a_change_to_its_own_topics()
+    {
+        var (liveTopics, otherTopic) = (Snapshot(Topic("orders.v1", "orders")), Topic("other.v1", "other"));
+        await _cache.RefreshAsync(Clusters, liveTopics, NoUsers, default);
+        Assert.Equal(2, _cache.Topics(liveTopics).Count);
+
+        var views = _cache.Topics(liveTopics.Add(otherTopic.Key, otherTopic));
+        Assert.Equal([World.OrdersCluster], views.Keys);
+        Assert.Same(views, _cache.Topics(liveTopics.Add(otherTopic.Key, otherTopic)));
+
+        Assert.Empty(_cache.Topics(ImmutableDictionary<ObjectKey, KubeObject>.Empty));
+    }
+
+    [Theory]
+    [InlineData("Reconciling", 1)]
+    [InlineData("Ready", 0)]
+    public async Task View_survives_progress_updates_but_not_the_completion_of_a_change(string nextCondition, int views)
+    {
+        var topic = Topic("orders.v1", "orders");
+        await _cache.RefreshAsync(
+            Clusters,
+            Snapshot(WithCondition(topic, "Reconciling", "1 of 6 partitions moved")),
+            NoUsers,
+            default
+        );
+
+        Assert.Equal(
+            views,
+            _cache
+                .Topics(Snapshot(WithCondition(topic, nextCondition, "2 of 6 partitions moved")))
+                .Keys.Count(cluster => cluster == World.OrdersCluster)
+        );
+    }
+
+    [Fact]
+    public async Task Moving_a_topic_to_another_cluster_invalidates_the_views_of_both()
+    {
+        await _cache.RefreshAsync(Clusters, Snapshot(Topic("orders.v1", "orders")), NoUsers, default);
+
+        Assert.Empty(_cache.Topics(Snapshot(Topic("orders.v1", "other"))));
+    }
+
+    [Fact]
+    public async Task Change_during_a_refresh_invalidates_the_view()
+    {
+        var before = Snapshot(Topic("orders.v1", "orders"));
+        await _cache.RefreshAsync(Clusters, before, NoUsers, default);
+
+        _cache.Topics(Snapshot(Topic("orders.v1", "orders")));
+        await _cache.RefreshAsync(Clusters, before, NoUsers, default);
+
+        Assert.Equal([OtherCluster], _cache.Topics(Snapshot(Topic("orders.v1", "orders"))).Keys);
+    }
+
+    [Fact]
+    public async Task Invalidated_views_are_not_returned()
+    {
+        var live = Snapshot(Topic("orders.v1", "orders"));
+        await _cache.RefreshAsync(Clusters, live, NoUsers, default);
+
+        _cache.Invalidate([World.OrdersCluster]);
+
+        Assert.Equal([OtherCluster], _cache.Topics(live).Keys);
+        Assert.Equal([OtherCluster], _cache.Settings(Clusters).Keys);
+    }
+
+    [Fact]
+    public async Task Outage_and_recovery_of_a_cluster_are_each_logged_once()
+    {
+        var topics = _kafka.Topics[OtherCluster];
+        _kafka.Topics.Remove(OtherCluster);
+        await _cache.RefreshAsync(Clusters, Snapshot(), NoUsers, default);
+        await _cache.RefreshAsync(Clusters, Snapshot(), NoUsers, default);
+        _kafka.Topics[OtherCluster] = topics;
+        await _cache.RefreshAsync(Clusters, Snapshot(), NoUsers, default);
+
+        Assert.Equal(
+            [
+                "Warning 1005 Failed to query KafkaCluster/streaming/other; its state is unknown: "
+                    + "no broker answered in 15 s ",
+                "Information 1008 KafkaCluster/streaming/other is reachable again ",
+            ],
+            _log.Lines
+        );
+    }
+
+    [Fact]
+    public async Task Users_are_queried_only_for_clusters_with_KafkaUsers_and_cached_until_a_KafkaUser_changes()
+    {
+        var live = Snapshot(User("checkout", "orders"));
+        await _cache.RefreshAsync(Clusters, Snapshot(), live, default);
+        Assert.Equal([World.OrdersCluster], _cache.Users(live).Keys);
+
+        Assert.Equal(
+            [World.OrdersCluster],
+            _cache.Users(live.Add(User("billing", "other").Key, User("billing", "other"))).Keys
+        );
+        Assert.Empty(_cache.Users(Snapshot(User("checkout", "orders"))));
+        Assert.Equal(2, _cache.Topics(Snapshot()).Count);
+    }
+
+    private static ImmutableDictionary<ObjectKey, KubeObject> NoUsers =>
+        ImmutableDictionary<ObjectKey, KubeObject>.Empty;
+
+    private static ImmutableDictionary<ObjectKey, KubeObject> Clusters { get; } =
+        Snapshot(
+            World.Cluster().Manifest,
+            World
+                .Desired(
+                    """{"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"other","namespace":"streaming"},"spec":{"version":"4.2.1","controllers":{"replicas":3},"brokers":{"replicas":3} } }"""
+                )
+                .Manifest
+        );
+
+    private static KubeObject WithCondition(KubeObject topic, string condition, string message)
+    {
+        var json = topic.ToNode();
+        json["status"] = new JsonObject
+        {
+            ["conditions"] = new JsonArray(
+                new JsonObject
+                {
+                    ["type"] = condition,
+                    ["status"] = "True",
+                    ["message"] = message,
+                }
+            ),
+        };
+        return KubeObject.Of(topic.Key.Type, json);
+    }
+
+    private static KubeObject Topic(string name, string cluster) =>
+        World
+            .Desired(
+                $$"""{"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaTopic","metadata":{"name":"{{name}}","namespace":"streaming"},"spec":{"clusterRef":{"name":"{{cluster}}"},"partitions":3,"replicationFactor":3} }"""
+            )
+            .Manifest;
+
+    private static KubeObject User(string name, string cluster) =>
+        World
+            .Desired(
+                $$"""{"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaUser","metadata":{"name":"{{name}}","namespace":"streaming"},"spec":{"clusterRef":{"name":"{{cluster}}"} } }"""
+            )
+            .Manifest;
+
+    private static ImmutableDictionary<ObjectKey, KubeObject> Snapshot(params KubeObject[] objects) =>
+        objects.ToImmutableDictionary(resource => resource.Key);
+}

@@ -1,0 +1,106 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Reconciler.Loop;
+using GitOpsKafka.Tests.Unit.Cli;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;
+
+public sealed class RegistryViewCacheTests
+{
+    private readonly KafkaFake _kafka = new()
+    {
+        Registries = { [World.Registry().Key] = new RegistryView(ImmutableSortedDictionary<string, int>.Empty) },
+    };
+    private readonly RegistryViewCache _cache;
+
+    public RegistryViewCacheTests() => _cache = new RegistryViewCache(_kafka, NullLogger.Instance);
+
+    [Fact]
+    public async Task Registry_is_queried_once_a_pod_is_ready_and_only_for_the_compatibility_levels_that_Schemas_set()
+    {
+        var (schemas, schemasWithoutLevel) = (
+            Snapshot(World.Subject(""" "compatibility":"FULL" """)),
+            Snapshot(World.Subject())
+        );
+        await _cache.RefreshAsync(Registries(readyReplicas: 0), schemas, default);
+        Assert.Empty(_cache.GetCurrent(schemas));
+
+        await _cache.RefreshAsync(Registries(readyReplicas: 1), schemas, default);
+        await _cache.RefreshAsync(Registries(readyReplicas: 1), schemasWithoutLevel, default);
+
+        Assert.Equal([World.Registry().Key], _cache.GetCurrent(schemasWithoutLevel).Keys);
+        Assert.Equal(["orders-value"], _kafka.CompatibilityQueries);
+    }
+
+    [Fact]
+    public async Task Compatibility_levels_are_queried_in_batches_and_cached_between_refreshes()
+    {
+        var view = _kafka.Registries[World.Registry().Key];
+        var schemas = Enumerable
+            .Range(1, 30)
+            .Select(number =>
+                World
+                    .Desired(
+                        $$"""
+                        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"Schema","metadata":{"name":"orders-{{number}}","namespace":"streaming"},
+                         "spec":{"schemaRegistryRef":{"name":"shop"},"schema":"\"string\"","compatibility":"FULL"} }
+                        """
+                    )
+                    .Manifest
+            )
+            .ToImmutableDictionary(schema => schema.Key);
+
+        _kafka.Registries[World.Registry().Key] = view with
+        {
+            Levels = view.Levels.Add("orders-1", SchemaCompatibility.None),
+        };
+        await _cache.RefreshAsync(Registries(readyReplicas: 1), schemas, default);
+        Assert.InRange(_kafka.CompatibilityQueries.Count, 1, 20);
+
+        _kafka.Registries[World.Registry().Key] = view;
+        await _cache.RefreshAsync(Registries(readyReplicas: 1), schemas, default);
+
+        Assert.Equal((30, 30), (_kafka.CompatibilityQueries.Count, _kafka.CompatibilityQueries.Distinct().Count()));
+        Assert.Equal(SchemaCompatibility.None, _cache.GetCurrent(schemas)[World.Registry().Key].Levels["orders-1"]);
+    }
+
+    [Fact]
+    public async Task Change_to_a_Schema_invalidates_the_view()
+    {
+        var schemas = Snapshot(World.Subject());
+        await _cache.RefreshAsync(Registries(readyReplicas: 1), schemas, default);
+        Assert.Single(_cache.GetCurrent(schemas));
+
+        Assert.Empty(_cache.GetCurrent(Snapshot(World.Subject())));
+    }
+
+    [Fact]
+    public async Task Unreachable_registry_has_no_view()
+    {
+        _kafka.Registries.Clear();
+
+        await _cache.RefreshAsync(
+            Registries(readyReplicas: 1),
+            ImmutableDictionary<ObjectKey, KubeObject>.Empty,
+            default
+        );
+
+        Assert.Empty(_cache.GetCurrent(ImmutableDictionary<ObjectKey, KubeObject>.Empty));
+    }
+
+    private static ImmutableDictionary<ObjectKey, KubeObject> Registries(int readyReplicas)
+    {
+        var registry = new World()
+            .Has(World.Registry(), json => json["status"]!["readyReplicas"] = readyReplicas)
+            .GetLive(World.Registry().Key);
+        return ImmutableDictionary<ObjectKey, KubeObject>.Empty.Add(registry.Key, registry);
+    }
+
+    private static ImmutableDictionary<ObjectKey, KubeObject> Snapshot(DesiredResource schema) =>
+        ImmutableDictionary<ObjectKey, KubeObject>.Empty.Add(schema.Manifest.Key, schema.Manifest);
+}

@@ -1,0 +1,115 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
+
+namespace GitOpsKafka.Webhook.Admission;
+
+/// <summary>Validates one admission request without I/O. Related resources come from the caches.</summary>
+internal sealed class AdmissionValidator(IRelatedResources related, UpdatePreview preview, TimeProvider time)
+{
+    /// <summary>
+    /// The warning for a foreground deletion, in which the garbage collector cannot be delayed. See decision 0008.
+    /// </summary>
+    private const string ForegroundDeletionWarning =
+        "foreground deletion terminates brokers and controllers concurrently, before the worker can stop "
+        + "them in order; use --cascade=background (Argo CD: PrunePropagationPolicy=background)";
+
+    private const string GarbageCollector = "system:serviceaccount:kube-system:generic-garbage-collector";
+
+    public AdmissionDecision Decide(ReviewRequest request)
+    {
+        if (request.Operation == Operation.Connect)
+            return AdmissionDecision.Allow;
+        if (request.SubResource == "scale")
+            return new ScaleRequestValidator(related, preview, time).Decide(request);
+        if (request.SubResource.Length > 0)
+            return AdmissionDecision.Allow;
+        return request.KnownKind is { } kind
+            ? Decide(request, kind)
+            : AdmissionDecision.AllowWithWarning(
+                $"the webhook has no rules for {request.Kind} in group \"{request.Group}\"; "
+                    + "check the webhook configuration"
+            );
+    }
+
+    private AdmissionDecision Decide(ReviewRequest request, ResourceKind kind)
+    {
+        if (DeletionTimestamp.IsSet(request.OldObject))
+            return AdmissionDecision.Allow;
+        var old = request.Operation == Operation.Create ? null : ResourceReader.ReadOld(kind, request);
+        if (request.Operation == Operation.Delete)
+            return old is null
+                ? AdmissionDecision.AllowWithWarning(
+                    $"{request.Kind} {request.Namespace}/{request.Name} could not be read, so the deletion "
+                        + "rules were not checked"
+                )
+                : DecideDeletion(request, old);
+        var (resource, problems) = ResourceReader.ReadNew(kind, request);
+        // Violations that the old object already had do not deny the request. Most writes have no violations, so the
+        // old object rarely needs this check.
+        var schemaViolations = problems.IsEmpty ? [] : ExceptPreexisting(problems, request, kind);
+        if (resource is null)
+            return new AdmissionDecision(schemaViolations, []);
+        var result = CombinedValidationResult.Combine(
+            RuleSet.Validate(
+                new RuleInput(IsRevertByWorker(request, old, resource) ? resource : old, resource, related)
+                {
+                    Time = time.GetUtcNow(),
+                }
+            ),
+            schemaViolations
+        );
+        var decision = new AdmissionDecision([.. result.RuleViolations, .. result.SchemaViolations], []);
+        return decision.IsAllowed && old is KafkaCluster
+            ? decision with
+            {
+                Warnings = preview.ForUpdate(request),
+            }
+            : decision;
+    }
+
+    private static ImmutableArray<Violation> ExceptPreexisting(
+        ImmutableArray<Violation> problems,
+        ReviewRequest request,
+        ResourceKind kind
+    ) =>
+        [
+            .. problems.Except(
+                request.Operation == Operation.Create
+                    ? []
+                    : ResourceReader.Read(kind, request, request.OldObject).Violations
+            ),
+        ];
+
+    /// <summary>
+    /// Returns whether a worker is reverting a manual change to the state in Git. That state is already active, so no
+    /// transition rule applies: for example, a volume whose expansion was only requested does not shrink. Any client
+    /// can use the worker's field manager and keep its annotation, but cannot get different pods by doing so.
+    /// </summary>
+    private static bool IsRevertByWorker(ReviewRequest request, Resource? old, Resource resource) =>
+        request.FieldManager == MetadataKeys.FieldManager
+        && old is not null
+        && old.Metadata.Annotations.GetValueOrDefault(MetadataKeys.DesiredHash) is { } appliedHash
+        && resource.Metadata.Annotations.GetValueOrDefault(MetadataKeys.DesiredHash) == appliedHash
+        && PodSecurityRules.HasNoNewViolations(resource, old);
+
+    private AdmissionDecision DecideDeletion(ReviewRequest request, Resource old)
+    {
+        if (NamespaceController.Users.Contains(request.User))
+            return AdmissionDecision.Allow;
+        // The garbage collector deletes the dependents of a deleted owner. No user would see a denial about references,
+        // and the referring resources are often deleted next.
+        var consideredResources = request.User == GarbageCollector ? NoRelatedResources.Instance : related;
+        var decision = AdmissionDecision.Of(
+            RuleSet.Validate(new RuleInput(old, null, consideredResources) { Time = time.GetUtcNow() })
+        );
+        return decision.IsAllowed && request.IsForegroundDeletion && old is KafkaCluster
+            ? decision with
+            {
+                Warnings = [ForegroundDeletionWarning],
+            }
+            : decision;
+    }
+}
