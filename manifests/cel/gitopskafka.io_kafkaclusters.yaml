@@ -93,7 +93,7 @@ spec:
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - rule: "type(self) == int ? self >= 33554432 : quantity(self).compareTo(quantity('32Mi')) >= 0"
-                          message: must be at least 32Mi; m stands for thousandths, M for millions [KC-026]
+                          message: must be at least 32Mi; the suffix m means thousandths, and M means millions [KC-026]
                           reason: FieldValueInvalid
                   replicas:
                     description: Number of nodes, from 1 to 1000.
@@ -439,7 +439,7 @@ spec:
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - rule: "type(self) == int ? self >= 33554432 : quantity(self).compareTo(quantity('32Mi')) >= 0"
-                          message: must be at least 32Mi; m stands for thousandths, M for millions [KC-026]
+                          message: must be at least 32Mi; the suffix m means thousandths, and M means millions [KC-026]
                           reason: FieldValueInvalid
                   replicas:
                     description: Number of nodes, from 1 to 1000.
@@ -960,7 +960,7 @@ spec:
                       pattern: ^[a-z][a-z0-9]{0,10}$
                       x-kubernetes-validations:
                       - rule: "!(self.lowerAscii() in ['controller', 'replication'])"
-                        messageExpression: "'\"%s\" is the name of a listener between nodes; choose another [KC-035]'.format([self])"
+                        messageExpression: "'\"%s\" is reserved for a listener between nodes; choose another name [KC-035]'.format([self])"
                         reason: FieldValueForbidden
                     networkPolicyPeers:
                       description: Sources that are allowed to connect, as in a NetworkPolicy. A client must match at least one entry. If omitted, all sources are allowed.
@@ -1174,7 +1174,7 @@ spec:
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - rule: "type(self) == int ? self == 0 || self >= 1024 : quantity(self).compareTo(quantity('0')) == 0 || quantity(self).compareTo(quantity('1Ki')) >= 0"
-                      message: must be 0 for no limit, or at least 1Ki; m stands for thousandths, M for millions [KC-026]
+                      message: must be 0 for no limit, or at least 1Ki; the suffix m means thousandths, and M means millions [KC-026]
                       reason: FieldValueInvalid
               rolling:
                 description: Configures rolling restarts.
@@ -1296,7 +1296,7 @@ spec:
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - rule: "type(self) == int ? self >= 33554432 : quantity(self).compareTo(quantity('32Mi')) >= 0"
-                          message: must be at least 32Mi; m stands for thousandths, M for millions [KC-026]
+                          message: must be at least 32Mi; the suffix m means thousandths, and M means millions [KC-026]
                           reason: FieldValueInvalid
                   replicas:
                     description: Number of nodes, from 1 to 1000.
@@ -1622,7 +1622,7 @@ spec:
             - version
             x-kubernetes-validations:
             - rule: "!has(self.metrics) || !self.metrics.jmxExporter || !has(self.listeners) || self.listeners.all(listener, listener.name.lowerAscii() != 'metrics')"
-              message: "\"metrics\" is the name of the port for metrics; choose another, or take spec.metrics.jmxExporter away [KC-035]"
+              message: "\"metrics\" is reserved for the metrics port; choose another name, or remove spec.metrics.jmxExporter [KC-035]"
               reason: FieldValueForbidden
               fieldPath: .listeners
           status:

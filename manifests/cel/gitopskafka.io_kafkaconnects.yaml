@@ -228,7 +228,7 @@ spec:
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - rule: "type(self) == int ? self >= 33554432 : quantity(self).compareTo(quantity('32Mi')) >= 0"
-                      message: must be at least 32Mi; m stands for thousandths, M for millions [CN-13]
+                      message: must be at least 32Mi; the suffix m means thousandths, and M means millions [CN-13]
                       reason: FieldValueInvalid
               metrics:
                 description: Configures the Prometheus JMX exporter, which is disabled by default. Supported only for a KafkaConnect. Karapace serves /metrics on its own port.
@@ -304,7 +304,7 @@ spec:
                         - url
                         x-kubernetes-validations:
                         - rule: "!self.url.startsWith('http://') || has(self.sha512)"
-                          message: "for http: nothing else tells whose file it is [CN-07]"
+                          message: must be set for an http URL, because the download cannot be verified otherwise [CN-07]
                           reason: FieldValueRequired
                           fieldPath: .sha512
                       minItems: 1

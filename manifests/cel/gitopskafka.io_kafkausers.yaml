@@ -186,19 +186,19 @@ spec:
                 - type
                 x-kubernetes-validations:
                 - rule: self.type == 'mtls' || !has(self.validityDays)
-                  message: only with type mtls; leave it out [KU-06]
+                  message: applies only to type mtls; remove it [KU-06]
                   reason: FieldValueForbidden
                   fieldPath: .validityDays
                 - rule: self.type == 'mtls' || !has(self.renewalDays)
-                  message: only with type mtls; leave it out [KU-06]
+                  message: applies only to type mtls; remove it [KU-06]
                   reason: FieldValueForbidden
                   fieldPath: .renewalDays
                 - rule: self.type != 'mtls' || has(self.validityDays) || !has(self.renewalDays)
-                  message: validityDays and renewalDays go together [KU-06]
+                  message: validityDays and renewalDays must be set together [KU-06]
                   reason: FieldValueRequired
                   fieldPath: .validityDays
                 - rule: self.type != 'mtls' || has(self.renewalDays) || !has(self.validityDays)
-                  message: validityDays and renewalDays go together [KU-06]
+                  message: validityDays and renewalDays must be set together [KU-06]
                   reason: FieldValueRequired
                   fieldPath: .renewalDays
                 - rule: self.type != 'mtls' || !has(self.validityDays) || !has(self.renewalDays) || self.renewalDays < self.validityDays
@@ -239,7 +239,7 @@ spec:
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - rule: "type(self) == int ? self >= 0 : quantity(self).compareTo(quantity('0')) >= 0"
-                      message: must be greater than 0; to shut the user out, deny it by ACLs [KU-14]
+                      message: must be greater than 0; to block the user, use deny ACLs [KU-14]
                       reason: FieldValueInvalid
                   controllerMutationRate:
                     description: Maximum number of partitions created or deleted per second.
@@ -256,7 +256,7 @@ spec:
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - rule: "type(self) == int ? self >= 0 : quantity(self).compareTo(quantity('0')) >= 0"
-                      message: must be greater than 0; to shut the user out, deny it by ACLs [KU-14]
+                      message: must be greater than 0; to block the user, use deny ACLs [KU-14]
                       reason: FieldValueInvalid
                   requestPercentage:
                     description: Maximum request handling time on each broker, as a percentage of one thread. 200 equals two threads.

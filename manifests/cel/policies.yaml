@@ -24,15 +24,15 @@ spec:
     expression: "!(request.operation == 'UPDATE' && has(request.options.fieldManager) && request.options.fieldManager == 'gitopskafka' && object.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('') == oldObject.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('none'))"
   validations:
   - expression: "(has(object.spec.credentials) || object.spec.url.matches('^(https?|git)://')) || request.operation == 'UPDATE' && !(has(oldObject.spec.credentials) || oldObject.spec.url.matches('^(https?|git)://'))"
-    message: "spec.credentials: Required value: name a Secret with ssh-privatekey and known_hosts [GS-01]"
+    message: "spec.credentials: Required value: an SSH URL requires a Secret with ssh-privatekey and known_hosts [GS-01]"
   - expression: "(!has(object.spec.credentials) || !object.spec.url.matches('^(http|git)://')) || request.operation == 'UPDATE' && !(!has(oldObject.spec.credentials) || !oldObject.spec.url.matches('^(http|git)://'))"
-    message: "spec.credentials: Forbidden: would be sent in clear; use an address with https:// [GS-01]"
+    message: "spec.credentials: Forbidden: would be sent in clear text; use an https:// URL [GS-01]"
   - expression: "(has(object.spec.credentials) || !object.spec.url.matches('^https://(([A-Za-z0-9._+-]{1,39}|[A-Za-z0-9._+-]+%40[A-Za-z0-9.-]+)@|[A-Za-z0-9-]{1,50}@dev[.]azure[.]com/)') || object.spec.url.matches('^https://[^/@]+@(dev[.]azure[.]com/|bitbucket[.]org/|[^/]+/([^/]+/)?scm/)')) || request.operation == 'UPDATE' && !(has(oldObject.spec.credentials) || !oldObject.spec.url.matches('^https://(([A-Za-z0-9._+-]{1,39}|[A-Za-z0-9._+-]+%40[A-Za-z0-9.-]+)@|[A-Za-z0-9-]{1,50}@dev[.]azure[.]com/)') || oldObject.spec.url.matches('^https://[^/@]+@(dev[.]azure[.]com/|bitbucket[.]org/|[^/]+/([^/]+/)?scm/)'))"
-    message: "spec.credentials: Required value: the URL has a user name, which may be a token; remove it, or name a Secret with the password [GS-01]"
+    message: "spec.credentials: Required value: the URL has a user name, which may be a token; remove it, or reference a Secret with the password [GS-01]"
   - expression: "(!object.spec.url.matches('^https://(gh[pousr]_|github_pat_|gl(pat|dt|cbt|ptt)-|AT[AC]TT|ATBB|BBDC-)[^/@]*@')) || request.operation == 'UPDATE' && !(!oldObject.spec.url.matches('^https://(gh[pousr]_|github_pat_|gl(pat|dt|cbt|ptt)-|AT[AC]TT|ATBB|BBDC-)[^/@]*@'))"
     message: "spec.url: Forbidden: must not contain a token; put the token in the Secret of spec.credentials [GS-01]"
   - expression: "(!has(object.spec.trustedCertificates) || object.spec.url.startsWith('https://')) || request.operation == 'UPDATE' && !(!has(oldObject.spec.trustedCertificates) || oldObject.spec.url.startsWith('https://'))"
-    message: "spec.trustedCertificates: Forbidden: there are no certificates without TLS; use an address with https:// [GS-01]"
+    message: "spec.trustedCertificates: Forbidden: applies only to HTTPS; use an https:// URL [GS-01]"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -78,29 +78,29 @@ spec:
   - expression: "(object.spec.version.matches('^(3[.]9|([4-9]|[1-9][0-9])[.](0|[1-9][0-9]?))[.](0|[1-9][0-9]{0,2})$')) || request.operation == 'UPDATE' && !(oldObject.spec.version.matches('^(3[.]9|([4-9]|[1-9][0-9])[.](0|[1-9][0-9]?))[.](0|[1-9][0-9]{0,2})$'))"
     message: "spec.version: Unsupported value: must be an Apache Kafka release from 3.9.0 on, such as 4.2.1 [KC-017]"
   - expression: "(has(object.spec.exceptions) && object.spec.exceptions.exists(exception, exception.rule == 'KC-034') || !has(object.spec.zookeeper) || has(object.spec.zookeeper.storage) || object.spec.zookeeper.replicas != 1 && (!has(object.spec.profile) || object.spec.profile != 'production')) || request.operation == 'UPDATE' && !(has(oldObject.spec.exceptions) && oldObject.spec.exceptions.exists(exception, exception.rule == 'KC-034') || !has(oldObject.spec.zookeeper) || has(oldObject.spec.zookeeper.storage) || oldObject.spec.zookeeper.replicas != 1 && (!has(oldObject.spec.profile) || oldObject.spec.profile != 'production'))"
-    message: "spec.zookeeper.storage: Forbidden: ephemeral storage loses the metadata log; give volumes, or allow it in spec.exceptions [KC-034]"
+    message: "spec.zookeeper.storage: Forbidden: ephemeral storage loses the metadata log; add volumes, or allow it in spec.exceptions [KC-034]"
   - expression: "(has(object.spec.exceptions) && object.spec.exceptions.exists(exception, exception.rule == 'KC-034') || has(object.spec.zookeeper) || !has(object.spec.controllers) || has(object.spec.controllers.storage) || object.spec.controllers.replicas != 1 && (!has(object.spec.profile) || object.spec.profile != 'production')) || request.operation == 'UPDATE' && !(has(oldObject.spec.exceptions) && oldObject.spec.exceptions.exists(exception, exception.rule == 'KC-034') || has(oldObject.spec.zookeeper) || !has(oldObject.spec.controllers) || has(oldObject.spec.controllers.storage) || oldObject.spec.controllers.replicas != 1 && (!has(oldObject.spec.profile) || oldObject.spec.profile != 'production'))"
-    message: "spec.controllers.storage: Forbidden: ephemeral storage loses the metadata log; give volumes, or allow it in spec.exceptions [KC-034]"
+    message: "spec.controllers.storage: Forbidden: ephemeral storage loses the metadata log; add volumes, or allow it in spec.exceptions [KC-034]"
   - expression: "(has(object.spec.exceptions) && object.spec.exceptions.exists(exception, exception.rule == 'KC-034') || has(object.spec.zookeeper) || has(object.spec.controllers) || has(object.spec.brokers.storage) || object.spec.brokers.replicas != 1 && (!has(object.spec.profile) || object.spec.profile != 'production')) || request.operation == 'UPDATE' && !(has(oldObject.spec.exceptions) && oldObject.spec.exceptions.exists(exception, exception.rule == 'KC-034') || has(oldObject.spec.zookeeper) || has(oldObject.spec.controllers) || has(oldObject.spec.brokers.storage) || oldObject.spec.brokers.replicas != 1 && (!has(oldObject.spec.profile) || oldObject.spec.profile != 'production'))"
-    message: "spec.brokers.storage: Forbidden: ephemeral storage loses the metadata log; give volumes, or allow it in spec.exceptions [KC-034]"
+    message: "spec.brokers.storage: Forbidden: ephemeral storage loses the metadata log; add volumes, or allow it in spec.exceptions [KC-034]"
   - expression: "(!has(object.spec.zookeeper) || !has(object.spec.zookeeper.storage) || object.spec.zookeeper.storage.reclaimPolicy == 'Retain' || !has(object.spec.brokers.storage) || object.spec.brokers.storage.reclaimPolicy == 'Delete') || request.operation == 'UPDATE' && !(!has(oldObject.spec.zookeeper) || !has(oldObject.spec.zookeeper.storage) || oldObject.spec.zookeeper.storage.reclaimPolicy == 'Retain' || !has(oldObject.spec.brokers.storage) || oldObject.spec.brokers.storage.reclaimPolicy == 'Delete')"
-    message: "spec.zookeeper.storage.reclaimPolicy: Invalid value: must be Retain, as that of the brokers [KC-135]"
+    message: "spec.zookeeper.storage.reclaimPolicy: Invalid value: must be Retain, because the brokers retain their volumes [KC-135]"
   - expression: "(has(object.spec.zookeeper) || !has(object.spec.controllers) || !has(object.spec.controllers.storage) || object.spec.controllers.storage.reclaimPolicy == 'Retain' || !has(object.spec.brokers.storage) || object.spec.brokers.storage.reclaimPolicy == 'Delete') || request.operation == 'UPDATE' && !(has(oldObject.spec.zookeeper) || !has(oldObject.spec.controllers) || !has(oldObject.spec.controllers.storage) || oldObject.spec.controllers.storage.reclaimPolicy == 'Retain' || !has(oldObject.spec.brokers.storage) || oldObject.spec.brokers.storage.reclaimPolicy == 'Delete')"
-    message: "spec.controllers.storage.reclaimPolicy: Invalid value: must be Retain, as that of the brokers [KC-135]"
+    message: "spec.controllers.storage.reclaimPolicy: Invalid value: must be Retain, because the brokers retain their volumes [KC-135]"
   - expression: "(!has(object.spec.listeners) || object.spec.listeners.all(listener, listener.tls || !has(listener.authentication) || listener.authentication.type != 'mtls')) || request.operation == 'UPDATE' && !(!has(oldObject.spec.listeners) || oldObject.spec.listeners.all(listener, listener.tls || !has(listener.authentication) || listener.authentication.type != 'mtls'))"
     message: "spec.listeners: Forbidden: type \"mtls\" requires tls: true [KC-038]"
   - expression: "(!has(object.spec.authorization) || has(object.spec.listeners) && object.spec.listeners.exists(listener, has(listener.authentication))) || request.operation == 'UPDATE' && !(!has(oldObject.spec.authorization) || has(oldObject.spec.listeners) && oldObject.spec.listeners.exists(listener, has(listener.authentication)))"
-    message: "spec.authorization: Forbidden: needs at least one authenticated listener [KC-040]"
+    message: "spec.authorization: Forbidden: requires at least one authenticated listener [KC-040]"
   - expression: "(!has(object.spec.authorization) || object.spec.internalTls) || request.operation == 'UPDATE' && !(!has(oldObject.spec.authorization) || oldObject.spec.internalTls)"
-    message: "spec.authorization: Forbidden: requires internalTls: true, by which nodes know each other [KC-101]"
+    message: "spec.authorization: Forbidden: requires internalTls: true, so that nodes can authenticate to each other [KC-101]"
   - expression: "(!has(object.spec.authorization) || !has(object.spec.authorization.superUsers) || object.spec.authorization.superUsers.all(name, !name.startsWith('User:') && !name.contains(';'))) || request.operation == 'UPDATE' && !(!has(oldObject.spec.authorization) || !has(oldObject.spec.authorization.superUsers) || oldObject.spec.authorization.superUsers.all(name, !name.startsWith('User:') && !name.contains(';')))"
     message: "spec.authorization.superUsers: Invalid value: must be a name without the prefix \"User:\" and without ';' [KC-103]"
   - expression: "(!has(object.spec.zookeeper) || object.spec.version.startsWith('3.')) || request.operation == 'UPDATE' && !(!has(oldObject.spec.zookeeper) || oldObject.spec.version.startsWith('3.'))"
-    messageExpression: "'spec.zookeeper: Forbidden: Kafka %s has no ZooKeeper; leave it out, or take a version before 4.0 [KC-110]'.format([object.spec.version])"
+    messageExpression: "'spec.zookeeper: Forbidden: Kafka %s does not support ZooKeeper; remove this field, or use a version before 4.0 [KC-110]'.format([object.spec.version])"
   - expression: "(!has(object.spec.zookeeper) || !has(object.spec.controllers)) || request.operation == 'UPDATE' && !(!has(oldObject.spec.zookeeper) || !has(oldObject.spec.controllers))"
-    message: "spec.zookeeper: Forbidden: not together with spec.controllers, which are KRaft; leave one of them out [KC-111]"
+    message: "spec.zookeeper: Forbidden: cannot be combined with spec.controllers, which selects KRaft; remove one of them [KC-111]"
   - expression: "(!has(object.spec.zookeeper) || !has(object.spec.zookeeper.storage) || size(object.spec.zookeeper.storage.volumes) == 1) || request.operation == 'UPDATE' && !(!has(oldObject.spec.zookeeper) || !has(oldObject.spec.zookeeper.storage) || size(oldObject.spec.zookeeper.storage.volumes) == 1)"
-    message: "spec.zookeeper.storage.volumes: Invalid value: must be one volume [KC-116]"
+    message: "spec.zookeeper.storage.volumes: Invalid value: must have exactly one volume [KC-116]"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -172,13 +172,13 @@ spec:
     expression: "oldObject.metadata.?annotations[?'gitopskafka.io/applied-spec'].orValue('') == '' || !oldObject.?status.?conditions.orValue([]).exists(condition, condition.type == 'Blocked' && condition.status == 'True')"
   validations:
   - expression: "!has(object.spec.controllers) || !has(oldObject.spec.controllers) || object.spec.controllers.replicas == oldObject.spec.controllers.replicas || !has(oldObject.status) || !has(oldObject.status.quorumVersion) || oldObject.status.quorumVersion != 0"
-    message: "spec.controllers.replicas: Forbidden: static quorum; requires kraft.version 1: raise it with kafka-features.sh [KC-007]"
+    message: "spec.controllers.replicas: Forbidden: a static quorum cannot be scaled; raise kraft.version to 1 with kafka-features.sh [KC-007]"
   - expression: has(object.spec.controllers) == has(oldObject.spec.controllers)
-    message: "spec.controllers: Forbidden: replaces every voter at once; create a new cluster and move the data [KC-008]"
+    message: "spec.controllers: Forbidden: would replace all voters at the same time; create a new cluster and move the data [KC-008]"
   - expression: "!has(object.spec.controllers) || !has(oldObject.spec.controllers) || object.spec.controllers.replicas == oldObject.spec.controllers.replicas || object.spec.controllers.replicas >= 3 && oldObject.spec.controllers.replicas >= 3"
-    messageExpression: "'spec.controllers.replicas: Invalid value: cannot change from %d: only a quorum of three or more can grow or shrink, and not below three [KC-008]'.format([oldObject.spec.controllers.replicas])"
+    messageExpression: "'spec.controllers.replicas: Invalid value: cannot change from %d: a quorum can be scaled only if it has at least three voters before and after the change [KC-008]'.format([oldObject.spec.controllers.replicas])"
   - expression: has(object.spec.controllers) || has(oldObject.spec.controllers) || has(object.spec.zookeeper) || has(oldObject.spec.zookeeper) || object.spec.brokers.replicas == oldObject.spec.brokers.replicas
-    messageExpression: "'spec.brokers.replicas: Invalid value: cannot change from %d: each broker is a voter, too; only a cluster with spec.controllers can grow or shrink [KC-008]'.format([oldObject.spec.brokers.replicas])"
+    messageExpression: "'spec.brokers.replicas: Invalid value: cannot change from %d: each broker is also a voter; only a cluster with spec.controllers can be scaled [KC-008]'.format([oldObject.spec.brokers.replicas])"
   - expression: "!has(object.spec.brokers) || !has(oldObject.spec.brokers) || has(object.spec.brokers.storage) == has(oldObject.spec.brokers.storage)"
     messageExpression: "'spec.brokers.storage: Forbidden: cannot change from \"%s\" [KC-030]'.format([has(oldObject.spec.brokers.storage) ? 'persistent' : 'ephemeral'])"
   - expression: "!has(object.spec.controllers) || !has(oldObject.spec.controllers) || has(object.spec.controllers.storage) == has(oldObject.spec.controllers.storage)"
@@ -188,7 +188,7 @@ spec:
   - expression: object.spec.internalTls == oldObject.spec.internalTls
     message: "spec.internalTls: Forbidden: cannot change after creation; create a new cluster and move the data [KC-102]"
   - expression: has(object.spec.zookeeper) == has(oldObject.spec.zookeeper)
-    messageExpression: "'spec.zookeeper: Forbidden: cannot be %s after creation; create a new cluster and move the data [KC-112]'.format([has(object.spec.zookeeper) ? 'added' : 'taken away'])"
+    messageExpression: "'spec.zookeeper: Forbidden: cannot be %s after creation; create a new cluster and move the data [KC-112]'.format([has(object.spec.zookeeper) ? 'added' : 'removed'])"
   - expression: "!has(object.spec.zookeeper) || !has(oldObject.spec.zookeeper) || object.spec.zookeeper.replicas == oldObject.spec.zookeeper.replicas"
     messageExpression: "'spec.zookeeper.replicas: Invalid value: cannot change from %d: servers of a running ensemble cannot be added or removed yet [KC-113]'.format([oldObject.spec.zookeeper.replicas])"
 ---
@@ -265,7 +265,7 @@ spec:
   - expression: "(!has(object.spec.topicName) || !(object.spec.topicName in ['.', '..'])) || request.operation == 'UPDATE' && !(!has(oldObject.spec.topicName) || !(oldObject.spec.topicName in ['.', '..']))"
     message: "spec.topicName: Invalid value: must not be \".\" or \"..\" [KT-01]"
   - expression: "(!has(object.spec.topicName) || !(object.spec.topicName in ['__consumer_offsets', '__transaction_state', '__share_group_state', '__cluster_metadata', '__remote_log_metadata'])) || request.operation == 'UPDATE' && !(!has(oldObject.spec.topicName) || !(oldObject.spec.topicName in ['__consumer_offsets', '__transaction_state', '__share_group_state', '__cluster_metadata', '__remote_log_metadata']))"
-    message: "spec.topicName: Forbidden: internal topic [KT-04]"
+    message: "spec.topicName: Forbidden: is an internal Kafka topic, which cannot be managed [KT-04]"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -340,15 +340,15 @@ spec:
   - expression: "(!has(object.spec.userName) || !(object.spec.userName in ['gitopskafka-node', 'gitopskafka-operator'])) || request.operation == 'UPDATE' && !(!has(oldObject.spec.userName) || !(oldObject.spec.userName in ['gitopskafka-node', 'gitopskafka-operator']))"
     messageExpression: "'spec.userName: Forbidden: \"%s\" is reserved; choose another name [KU-18]'.format([object.spec.userName])"
   - expression: "(!has(object.spec.authentication) || object.spec.authentication.type == 'scram-sha-512' || !has(object.spec.authentication.iterations)) || request.operation == 'UPDATE' && !(!has(oldObject.spec.authentication) || oldObject.spec.authentication.type == 'scram-sha-512' || !has(oldObject.spec.authentication.iterations))"
-    message: "spec.authentication.iterations: Forbidden: only with type scram-sha-512; leave it out [KU-04]"
+    message: "spec.authentication.iterations: Forbidden: applies only to type scram-sha-512; remove it [KU-04]"
   - expression: "(!has(object.spec.authentication) || object.spec.authentication.type == 'scram-sha-512' || !has(object.spec.authentication.password)) || request.operation == 'UPDATE' && !(!has(oldObject.spec.authentication) || oldObject.spec.authentication.type == 'scram-sha-512' || !has(oldObject.spec.authentication.password))"
-    message: "spec.authentication.password: Forbidden: only with type scram-sha-512; leave it out [KU-05]"
+    message: "spec.authentication.password: Forbidden: applies only to type scram-sha-512; remove it [KU-05]"
   - expression: "(!has(object.spec.acls) || object.spec.acls.all(acl, acl.resource.type == 'cluster' || has(acl.resource.name))) || request.operation == 'UPDATE' && !(!has(oldObject.spec.acls) || oldObject.spec.acls.all(acl, acl.resource.type == 'cluster' || has(acl.resource.name)))"
-    message: "spec.acls: Required value: a name, or \"*\" for every one [KU-08]"
+    message: "spec.acls: Required value: specify a resource name, or \"*\" for all names [KU-08]"
   - expression: "(!has(object.spec.acls) || object.spec.acls.all(acl, acl.resource.type != 'cluster' || !has(acl.resource.name) || acl.resource.name == 'kafka-cluster')) || request.operation == 'UPDATE' && !(!has(oldObject.spec.acls) || oldObject.spec.acls.all(acl, acl.resource.type != 'cluster' || !has(acl.resource.name) || acl.resource.name == 'kafka-cluster'))"
-    message: "spec.acls: Forbidden: a name is not for type cluster; leave it out [KU-08]"
+    message: "spec.acls: Forbidden: a name is not allowed for resource type cluster; remove it [KU-08]"
   - expression: "(!has(object.spec.acls) || object.spec.acls.all(acl, acl.resource.type != 'cluster' || acl.resource.patternType != 'prefixed')) || request.operation == 'UPDATE' && !(!has(oldObject.spec.acls) || oldObject.spec.acls.all(acl, acl.resource.type != 'cluster' || acl.resource.patternType != 'prefixed'))"
-    message: "spec.acls: Forbidden: a pattern is not for type cluster; leave it out [KU-09]"
+    message: "spec.acls: Forbidden: patternType prefixed is not allowed for resource type cluster; remove it [KU-09]"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -383,7 +383,7 @@ spec:
     expression: "!(request.operation == 'UPDATE' && has(request.options.fieldManager) && request.options.fieldManager == 'gitopskafka' && object.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('') == oldObject.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('none'))"
   validations:
   - expression: "!has(oldObject.spec.authentication) || (has(oldObject.spec.authentication) ? oldObject.spec.authentication.type : 'none') == (has(object.spec.authentication) ? object.spec.authentication.type : 'none') || has(object.metadata.annotations) && 'gitopskafka.io/allow-credential-change' in object.metadata.annotations && object.metadata.annotations['gitopskafka.io/allow-credential-change'] == (has(object.spec.authentication) ? object.spec.authentication.type : 'none')"
-    messageExpression: "'spec.authentication.type: Forbidden: ends the credential that clients have; to confirm, set annotation gitopskafka.io/allow-credential-change: %s [KU-16]'.format([(has(object.spec.authentication) ? object.spec.authentication.type : 'none')])"
+    messageExpression: "'spec.authentication.type: Forbidden: changing the type revokes the credential that clients use; to confirm, set annotation gitopskafka.io/allow-credential-change: %s [KU-16]'.format([(has(object.spec.authentication) ? object.spec.authentication.type : 'none')])"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -421,7 +421,7 @@ spec:
   - expression: "(object.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')) || request.operation == 'UPDATE' && !(oldObject.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$'))"
     message: "metadata.name: Invalid value: must be a DNS-1035 label of at most 40 characters [GEN-01]"
   - expression: "(!has(object.spec.authentication) || !has(object.spec.expose) || has(object.spec.tls)) || request.operation == 'UPDATE' && !(!has(oldObject.spec.authentication) || !has(oldObject.spec.expose) || has(oldObject.spec.tls))"
-    message: "spec.authentication: Forbidden: basic auth requires TLS; set spec.tls, or take spec.expose away [SR-11]"
+    message: "spec.authentication: Forbidden: basic authentication on an exposed registry requires TLS; set spec.tls or remove spec.expose [SR-11]"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -491,7 +491,7 @@ spec:
     expression: "!(request.operation == 'UPDATE' && has(request.options.fieldManager) && request.options.fieldManager == 'gitopskafka' && object.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('') == oldObject.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('none'))"
   validations:
   - expression: object.spec.topic == oldObject.spec.topic
-    message: "spec.topic: Forbidden: is immutable: ids would be lost [SR-02]"
+    message: "spec.topic: Forbidden: is immutable, because the existing schema IDs would be lost [SR-02]"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -668,7 +668,7 @@ spec:
     expression: "!(request.operation == 'UPDATE' && has(request.options.fieldManager) && request.options.fieldManager == 'gitopskafka' && object.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('') == oldObject.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('none'))"
   validations:
   - expression: "(object.spec.class.trim() != '') || request.operation == 'UPDATE' && !(oldObject.spec.class.trim() != '')"
-    message: "spec.class: Required value: the Java class of the connector [CT-01]"
+    message: "spec.class: Required value: specify the Java class of the connector [CT-01]"
   - expression: "(!has(object.spec.config) || !('connector.class' in object.spec.config)) || request.operation == 'UPDATE' && !(!has(oldObject.spec.config) || !('connector.class' in oldObject.spec.config))"
     message: "spec.config[connector.class]: Forbidden: use spec.class [CT-01]"
   - expression: "(!has(object.spec.config) || !('name' in object.spec.config)) || request.operation == 'UPDATE' && !(!has(oldObject.spec.config) || !('name' in oldObject.spec.config))"
@@ -712,7 +712,7 @@ spec:
   - expression: "(object.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')) || request.operation == 'UPDATE' && !(oldObject.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$'))"
     message: "metadata.name: Invalid value: must be a DNS-1035 label of at most 40 characters [GEN-01]"
   - expression: "(!has(object.spec.expose) || has(object.spec.authentication) || has(object.spec.tls) && object.spec.tls.clientCertificates == 'required') || request.operation == 'UPDATE' && !(!has(oldObject.spec.expose) || has(oldObject.spec.authentication) || has(oldObject.spec.tls) && oldObject.spec.tls.clientCertificates == 'required')"
-    message: "spec.expose: Forbidden: unauthenticated proxy would publish the cluster; set spec.authentication, or require client certificates [RP-03]"
+    message: "spec.expose: Forbidden: would expose the cluster without authentication; set spec.authentication or require client certificates [RP-03]"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

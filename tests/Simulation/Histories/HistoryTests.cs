@@ -53,7 +53,7 @@ public sealed class HistoryTests(ITestOutputHelper output)
     [InlineData(nameof(InjectedBug.LostOutcome), "has no outcome")]
     [InlineData(nameof(InjectedBug.NoSequenceCheck), "older commit")]
     [InlineData(nameof(InjectedBug.AlwaysHealthy), "below min.insync.replicas")]
-    [InlineData(nameof(InjectedBug.AlwaysHealthy), "took the quorum its majority")]
+    [InlineData(nameof(InjectedBug.AlwaysHealthy), "left the quorum without a majority")]
     public void Injected_bug_is_detected(string bug, string failure) =>
         Assert.True(
             Enumerable

@@ -85,7 +85,7 @@ internal sealed class RestartInvariants(SimulatedKubernetes api, SimulatedKafka 
         if (leaderless is not null && !recorder.WasRecentlyDisrupted)
             recorder.RecordViolation($"the restart of {key} left {leaderless} without an in-sync replica");
         if (cluster.QuorumLosses > quorumLosses && !recorder.WasRecentlyDisrupted && HasSpareVoter(key))
-            recorder.RecordViolation($"the restart of {key} took the quorum its majority");
+            recorder.RecordViolation($"the restart of {key} left the quorum without a majority");
         return isDeleted;
     }
 

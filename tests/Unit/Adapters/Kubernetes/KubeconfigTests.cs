@@ -33,7 +33,7 @@ public sealed class KubeconfigTests : IAsyncLifetime
         var searched = variable is { Length: > 0 }
             ? "absent, missing"
             : Path.Combine(_fixture.Folder.Path, ".kube", "config");
-        Assert.Contains($"no kubeconfig was found at {searched}; set KUBECONFIG", FailureMessages.Describe(failure));
+        Assert.Contains($"no kubeconfig was found at {searched}; check KUBECONFIG", FailureMessages.Describe(failure));
     }
 
     [Theory]

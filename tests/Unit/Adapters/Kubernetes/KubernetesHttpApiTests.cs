@@ -300,7 +300,7 @@ public sealed class KubernetesHttpApiTests
     {
         await using var server = await ApiServerFake.StartAsync((200, "<html>"));
         using var api = server.Connect();
-        await AssertFailsAsync(() => api.GetAsync(Key("orders"), default), default, "cannot be read");
+        await AssertFailsAsync(() => api.GetAsync(Key("orders"), default), default, "is malformed");
 
         await server.DisposeAsync();
 

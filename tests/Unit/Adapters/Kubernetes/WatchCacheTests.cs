@@ -178,7 +178,8 @@ public sealed class WatchCacheTests : IDisposable
         AdvanceTime(TimeSpan.FromSeconds(31));
         RunSteps(() => _api.EmitBookmark("9"), () => _api.EmitBookmark("10"));
         Assert.Single(_log.Lines, line =>
-            line.Contains("again", StringComparison.Ordinal) && line.StartsWith("Information", StringComparison.Ordinal)
+            line.Contains("recovered", StringComparison.Ordinal)
+            && line.StartsWith("Information", StringComparison.Ordinal)
         );
     }
 

@@ -261,7 +261,9 @@ public sealed class BalancerProperties
                     partition.Replicas.Any(run.Request.Drain.Contains)
                 );
             else
-                Assert.All(plan.Blocked, blocked => Assert.Contains("left", blocked.Reason, StringComparison.Ordinal));
+                Assert.All(plan.Blocked, blocked =>
+                    Assert.Contains("free disk space", blocked.Reason, StringComparison.Ordinal)
+                );
         });
 
     private static void ForEachSeed(

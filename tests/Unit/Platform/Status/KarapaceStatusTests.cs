@@ -62,7 +62,7 @@ public sealed class KarapaceStatusTests
 
         Assert.Equal(["Ready False ClusterNotFound", "Reconciling True ClusterNotFound"], Conditions(status));
         Assert.StartsWith(
-            "SchemaRegistry/streaming/shop does not exist",
+            "waiting for SchemaRegistry/streaming/shop, which does not exist",
             status.Conditions[0].Message,
             StringComparison.Ordinal
         );

@@ -55,7 +55,7 @@ public sealed class FaultPlanTests
         Assert.Equal(
             [
                 "0.000s fault in worker-1: unavailable at apply KafkaTopic/streaming/orders.v1",
-                "0.000s fault in worker-1: lost answer at apply KafkaTopic/streaming/orders.v1",
+                "0.000s fault in worker-1: lost response at apply KafkaTopic/streaming/orders.v1",
             ],
             _trace.Lines
         );
