@@ -179,6 +179,12 @@ internal sealed class Floor(Kubectl kubectl, string bootstrapServers) : IDisposa
         }
     }
 
-    private async Task ApplyAsync(IEnumerable<string> manifests, CancellationToken cancellationToken) =>
-        (await kubectl.ApplyAsync(string.Join("---\n", manifests), cancellationToken)).EnsureSuccess();
+    private async Task ApplyAsync(IEnumerable<string> manifests, CancellationToken cancellationToken)
+    {
+        // With validation, kubectl 1.34 spends about 20 ms of its own CPU time on each object, which would make the
+        // floor several times slower than it has to be.
+        string[] arguments = ["apply", "--server-side", "--validate=false", "-f", "-"];
+        var run = await kubectl.RunAsync(string.Join("---\n", manifests), cancellationToken, arguments);
+        Console.WriteLine($"  kubectl apply took {run.EnsureSuccess().Duration.TotalSeconds:0.0} s");
+    }
 }
