@@ -16,4 +16,11 @@ parts=$(tests/cluster/parts)
 while IFS= read -r line; do
   if [ -n "$line" ]; then export "${line?}"; fi
 done <<< "$parts"
+if [[ $1 = commit || $1 = admission ]] && [ -z "${GITOPSKAFKA_PUBLISHED:-}" ]; then
+  # Measure the programs as the Dockerfile publishes them. Publishing for one runtime would change the lock files.
+  export GITOPSKAFKA_PUBLISHED=$PWD/artifacts/bench/published
+  "$dotnet" publish cli --configuration Release --output "$GITOPSKAFKA_PUBLISHED" --use-current-runtime \
+    --no-self-contained -p:PublishReadyToRun=true -p:RunAnalyzers=false -p:NuGetLockFilePath=obj/publish.lock.json \
+    --artifacts-path artifacts/bench/build --verbosity quiet
+fi
 exec "$dotnet" run -c Release --project "$project" -- "$@"
