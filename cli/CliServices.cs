@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
@@ -40,6 +41,15 @@ internal sealed record CliServices
         LiveServices.Connects;
 
     public required Func<EventTopicTarget, IAuditLogSource> AuditLog { get; init; }
+
+    /// <summary>Returns an environment variable, or else the value of one of its <see cref="Aliases"/>.</summary>
+    public string? Variable(string name) =>
+        Aliases
+            .Variables.Where(variable => variable.Name == name)
+            .Select(variable => variable.Alias)
+            .Prepend(name)
+            .Select(Environment)
+            .FirstOrDefault(value => value is not null);
 
     public string FullPath(string path) => Path.GetFullPath(path, WorkingDirectory);
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Cli.Usage;
 
 namespace GitOpsKafka.Cli;
 
@@ -21,13 +22,15 @@ internal static class CommandRunner
 
     public static async Task<int> InvokeAsync(string[] args, CliServices services, CancellationToken cancellationToken)
     {
-        var parsed = RootCommandFactory.Create(services).Parse(args.Length == 0 ? ["--help"] : args, ParserSettings);
+        var (parsed, unusedOptions) = Parse(RootCommandFactory.Create(services), args);
         // Help and shell completion work even if the command line has errors.
         if (
             (parsed.Action is ParseErrorAction || parsed.Action == parsed.CommandResult.Command.Action)
             && UsageErrors.Of(parsed) is { Count: > 0 } errors
         )
             return ReportUsageErrors(errors, parsed.CommandResult.Command, services.Console);
+        foreach (var option in unusedOptions.Where(option => parsed.GetResult(option) is not null))
+            services.Console.Warn($"{option.Name} has no effect on '{CommandPath.Of(parsed.CommandResult.Command)}'");
         try
         {
             return await parsed.InvokeAsync(CreateInvocation(services.Console), cancellationToken);
@@ -49,6 +52,17 @@ internal static class CommandRunner
         }
     }
 
+    private static (ParseResult Parsed, List<Option> UnusedOptions) Parse(RootCommand root, string[] args)
+    {
+        // Shell completion must not offer the hidden spellings.
+        if (args is [var first, ..] && first.StartsWith("[suggest", StringComparison.Ordinal))
+            return (root.Parse(args, ParserSettings), []);
+        HiddenOptions.AddAliases(root);
+        var unusedOptions = GlobalOptions.AddUnused(root);
+        var ordered = GlobalOptions.MoveBehindCommand(root, args);
+        return (root.Parse(ordered.Length == 0 ? ["--help"] : ordered, ParserSettings), unusedOptions);
+    }
+
     private static InvocationConfiguration CreateInvocation(CliConsole console) =>
         new()
         {
@@ -62,14 +76,7 @@ internal static class CommandRunner
     {
         foreach (var error in errors)
             console.Note(ErrorLine(error));
-        var path = string.Concat(
-            UsageErrors
-                .SelfAndAncestors(command)
-                .TakeWhile(ancestor => ancestor is not RootCommand)
-                .Select(ancestor => $"{ancestor.Name} ")
-                .Reverse()
-        );
-        console.Note($"See 'gitopskafka {path}--help' for usage.");
+        console.Note($"See '{CommandPath.Of(command)} --help' for usage.");
         return ExitCode.Error;
     }
 

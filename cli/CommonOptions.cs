@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Cli;
 
@@ -22,7 +23,7 @@ internal static class CommonOptions
     {
         var option = new Option<string>("--output", "-o")
         {
-            Description = "Output format.",
+            Description = "The output format.",
             HelpName = string.Join('|', formats),
             DefaultValueFactory = _ => formats[0],
             CustomParser = result => result.Tokens[0].Value is "table" or "text" ? formats[0] : result.Tokens[0].Value,
@@ -32,6 +33,15 @@ internal static class CommonOptions
 
     public static Option<string?> Text(string name, string description, string helpName, params string[] aliases) =>
         new(name, aliases) { Description = description, HelpName = helpName };
+
+    /// <summary>Creates the option that a process also has, with the same name and help text.</summary>
+    public static Option<string?> Text(Switch shared) =>
+        new(shared.Name) { Description = shared.Help, HelpName = shared.ValueName };
+
+    public static Option<string?> Namespace(string description) => Text("--namespace", description, "NAMESPACE", "-n");
+
+    public static Option<bool> AllNamespaces() =>
+        Flag("--all-namespaces", "Include all namespaces, even if --namespace is set.", "-A");
 
     public static Option<string?> Revision() =>
         Text(

@@ -22,7 +22,7 @@ internal static class FailureMessages
             DesiredSourceException => FirstLine(exception),
             KafkaAdminException => $"Kafka: {FirstLine(exception)}",
             KafkaException kafka =>
-                $"failed to read the event topic: {kafka.Error.Reason}; check --bootstrap, --topic and --kafka-config",
+                $"failed to read the event topic: {kafka.Error.Reason}; check --bootstrap-servers, --topic and --kafka-config",
             IOException or UnauthorizedAccessException => FirstLine(exception),
             _ => $"unexpected failure: {FirstLine(exception)}; run the command again with --verbose and report "
                 + "the output as a bug",

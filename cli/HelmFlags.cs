@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Reconciler.Rendering;
 
 namespace GitOpsKafka.Cli;
@@ -9,30 +10,15 @@ namespace GitOpsKafka.Cli;
 /// <param name="valuesFileBase">What the path of a values file is relative to, for the help text.</param>
 internal sealed class HelmFlags(string valuesFileBase = "the working directory")
 {
-    private readonly Option<string[]> _valuesFiles = new("--helm-values-files")
+    private readonly Option<string[]> _valuesFiles = new(SharedSwitches.HelmValuesFiles.Name)
     {
-        Description =
-            $"Helm values files in the repository, relative to {valuesFileBase}. Comma-separated or repeated.",
-        HelpName = "FILES",
+        Description = SharedSwitches.HelmValuesFiles.WithNote($"The paths are relative to {valuesFileBase}.").Help,
+        HelpName = SharedSwitches.HelmValuesFiles.ValueName,
     };
 
-    private readonly Option<string?> _values = CommonOptions.Text(
-        "--helm-values",
-        "Inline Helm values as a YAML or JSON object. They override the values files.",
-        "YAML"
-    );
-
-    private readonly Option<string?> _releaseName = CommonOptions.Text(
-        "--helm-release-name",
-        "Helm release name. Defaults to the name of the chart.",
-        "NAME"
-    );
-
-    private readonly Option<string?> _namespace = CommonOptions.Text(
-        "--helm-namespace",
-        "Helm release namespace. Defaults to the namespace for manifests that do not specify one.",
-        "NAMESPACE"
-    );
+    private readonly Option<string?> _values = CommonOptions.Text(SharedSwitches.HelmValues);
+    private readonly Option<string?> _releaseName = CommonOptions.Text(SharedSwitches.HelmReleaseName);
+    private readonly Option<string?> _namespace = CommonOptions.Text(SharedSwitches.HelmNamespace);
 
     public void AddTo(Command command)
     {

@@ -53,7 +53,12 @@ internal static class LiveServices
     {
         var options = new KafkaAdminOptions();
         foreach (var (key, servers) in bootstrap)
+        {
             options.Bootstrap[key] = servers;
+            if (ServerAddressOption.IsUrl(servers))
+                options.Registries[key] = servers;
+        }
+
         return Options.Create(options);
     }
 

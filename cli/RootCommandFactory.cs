@@ -4,6 +4,7 @@ using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Demo;
 using GitOpsKafka.Cli.Rebalance;
 using GitOpsKafka.Cli.Run;
+using GitOpsKafka.Cli.Usage;
 
 namespace GitOpsKafka.Cli;
 
@@ -28,11 +29,15 @@ internal static class RootCommandFactory
             GenerateCommand.Create(services),
             CompletionCommand.Create(services),
             VersionCommand.Create(services),
+            HelpCommand.Create(services),
         };
+        foreach (var option in GlobalOptions.Create())
+            root.Options.Add(option);
         root.Options.Add(CommonOptions.Verbose());
         foreach (var help in root.Options.OfType<HelpOption>())
         {
-            help.Action = new DocumentedHelpAction((HelpAction)help.Action!);
+            help.Action = new HelpPageAction();
+            help.Description = "Show the help of the command.";
             // These aliases are valid paths.
             help.Aliases.Remove("/h");
             help.Aliases.Remove("/?");

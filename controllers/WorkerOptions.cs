@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Controllers;
 
@@ -19,6 +20,6 @@ public sealed class WorkerOptions
     /// reconciler to retry.
     /// </summary>
     /// <value>Default 2 minutes, 1 second to 1 hour.</value>
-    [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
+    [DurationRange("1s", "1h")]
     public TimeSpan DependencyTimeout { get; set; } = DefaultDependencyTimeout;
 }

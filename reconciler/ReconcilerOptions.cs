@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Reconciler;
@@ -30,7 +31,7 @@ public sealed class ReconcilerOptions
     /// GitSource resources. If a Kubernetes cluster has several reconcilers, enable this on only one of them.
     /// </summary>
     /// <value>The default is true.</value>
-    public bool HandApplied { get; set; } = true;
+    public bool ReconcileUnmanaged { get; set; } = true;
 
     /// <summary>Whether to plan and report without requesting any change.</summary>
     /// <value>The default is false.</value>
@@ -40,15 +41,15 @@ public sealed class ReconcilerOptions
     /// The time after which a request that has had no effect is repeated. Retries of failed changes do not wait for it.
     /// </summary>
     /// <value>The default is 5 minutes; 1 second to 1 day.</value>
-    [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
-    public TimeSpan RepeatAfter { get; set; } = TimeSpan.FromMinutes(5);
+    [DurationRange("1s", "1d")]
+    public TimeSpan RequeueAfter { get; set; } = TimeSpan.FromMinutes(5);
 
     /// <summary>
     /// The time between two passes, and between two queries of Kafka, when nothing triggers one earlier.
     /// </summary>
     /// <value>The default is 30 seconds; 1 second to 1 hour.</value>
-    [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
-    public TimeSpan Tick { get; set; } = TimeSpan.FromSeconds(30);
+    [DurationRange("1s", "1h")]
+    public TimeSpan ResyncInterval { get; set; } = TimeSpan.FromSeconds(30);
 
     internal PlanPolicy Policy =>
         new()
@@ -56,7 +57,7 @@ public sealed class ReconcilerOptions
             Prune = Prune,
             MaxDeletes = MaximumDeletes,
             RestoreDrift = RestoreDrift,
-            ReconcileUnmanaged = HandApplied,
+            ReconcileUnmanaged = ReconcileUnmanaged,
             IsPaused = Paused,
         };
 }

@@ -31,7 +31,7 @@ public static class ReconcilerServices
         services.AddSingleton<DependencyMonitor>();
         services.AddSingleton(provider => new RequestLog(
             provider.GetRequiredService<TimeProvider>(),
-            provider.GetRequiredService<IOptions<ReconcilerOptions>>().Value.RepeatAfter,
+            provider.GetRequiredService<IOptions<ReconcilerOptions>>().Value.RequeueAfter,
             provider.GetRequiredService<DependencyStates>()
         ));
         services.TryAddSingleton<LoopSupervisor>();
@@ -98,6 +98,6 @@ public static class ReconcilerServices
         LoopIntervals.Default with
         {
             Poll = provider.GetRequiredService<IOptions<GitSourceOptions>>().Value.PollInterval,
-            Tick = provider.GetRequiredService<IOptions<ReconcilerOptions>>().Value.Tick,
+            Tick = provider.GetRequiredService<IOptions<ReconcilerOptions>>().Value.ResyncInterval,
         };
 }

@@ -9,94 +9,62 @@ internal static class ReconcilerSwitches
             "gitopskafka-reconciler",
             "tracks a Git repository and publishes the required changes to the event topic",
             [
+                SharedSwitches.Repository,
+                SharedSwitches.Branch,
+                SharedSwitches.Path,
+                SharedSwitches.Source.WithNote("Defaults to the repository name in the URL."),
+                SharedSwitches.DefaultNamespace,
+                SharedSwitches.HelmValuesFiles.WithNote("The paths are relative to the repository root."),
+                SharedSwitches.HelmValues,
+                SharedSwitches.HelmReleaseName,
+                SharedSwitches.HelmNamespace,
+                SharedSwitches.PollInterval.WithNote("Defaults to 1m."),
                 new(
-                    "--repository",
-                    "Git:Url",
-                    "repository to track: a path, file://, https://, ssh:// or user@host:path (required)"
+                    "--cache-directory",
+                    "Git:CacheDirectory",
+                    "The directory for the local copy of the repository.",
+                    "DIR"
                 ),
-                new("--branch", "Git:Branch", "branch to track (default: the repository's default branch)"),
-                new("--path", "Git:Path", "folder that contains the manifests (default: the repository root)"),
-                new("--default-namespace", "Git:DefaultNamespace", "namespace of resources that do not set one"),
-                new(
-                    "--helm-values-files",
-                    "Git:Helm:ValuesFiles",
-                    "Helm values files, comma-separated, from the repository root"
-                ),
-                new("--helm-values", "Git:Helm:Values", "inline Helm values, a YAML or JSON object"),
-                new(
-                    "--helm-release-name",
-                    "Git:Helm:ReleaseName",
-                    "Helm release name (default: the name of the chart)"
-                ),
-                new("--helm-namespace", "Git:Helm:Namespace", "Helm release namespace (default: --default-namespace)"),
-                new("--name", "Git:Name", "name of the source (default: the last segment of the URL)"),
-                new(
-                    "--poll-interval",
-                    "Git:PollInterval",
-                    "time between two polls of the repository (default 00:01:00)"
-                ),
-                new("--cache-directory", "Git:CacheDirectory", "folder for the local copy of the repository"),
-                new("--ca-file", "Git:CaFile", "PEM file with the CA certificates of the Git server"),
-                new("--ssh-key-file", "Git:SshKeyFile", "file with the SSH private key"),
-                new(
-                    "--known-hosts-file",
-                    "Git:KnownHostsFile",
-                    "file with the SSH host keys, in the output format of ssh-keyscan"
-                ),
+                SharedSwitches.TokenFile,
+                SharedSwitches.CaFile,
+                SharedSwitches.SshKeyFile,
+                SharedSwitches.KnownHostsFile,
                 new(
                     "--signers-file",
                     "Git:SignersFile",
-                    "file with the keys that may sign commits (default: signatures are not verified)"
+                    "Path to the keys that may sign commits. If not set, signatures are not verified.",
+                    "FILE"
                 ),
-                new(
-                    "--hook-secret-file",
-                    "Hooks:SecretFile",
-                    "file with the secret for POST /hooks/generic (default: the Git webhook is disabled)"
-                ),
-                new(
-                    "--bootstrap-servers",
-                    "Bus:BootstrapServers",
-                    "bootstrap servers of the Kafka cluster that has the event topic (required)"
-                ),
-                new("--topic", "Bus:Topic", "name of the event topic (default gitopskafka.changes)"),
-                new(
-                    "--spool-directory",
-                    "Bus:SpoolDirectory",
-                    "durable folder that stores events while Kafka is unavailable (required)"
-                ),
-                new(
-                    "--settings-directory",
-                    ProcessSettings.DirectoryKey,
-                    "folder with one file per configuration key, such as Bus__Kafka__sasl.password in a mounted Secret"
-                ),
-                new(
-                    "--kubeconfig",
-                    "Kubernetes:Kubeconfig",
-                    "kubeconfig file (default: the in-cluster configuration, or else KUBECONFIG)"
-                ),
-                new("--context", "Kubernetes:Context", "kubeconfig context to use"),
-                new("--namespace", "Kubernetes:Namespace", "manage only this namespace (default: all namespaces)"),
+                SharedSwitches.HookSecretFile,
+                SharedSwitches.BootstrapServers.WithNote("Required."),
+                SharedSwitches.Topic.WithNote("Defaults to gitopskafka.changes."),
+                SharedSwitches.SpoolDirectory.WithNote("Required."),
+                SharedSwitches.SettingsDirectory,
+                SharedSwitches.Kubeconfig,
+                SharedSwitches.Context,
+                SharedSwitches.Namespace,
                 new(
                     "--maximum-deletes",
                     "Reconciler:MaximumDeletes",
-                    "maximum number of deletions in one plan (default 10)"
+                    "The maximum number of deletions in one plan. Defaults to 10.",
+                    "COUNT"
                 ),
-                new(
-                    "--prune",
-                    "Reconciler:Prune",
-                    "delete resources that are removed from the repository (default true)"
-                ),
+                SharedSwitches.Prune.WithNote("Enabled by default; disable it with --prune=false."),
                 new(
                     "--restore-drift",
                     "Reconciler:RestoreDrift",
-                    "revert changes that were made outside Git (default true)"
+                    "Revert changes that were made outside Git. Enabled by default; disable it with "
+                        + "--restore-drift=false.",
+                    ValueName: null
                 ),
                 new(
-                    "--hand-applied",
-                    "Reconciler:HandApplied",
-                    "reconcile resources that are not managed by Git, and track GitSource resources (default true)"
+                    "--reconcile-unmanaged",
+                    "Reconciler:ReconcileUnmanaged",
+                    "Reconcile resources that are not managed by Git, and track the sources that are defined in the "
+                        + "cluster. Enabled by default; disable it with --reconcile-unmanaged=false.",
+                    ValueName: null
                 ),
-                new("--paused", "Reconciler:Paused", "plan and report without requesting changes (default false)"),
+                new("--paused", "Reconciler:Paused", "Plan and report, but do not request changes.", ValueName: null),
             ]
         );
 }

@@ -34,17 +34,17 @@ public sealed class WebhookOptions
     /// <value>Required with <see cref="CertificateFile"/>.</value>
     public string KeyFile { get; set; } = "";
 
-    /// <summary>The namespace of the replicas and of <see cref="AuthoritySecret"/>.</summary>
+    /// <summary>The namespace of the replicas and of <see cref="CaSecret"/>.</summary>
     /// <value>The default is <c>gitopskafka</c>.</value>
     public string Namespace { get; set; } = "gitopskafka";
 
     /// <summary>The Secret with the CA for the generated certificates. It must exist, but may be empty.</summary>
     /// <value>The default is <c>gitopskafka-webhook-ca</c>.</value>
-    public string AuthoritySecret { get; set; } = "gitopskafka-webhook-ca";
+    public string CaSecret { get; set; } = "gitopskafka-webhook-ca";
 
     /// <summary>The name of the ValidatingWebhookConfiguration whose caBundle the webhook maintains.</summary>
     /// <value>The default is <c>gitopskafka</c>.</value>
-    public string Registration { get; set; } = "gitopskafka";
+    public string ConfigurationName { get; set; } = "gitopskafka";
 
     /// <summary>The name that distinguishes this process from the other replicas. It must not contain spaces.</summary>
     /// <value>The default is the host name and process ID, which stay the same when a pod's container restarts.</value>

@@ -1,4 +1,5 @@
 using System.Net;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Webhook.Certificates;
 using Microsoft.Extensions.Options;
 
@@ -23,9 +24,10 @@ internal sealed class WebhookOptionsValidator(TimeProvider time) : IValidateOpti
             options.CertificateInterval < TimeSpan.FromSeconds(1)
             || options.CertificateInterval > TimeSpan.FromHours(1)
         )
-            yield return $"certificate-interval: {options.CertificateInterval} must be between 00:00:01 and 01:00:00";
+            yield return $"certificate-interval: {GoDuration.Format(options.CertificateInterval)} "
+                + "must be between 1s and 1h";
         if (options.GracePeriod < TimeSpan.Zero || options.GracePeriod > TimeSpan.FromMinutes(5))
-            yield return $"grace-period: {options.GracePeriod} must be between 00:00:00 and 00:05:00";
+            yield return $"grace-period: {GoDuration.Format(options.GracePeriod)} must be between 0s and 5m";
         if (options.MaximumConcurrency is < 1 or > 10_000)
             yield return $"maximum-concurrency: {options.MaximumConcurrency} must be between 1 and 10000";
         foreach (var error in options.UsesCertificateFiles ? CheckCertificateFiles(options) : CheckObjectNames(options))
@@ -35,9 +37,9 @@ internal sealed class WebhookOptionsValidator(TimeProvider time) : IValidateOpti
     private static IEnumerable<string> CheckObjectNames(WebhookOptions options) =>
         from option in new (string Name, string Value)[]
         {
-            ("namespace", options.Namespace),
-            ("authority-secret", options.AuthoritySecret),
-            ("registration", options.Registration),
+            ("install-namespace", options.Namespace),
+            ("ca-secret", options.CaSecret),
+            ("webhook-configuration", options.ConfigurationName),
         }
         where option.Value.Length == 0
         select $"{option.Name}: required without certificate-file";

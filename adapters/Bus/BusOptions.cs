@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Adapters.Bus;
 
@@ -70,13 +71,13 @@ public sealed class BusOptions
 
     /// <summary>The timeout of one request to Kafka.</summary>
     /// <value>Default 10 s.</value>
-    [Range(typeof(TimeSpan), "00:00:00.100", "00:05:00")]
+    [DurationRange("100ms", "5m")]
     public TimeSpan RequestTimeout { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
     /// How long a stopping process waits for Kafka to confirm its events. Unconfirmed events stay in the spool.
     /// </summary>
     /// <value>Default 5 s.</value>
-    [Range(typeof(TimeSpan), "00:00:00", "00:05:00")]
-    public TimeSpan StopGrace { get; set; } = TimeSpan.FromSeconds(5);
+    [DurationRange("0s", "5m")]
+    public TimeSpan ShutdownTimeout { get; set; } = TimeSpan.FromSeconds(5);
 }

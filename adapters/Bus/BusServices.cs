@@ -54,7 +54,7 @@ public static class BusServices
         return services.AddHostedService(provider =>
         {
             var options = provider.GetRequiredService<IOptions<PumpOptions>>().Value;
-            options.Member ??= provider.GetService<KafkaEventPublisher>()?.Head.Producer;
+            options.GroupInstanceId ??= provider.GetService<KafkaEventPublisher>()?.Head.Producer;
             return new EventPump(
                 GetOptions(provider),
                 options,

@@ -20,14 +20,14 @@ internal sealed class HandlerInvoker(
     /// <returns>False if the partition is stopped before the event is handled.</returns>
     public async Task<bool> HandleAsync(AssignedPartition partition, ChangeDelivery delivery)
     {
-        var retryDelay = options.FirstPause;
+        var retryDelay = options.InitialBackoff;
         while (!partition.Stopping.IsCancellationRequested)
         {
             if (await TryHandleAsync(partition, delivery, retryDelay) is { } isHandled)
                 return isHandled;
             await Task.Delay(retryDelay, time, partition.Stopping)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            retryDelay = TimeSpan.FromTicks(Math.Min(retryDelay.Ticks * 2, options.LongestPause.Ticks));
+            retryDelay = TimeSpan.FromTicks(Math.Min(retryDelay.Ticks * 2, options.MaxBackoff.Ticks));
             delivery.Attempt++;
         }
 

@@ -202,7 +202,7 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
             return;
         try
         {
-            await FlushAsync(cancellationToken).WaitAsync(_options.StopGrace, _time, cancellationToken);
+            await FlushAsync(cancellationToken).WaitAsync(_options.ShutdownTimeout, _time, cancellationToken);
         }
         catch (Exception exception) when (exception is TimeoutException or OperationCanceledException)
         {

@@ -86,7 +86,7 @@ internal sealed class PumpDispatcher(
         var startedAt = time.GetTimestamp();
         foreach (
             var assigned in revoked.Where(assigned =>
-                !assigned.WaitUntilIdle(options.RevokeGrace - time.GetElapsedTime(startedAt))
+                !assigned.WaitUntilIdle(options.RevokeTimeout - time.GetElapsedTime(startedAt))
             )
         )
             assigned.Abort();

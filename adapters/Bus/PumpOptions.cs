@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Events;
 
 namespace GitOpsKafka.Adapters.Bus;
@@ -17,7 +18,7 @@ public sealed class PumpOptions
     /// KIP-345.
     /// </summary>
     /// <value>Default: the producer name of the spool, which only one process can hold at a time.</value>
-    public string? Member { get; set; }
+    public string? GroupInstanceId { get; set; }
 
     /// <summary>The CloudEvents types that are passed to the handler. Other events count as handled.</summary>
     /// <value>Default: requested, blocked and unblocked changes.</value>
@@ -60,16 +61,16 @@ public sealed class PumpOptions
     /// then canceled.
     /// </summary>
     /// <value>Default 10 s.</value>
-    [Range(typeof(TimeSpan), "00:00:00", "00:04:00")]
-    public TimeSpan RevokeGrace { get; set; } = TimeSpan.FromSeconds(10);
+    [DurationRange("0s", "4m")]
+    public TimeSpan RevokeTimeout { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The delay after the first failure of a handler. It doubles with each failure.</summary>
     /// <value>Default 250 ms.</value>
-    [Range(typeof(TimeSpan), "00:00:00.001", "00:01:00")]
-    public TimeSpan FirstPause { get; set; } = TimeSpan.FromMilliseconds(250);
+    [DurationRange("1ms", "1m")]
+    public TimeSpan InitialBackoff { get; set; } = TimeSpan.FromMilliseconds(250);
 
     /// <summary>The maximum delay between two attempts.</summary>
     /// <value>Default 15 s.</value>
-    [Range(typeof(TimeSpan), "00:00:00.001", "01:00:00")]
-    public TimeSpan LongestPause { get; set; } = TimeSpan.FromSeconds(15);
+    [DurationRange("1ms", "1h")]
+    public TimeSpan MaxBackoff { get; set; } = TimeSpan.FromSeconds(15);
 }

@@ -34,7 +34,7 @@ internal sealed class PumpThread
         (_options, _dispatcher, _logger, _topic) = (options, dispatcher, logger, clients.Options.Topic);
         (_bus, _assignment) = (clients.Options, assignment);
         var config = clients.ConsumerConfig(options.GroupId);
-        config.GroupInstanceId ??= options.Member;
+        config.GroupInstanceId ??= options.GroupInstanceId;
         config.EnableAutoCommit = true;
         config.AutoCommitIntervalMs = 1000;
         config.EnableAutoOffsetStore = false;

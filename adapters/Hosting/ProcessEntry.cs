@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Bus;
 using k8s.Exceptions;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
@@ -19,12 +20,8 @@ public static class ProcessEntry
     {
         if (SwitchTable.IsHelpRequested(args))
             return PrintAndReturn(Console.Out, switches.Help, exitCode: 0);
-        if (switches.FindUnknownSwitch(args) is { } unknown)
-            return PrintAndReturn(
-                Console.Error,
-                $"unknown option {unknown}; run {switches.Program} --help to list the options",
-                exitCode: 2
-            );
+        if (switches.FindUsageError(args) is { } usageError)
+            return PrintAndReturn(Console.Error, usageError, exitCode: 2);
         try
         {
             var application = createApplication();
@@ -50,6 +47,11 @@ public static class ProcessEntry
                 exitCode: 2
             );
         }
+        catch (InvalidOperationException invalid) when (IsConversionFailure(invalid))
+        {
+            var hint = invalid.InnerException?.Message == GoDuration.Hint ? $": {GoDuration.Hint}" : "";
+            return PrintAndReturn(Console.Error, invalid.Message.TrimEnd('.') + hint, exitCode: 2);
+        }
         catch (KubeConfigException failure)
         {
             return PrintAndReturn(
@@ -63,6 +65,13 @@ public static class ProcessEntry
             return PrintAndReturn(Console.Error, failure.Message, exitCode: 1);
         }
     }
+
+    /// <summary>
+    /// Returns whether a configuration value does not fit the type of its option. The binder has no exception type of
+    /// its own for this, but its message names the key.
+    /// </summary>
+    private static bool IsConversionFailure(InvalidOperationException failure) =>
+        failure.Source == typeof(ConfigurationBinder).Assembly.GetName().Name;
 
     private static int PrintAndReturn(TextWriter output, string text, int exitCode)
     {

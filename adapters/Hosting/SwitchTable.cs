@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Adapters.Hosting;
 
@@ -10,31 +11,90 @@ public sealed record SwitchTable(string Program, string Purpose, ImmutableArray<
     /// <summary>The options that the ASP.NET Core host handles.</summary>
     private static readonly string[] HostSwitches = ["--environment", "--contentRoot", "--applicationName", "--urls"];
 
-    public string Help =>
-        $"{Program}: {Purpose}\n\n"
-        + string.Join('\n', All.Select(option => $"  {option.Name, -26} {option.Help}"))
-        + "\n\nYou can also set each option in appsettings.json or as an environment variable, such as "
-        + $"{All[0].Setting.Replace(":", "__")}.\n"
-        + "To set a configuration key that has no option, use its full name: --Bus:Kafka:sasl.mechanism PLAIN";
+    public string Help => string.Join('\n', HelpLines());
 
+    /// <summary>The configuration key of each option, by its name and by each of its <see cref="Aliases"/>.</summary>
     public Dictionary<string, string> Mappings =>
-        All.ToDictionary(option => option.Name, option => option.Setting, StringComparer.Ordinal);
+        All.SelectMany(option => SpellingsOf(option).Select(name => (name, option.Setting)))
+            .ToDictionary(StringComparer.Ordinal);
 
-    public static bool IsHelpRequested(string[] args) => args.Any(arg => arg is "--help" or "-h" or "-?");
+    public static bool IsHelpRequested(string[] args) =>
+        args is ["help"] || args.Any(arg => arg is "--help" or "-h" or "-?");
 
     /// <summary>
     /// Returns the first unknown option, or null if there is none. Full configuration keys contain a colon and are not
     /// checked.
     /// </summary>
     public string? FindUnknownSwitch(string[] args) =>
-        args.Where(arg => arg.StartsWith("--", StringComparison.Ordinal))
+        args.Where(IsSwitch)
             .Select(arg => arg.Split('=')[0])
-            .FirstOrDefault(name =>
-                !name.Contains(':') && !HostSwitches.Contains(name) && !All.Any(option => option.Name == name)
-            );
+            .FirstOrDefault(name => !name.Contains(':') && !HostSwitches.Contains(name) && Find(name) is null);
+
+    /// <summary>Describes the first error in the command line, or returns null if there is none.</summary>
+    public string? FindUsageError(string[] args)
+    {
+        if (FindUnknownSwitch(args) is { } unknown)
+        {
+            return WordSuggestion.FindClosest(unknown, All.Select(option => option.Name)) is { } closest
+                ? $"unknown option {unknown}; did you mean {closest}?"
+                : $"unknown option {unknown}; run {Program} --help to list the options";
+        }
+
+        // The configuration provider would ignore a last option without a value, or take the next option as its value.
+        foreach (var (index, arg) in args.Index())
+        {
+            var hasValue = index + 1 < args.Length && !IsSwitch(args[index + 1]);
+            if (!hasValue && Find(arg) is { ValueName: { } valueName })
+                return $"option {arg} requires a value: {arg} {valueName}";
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns the arguments with <c>=true</c> appended to each Boolean option that has no value.</summary>
+    public string[] WithBooleanValues(string[] args)
+    {
+        var completed = args.ToArray();
+        foreach (var (index, arg) in args.Index())
+        {
+            var hasValue = index + 1 < args.Length && !IsSwitch(args[index + 1]);
+            if (!hasValue && Find(arg) is { ValueName: null })
+                completed[index] = $"{arg}=true";
+        }
+
+        return completed;
+    }
+
+    private static bool IsSwitch(string arg) => arg.StartsWith("--", StringComparison.Ordinal);
+
+    private Switch? Find(string name) => All.FirstOrDefault(option => SpellingsOf(option).Contains(name));
+
+    private IEnumerable<string> SpellingsOf(Switch option) => Aliases.OfFlag(Program, option.Name).Prepend(option.Name);
+
+    private IEnumerable<string> HelpLines()
+    {
+        var rows = All.Select(option => ($"{option.Name} {option.ValueName}".TrimEnd(), option.Help)).ToList();
+        var variable = All[0].Setting.Replace(":", "__", StringComparison.Ordinal);
+        return
+        [
+            $"{Program}: {Purpose}",
+            "",
+            "Options:",
+            .. HelpText.Table(rows),
+            "",
+            $"You can also set each option in appsettings.json or as an environment variable, such as {variable}.",
+            "To set a configuration key that has no option, use its full name: --Bus:Kafka:sasl.mechanism PLAIN",
+            "Durations have the form 30s, 5m, 1h30m or 7d.",
+        ];
+    }
 }
 
 /// <summary>One command-line option. Immutable.</summary>
 /// <param name="Name">The option as the user types it, such as <c>--repository</c>.</param>
 /// <param name="Setting">The configuration key that it sets, such as <c>Git:Url</c>.</param>
-public sealed record Switch(string Name, string Setting, string Help);
+/// <param name="ValueName">The placeholder for the value in the help; null for a Boolean option.</param>
+public sealed record Switch(string Name, string Setting, string Help, string? ValueName = "VALUE")
+{
+    /// <summary>Returns the option with a sentence added to its help, such as the default in one command.</summary>
+    public Switch WithNote(string note) => this with { Help = $"{Help} {note}" };
+}

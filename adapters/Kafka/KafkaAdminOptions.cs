@@ -1,4 +1,4 @@
-using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Adapters.Kafka;
 
@@ -30,13 +30,13 @@ public sealed class KafkaAdminOptions
     public string? Listener { get; set; }
 
     /// <value>The timeout of one request, from 1 second to 10 minutes. Default 15 seconds.</value>
-    [Range(typeof(TimeSpan), "00:00:01", "00:10:00")]
+    [DurationRange("1s", "10m")]
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(15);
 
     /// <value>
     /// How long a client certificate is used before its Secret is read again, from 1 second to 1 hour. Default 30
     /// seconds.
     /// </value>
-    [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
+    [DurationRange("1s", "1h")]
     public TimeSpan CredentialsInterval { get; set; } = TimeSpan.FromSeconds(30);
 }

@@ -1,4 +1,4 @@
-using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Adapters.Kubernetes;
 
@@ -19,6 +19,6 @@ public sealed class KubernetesApiOptions
     /// <value>
     /// The timeout of one request, from 1 second to 10 minutes. Default 30 seconds. It does not apply to watches.
     /// </value>
-    [Range(typeof(TimeSpan), "00:00:01", "00:10:00")]
+    [DurationRange("1s", "10m")]
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(30);
 }

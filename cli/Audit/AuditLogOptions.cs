@@ -1,23 +1,20 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Cli.Audit;
 
 /// <summary>The flags that select the audit log to read.</summary>
 internal sealed class AuditLogOptions
 {
-    private const string BootstrapVariable = "GITOPSKAFKA_BOOTSTRAP";
+    private const string BootstrapVariable = "GITOPSKAFKA_BOOTSTRAP_SERVERS";
     private const string TopicVariable = "GITOPSKAFKA_TOPIC";
     private const string DefaultTopic = "gitopskafka.changes";
 
     private readonly Option<string?> _bootstrap = CommonOptions.Text(
-        "--bootstrap",
-        $"The bootstrap servers of the Kafka cluster that has the event topic. Defaults to ${BootstrapVariable}.",
-        "HOST:PORT"
+        SharedSwitches.BootstrapServers.WithNote($"Defaults to ${BootstrapVariable}.")
     );
     private readonly Option<string?> _topic = CommonOptions.Text(
-        "--topic",
-        $"The name of the event topic. Defaults to ${TopicVariable}, or else {DefaultTopic}.",
-        "TOPIC"
+        SharedSwitches.Topic.WithNote($"Defaults to ${TopicVariable}, or else {DefaultTopic}.")
     );
     private readonly Option<string?> _config = CommonOptions.Text(
         "--kafka-config",
@@ -48,17 +45,16 @@ internal sealed class AuditLogOptions
             return new FileAuditLogSource(services.FullPath(file));
         var properties = parsed.GetValue(_config) is { } config ? ReadProperties(config, services) : [];
         var bootstrap = parsed.GetValue(_bootstrap)
-            ?? services.Environment(BootstrapVariable)
+            ?? services.Variable(BootstrapVariable)
             ?? properties.GetValueOrDefault(KafkaProperties.BootstrapServers);
         return string.IsNullOrEmpty(bootstrap)
             ? throw new CliException(
-                $"no audit log is specified; pass --bootstrap HOST:PORT, set {BootstrapVariable}, or read an "
-                    + "export with --file"
+                $"no audit log is specified; pass --bootstrap-servers or --file, or set {BootstrapVariable}"
             )
             : services.AuditLog(
                 new EventTopicTarget(
                     bootstrap,
-                    parsed.GetValue(_topic) ?? services.Environment(TopicVariable) ?? DefaultTopic,
+                    parsed.GetValue(_topic) ?? services.Variable(TopicVariable) ?? DefaultTopic,
                     properties
                 )
             );

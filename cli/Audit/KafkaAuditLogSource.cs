@@ -86,7 +86,7 @@ internal sealed class KafkaAuditLogSource(AuditLogReader reader, EventTopicTarge
             var endOffsets = await reader.GetEndOffsetsAsync(cancellationToken);
             return endOffsets.IsEmpty
                 ? throw new CliException(
-                    $"topic {target.Topic} not found at {target.Bootstrap}; check --topic and --bootstrap"
+                    $"topic {target.Topic} not found at {target.Bootstrap}; check --topic and --bootstrap-servers"
                 )
                 : endOffsets;
         }
@@ -94,7 +94,7 @@ internal sealed class KafkaAuditLogSource(AuditLogReader reader, EventTopicTarge
         {
             throw new CliException(
                 $"failed to read topic {target.Topic} at {target.Bootstrap}: {failure.Error.Reason}; "
-                    + "check --bootstrap and --kafka-config",
+                    + "check --bootstrap-servers and --kafka-config",
                 failure
             );
         }

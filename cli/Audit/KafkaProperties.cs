@@ -6,7 +6,7 @@ namespace GitOpsKafka.Cli.Audit;
 /// </summary>
 internal static class KafkaProperties
 {
-    /// <summary>The property that can replace <c>--bootstrap</c>.</summary>
+    /// <summary>The property that can replace <c>--bootstrap-servers</c>.</summary>
     public const string BootstrapServers = "bootstrap.servers";
 
     /// <param name="file">

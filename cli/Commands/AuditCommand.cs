@@ -12,7 +12,7 @@ internal static class AuditCommand
     private static readonly HelpSections Help = new(
         """
         # Set the Kafka cluster that has the event topic
-        export GITOPSKAFKA_BOOTSTRAP=kafka:9092
+        export GITOPSKAFKA_BOOTSTRAP_SERVERS=kafka:9092
 
         # List the changes of the last 24 hours
         gitopskafka audit list --since 24h

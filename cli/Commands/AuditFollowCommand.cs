@@ -14,7 +14,7 @@ internal static class AuditFollowCommand
         gitopskafka audit follow
 
         # Stream the events of one cluster, starting one hour ago
-        gitopskafka audit follow --since 1h --resource KafkaCluster/streaming/orders
+        gitopskafka audit follow --since 1h --resource cluster/streaming/orders
 
         # Print the type of each new event
         gitopskafka audit follow -o json | jq .event.type
@@ -27,7 +27,7 @@ internal static class AuditFollowCommand
 
     public static Command Create(CliServices services, AuditLogOptions logOptions)
     {
-        var filter = new AuditLogFilter.Options();
+        var filter = new AuditFilterOptions();
         var output = CommonOptions.Output("text", "json", "yaml");
         var command = new DocumentedCommand(
             "follow",

@@ -14,7 +14,7 @@ internal static class AuditListCommand
         gitopskafka audit list --since 7d
 
         # List the changes of one topic
-        gitopskafka audit list --resource KafkaTopic/streaming/orders.v1
+        gitopskafka audit list --resource topic/streaming/orders.v1
 
         # List the changes of one commit as JSON
         gitopskafka audit list --commit 1f3e5a7 -o json
@@ -30,9 +30,9 @@ internal static class AuditListCommand
 
     public static Command Create(CliServices services, AuditLogOptions logOptions)
     {
-        var filter = new AuditLogFilter.Options();
+        var filter = new AuditFilterOptions();
         var open = CommonOptions.Flag("--open", "Show only changes that have no outcome yet.");
-        var output = CommonOptions.Output("table", "json", "yaml");
+        var output = CommonOptions.Output("table", "json", "yaml", "name");
         var command = new DocumentedCommand("list", "List changes with their time, resource, author and outcome.", Help)
         {
             open,
@@ -69,6 +69,8 @@ internal static class AuditListCommand
             .ToList();
         if (format == "table")
             console.Write(ChangeTable.Lines(changes));
+        else if (format == "name")
+            console.Write(changes.Select(change => StyledLine.Plain(change.History.ChangeId)));
         else
             console.WriteData(
                 DocumentSerializer.Serialize(format, changes.Select(change => ChangeDocument.Of(change)))

@@ -12,17 +12,17 @@ internal static class GetCommand
         gitopskafka get -A
 
         # List the topics in a namespace
-        gitopskafka get kafkatopics -n streaming
+        gitopskafka get topics -n streaming
 
         # Print one topic as YAML
-        gitopskafka get gkt orders.v1 -o yaml
+        gitopskafka get topic/orders.v1 -o yaml
 
         # List the clusters and watch for changes
-        gitopskafka get kafkaclusters --watch
+        gitopskafka get clusters --watch
         """,
         """
         0  Success
-        1  The resource was not found
+        1  A named resource was not found
         2  Invalid usage, or the request to the cluster failed
         """
     );
@@ -31,32 +31,32 @@ internal static class GetCommand
     {
         var kind = new Argument<string?>("KIND")
         {
-            HelpName = "KIND",
-            Description = "A comma-separated list of kinds, plural names or short names. Defaults to all kinds.",
+            Description =
+                "A comma-separated list of kinds, plural names or short names, such as topics or gkt. KIND/NAME "
+                + "selects one resource. Defaults to all kinds.",
             Arity = ArgumentArity.ZeroOrOne,
         };
         kind.CompletionSources.Add(_ => KindNames.All);
-        var name = new Argument<string?>("NAME")
+        var names = new Argument<string[]>("NAME")
         {
-            Description = "The name of the resource.",
-            Arity = ArgumentArity.ZeroOrOne,
+            Description = "The names of the resources. Defaults to all resources.",
+            Arity = ArgumentArity.ZeroOrMore,
         };
-        var namespaceOption = CommonOptions.Text(
-            "--namespace",
-            "The namespace of the resources. Defaults to the namespace of the current context.",
-            "NAMESPACE",
-            "-n"
+        var namespaceOption = CommonOptions.Namespace(
+            "The namespace of the resources. Defaults to the namespace of the current context."
         );
-        var allNamespaces = CommonOptions.Flag("--all-namespaces", "List resources across all namespaces.", "-A");
+        var allNamespaces = CommonOptions.AllNamespaces();
+        var selector = CommonOptions.Text("--selector", "A label selector, such as team=payments.", "SELECTOR", "-l");
         var watch = CommonOptions.Flag("--watch", "After listing the resources, watch for changes.", "-w");
         var output = CommonOptions.Output("table", "wide", "json", "yaml", "name");
         var kubernetes = new KubernetesOptions();
         var command = new DocumentedCommand("get", "Display resources and their state.", Help)
         {
             kind,
-            name,
+            names,
             namespaceOption,
             allNamespaces,
+            selector,
             watch,
             output,
         };
@@ -68,19 +68,19 @@ internal static class GetCommand
                 var @namespace = parsed.GetValue(allNamespaces)
                     ? null
                     : parsed.GetValue(namespaceOption) ?? access.Namespace;
-                if (@namespace is null && parsed.GetValue(name) is not null)
+                string[] words = parsed.GetValue(kind) is { } first ? [first, .. parsed.GetValue(names) ?? []] : [];
+                var request = GetRequest.Parse(words, @namespace, parsed.GetRequiredValue(output));
+                if (@namespace is null && !request.Names.IsEmpty)
                     throw new CliException(
                         "a resource cannot be retrieved by name across all namespaces; use -n instead of -A"
                     );
                 var handler = new GetHandler(
                     services,
                     access.Api,
-                    new GetRequest(
-                        KindNames.Parse(parsed.GetValue(kind)),
-                        @namespace,
-                        parsed.GetValue(name),
-                        parsed.GetRequiredValue(output)
-                    )
+                    request with
+                    {
+                        Selector = parsed.GetValue(selector),
+                    }
                 );
                 return parsed.GetValue(watch)
                     ? await handler.WatchAsync(cancellationToken)

@@ -21,29 +21,26 @@ internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRe
         var lists = new List<(ResourceKind Kind, ObjectList List)>();
         foreach (var kind in request.Kinds)
             lists.Add((kind, await ListKindAsync(kind, cancellationToken)));
-        var count = lists.Sum(entry => entry.List.Items.Length);
-        if (count == 0 && request.Name is not null)
+        var found = lists.SelectMany(entry => entry.List.Items).ToList();
+        if (found.Count > 0 || request.Names.IsEmpty)
+            Print(lists);
+        if (found.Count == 0 && request.Names.IsEmpty)
         {
             Console.Note(
-                StyledLine.Of(
-                    ("error: ", Tone.Error),
-                    (
-                        $"{string.Join(" or ", request.Kinds.Select(kind => kind.Type.Kind))} {request.Name} "
-                            + $"not found in namespace {request.Namespace}",
-                        Tone.Plain
-                    )
-                )
+                request.Namespace is null
+                    ? "no resources found"
+                    : $"no resources found in namespace {request.Namespace}; use -A to list all namespaces"
             );
-            return ExitCode.Findings;
         }
 
-        Print(lists);
-        if (count == 0)
-            Console.Note(
-                "no resources "
-                    + $"found{(request.Namespace is null ? "" : $" in namespace {request.Namespace}; use -A to list all namespaces")}"
-            );
-        return ExitCode.Success;
+        var missing = request.Names.Where(name => !found.Exists(name.Matches)).ToList();
+        foreach (var name in missing)
+        {
+            var message = $"{name} not found in namespace {request.Namespace}";
+            Console.Note(StyledLine.Of(("error: ", Tone.Error), (message, Tone.Plain)));
+        }
+
+        return missing.Count == 0 ? ExitCode.Success : ExitCode.Findings;
     }
 
     /// <summary>Prints the existing resources, and then each change until canceled.</summary>
@@ -115,11 +112,11 @@ internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRe
             while (true)
             {
                 await foreach (
-                    var change in api.WatchAsync(kind.Type, request.Namespace, null, resourceVersion, cancellationToken)
+                    var change in api.WatchAsync(kind.Type, request.Namespace, request.Selector, resourceVersion, cancellationToken)
                 )
                 {
                     resourceVersion = change.ResourceVersion;
-                    if (change.Object is { } live && (request.Name is null || request.Name == live.Key.Name))
+                    if (change.Object is { } live && request.Includes(live))
                         await printQueue.WriteAsync(
                             () => PrintChange(kind, live, change.Type, table),
                             cancellationToken
@@ -134,16 +131,8 @@ internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRe
 
     private async Task<ObjectList> ListKindAsync(ResourceKind kind, CancellationToken cancellationToken)
     {
-        var list = await api.ListAsync(kind.Type, request.Namespace, null, cancellationToken);
-        return list with
-        {
-            Items =
-            [
-                .. list
-                    .Items.Where(live => request.Name is null || live.Key.Name == request.Name)
-                    .OrderBy(live => live.Key),
-            ],
-        };
+        var list = await api.ListAsync(kind.Type, request.Namespace, request.Selector, cancellationToken);
+        return list with { Items = [.. list.Items.Where(request.Includes).OrderBy(live => live.Key)] };
     }
 
     private void Print(List<(ResourceKind Kind, ObjectList List)> lists)
@@ -155,7 +144,7 @@ internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRe
                     request.Format,
                     ResourceDocument.Of(
                         [.. lists.SelectMany(entry => entry.List.Items)],
-                        isSingle: request.Name is not null
+                        isSingle: request.Names.Length == 1
                     )
                 )
             );

@@ -1,28 +1,58 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Cli.Commands;
 
 /// <summary>
-/// Parses a comma-separated list of kinds. <c>KafkaTopic</c>, <c>kafkatopics</c>, <c>kafkatopic</c>, <c>gkt</c> and
-/// <c>kafkatopics.gitopskafka.io</c> all name the same kind. Pure.
+/// Resolves the names that users type for kinds. It accepts what kubectl accepts: the kind, its plural and its short
+/// names, with or without the API group. It also accepts the last word alone, such as <c>topic</c> or <c>topics</c>.
+/// Case is ignored. Pure.
 /// </summary>
 internal static class KindNames
 {
-    public static IEnumerable<string> All => ResourceKinds.All.Select(kind => kind.Type.Plural);
+    private const string AllKinds = "all";
 
-    /// <param name="names">Null for all kinds.</param>
+    /// <summary>The names that shell completion offers.</summary>
+    public static IEnumerable<string> All =>
+        ResourceKinds.All.SelectMany(kind => new[] { kind.Type.Plural, LastWord(kind, kind.Type.Plural) }).Distinct();
+
+    /// <summary>Parses a comma-separated list of kinds.</summary>
+    /// <param name="names">Null or <c>all</c> for all kinds.</param>
     /// <exception cref="CliException">A kind is unknown.</exception>
     public static ImmutableArray<ResourceKind> Parse(string? names) =>
-        names is null ? ResourceKinds.All : [.. names.Split(',', StringSplitOptions.RemoveEmptyEntries).Select(Find)];
+        names is null or AllKinds ? ResourceKinds.All : [.. names.Trim(',').Split(',').Select(Get).Distinct()];
 
-    private static ResourceKind Find(string name) =>
-        ResourceKinds.All.FirstOrDefault(kind => AliasesOf(kind).Contains(name, StringComparer.OrdinalIgnoreCase))
-        ?? throw new CliException(
-            $"unknown kind {name}; valid kinds are "
-                + $"{string.Join(", ", ResourceKinds.All.Select(kind => $"{kind.Type.Plural} ({string.Join(',', kind.ShortNames)})"))}"
+    /// <exception cref="CliException">The kind is unknown.</exception>
+    public static ResourceKind Get(string name)
+    {
+        if (Find(name) is { } kind)
+            return kind;
+        if (WordSuggestion.FindClosest(name, All) is { } closest)
+            throw new CliException($"unknown kind {name}; did you mean {closest}?");
+        var known = ResourceKinds.All.Select(other => $"{other.Type.Plural} ({string.Join(',', other.ShortNames)})");
+        throw new CliException($"unknown kind {name}; valid kinds are {string.Join(", ", known)}");
+    }
+
+    /// <summary>Returns the kind, or null if the name is unknown or if several kinds end in that word.</summary>
+    public static ResourceKind? Find(string name)
+    {
+        var comparer = StringComparer.OrdinalIgnoreCase;
+        if (ResourceKinds.All.FirstOrDefault(kind => NamesOf(kind).Contains(name, comparer)) is { } exact)
+            return exact;
+        var matches = ResourceKinds.All.Where(kind =>
+            comparer.Equals(name, LastWord(kind, kind.Singular))
+            || comparer.Equals(name, LastWord(kind, kind.Type.Plural))
         );
+        return matches.ToList() is [var only] ? only : null;
+    }
 
-    private static IEnumerable<string> AliasesOf(ResourceKind kind) =>
-        [kind.Type.Kind, kind.Type.Plural, kind.Singular, kind.Type.ToString(), .. kind.ShortNames];
+    private static IEnumerable<string> NamesOf(ResourceKind kind) =>
+        from name in kind.ShortNames.Concat([kind.Type.Kind, kind.Type.Plural, kind.Singular])
+        from suffix in new[] { "", $".{kind.Type.Group}", $".{kind.Type.Version}.{kind.Type.Group}" }
+        select name + suffix;
+
+    /// <summary>Removes all words but the last from the singular or plural name of a kind.</summary>
+    private static string LastWord(ResourceKind kind, string name) =>
+        name[Math.Max(0, kind.Type.Kind.AsSpan().LastIndexOfAnyInRange('A', 'Z'))..];
 }

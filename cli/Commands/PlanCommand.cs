@@ -1,8 +1,7 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Commands;
 
@@ -19,6 +18,9 @@ internal static class PlanCommand
 
         # Plan a single file, without deletions
         gitopskafka plan topics/orders.yaml
+
+        # Use the flags of kubectl diff
+        gitopskafka diff -k overlays/prod
 
         # Read the whole source from standard input, and include deletions
         kustomize build . | gitopskafka plan - --prune
@@ -41,43 +43,27 @@ internal static class PlanCommand
 
     public static Command Create(CliServices services)
     {
-        var paths = new Argument<string[]>("PATH")
-        {
-            Description =
-                "The files and directories to read, or - for standard input. "
-                + "By default, deletions are planned only for a single directory.",
-            Arity = ArgumentArity.ZeroOrMore,
-            DefaultValueFactory = _ => ["."],
-        };
-        var namespaceOption = CommonOptions.Text(
-            "--namespace",
-            "The namespace for manifests that do not specify one.",
-            "NAMESPACE",
-            "-n"
-        );
+        var paths = new PathOptions();
+        var namespaceOption = CommonOptions.Namespace(SharedSwitches.DefaultNamespace.Help);
         var revision = CommonOptions.Revision();
         var source = CommonOptions.Text(
-            "--source",
-            "The name of the source, which determines what is pruned: "
-                + "the --name of the reconciler that tracks this repository, or NAMESPACE/NAME of a GitSource. "
-                + "Defaults to the repository name of the remote 'origin', or else the directory name.",
-            "NAME"
+            SharedSwitches.Source.WithNote(
+                "Use the --source of the reconciler that tracks this repository, or NAMESPACE/NAME for a source that "
+                    + "is defined in the cluster. Defaults to the repository name of the remote 'origin', or else the "
+                    + "directory name."
+            )
         );
         var withKafka = CommonOptions.Flag(
             "--with-kafka",
             "Also query the Kafka clusters, schema registries and Connect clusters for their live topics, "
                 + "schemas and connectors."
         );
-        var bootstrap = new Option<string[]>("--kafka-bootstrap")
-        {
-            Description =
-                "The bootstrap servers of a cluster whose Service is not reachable from this machine. "
-                + "For Kafka Connect, use KafkaConnect/NAMESPACE/NAME=http://HOST:PORT. Can be repeated.",
-            HelpName = "NAMESPACE/NAME=SERVERS",
-        };
-        var prune = CommonOptions.Flag("--prune", "Treat the input as the whole source, and plan deletions.");
-        var noPrune = CommonOptions.Flag("--no-prune", "Do not plan deletions.");
-        var output = CommonOptions.Output("text", "json", "yaml");
+        var servers = new ServerAddressOption();
+        var prune = new PruneOption(
+            "By default, deletions are planned only if the input is a single directory. With --prune, any input "
+                + "counts as the whole source. With --prune=false, no deletions are planned."
+        );
+        var output = CommonOptions.Output("text", "json", "yaml", "name");
         var kubernetes = new KubernetesOptions();
         var command = new DocumentedCommand(
             "plan",
@@ -85,16 +71,16 @@ internal static class PlanCommand
             Help
         )
         {
-            paths,
             revision,
             namespaceOption,
             source,
             withKafka,
-            bootstrap,
-            prune,
-            noPrune,
             output,
         };
+        command.Aliases.Add("diff");
+        paths.AddTo(command);
+        prune.AddTo(command);
+        servers.AddTo(command);
         kubernetes.AddTo(command);
         var helm = new HelmFlags();
         helm.AddTo(command);
@@ -102,13 +88,13 @@ internal static class PlanCommand
             (parsed, cancellationToken) =>
                 new PlanHandler(services).RunAsync(
                     new PlanRequest(
-                        parsed.GetRequiredValue(paths),
+                        paths.Read(parsed, services, parsed.GetValue(revision)),
                         parsed.GetValue(revision),
                         parsed.GetValue(namespaceOption),
                         parsed.GetValue(source),
                         parsed.GetValue(withKafka),
-                        ParseBootstrap(parsed.GetValue(bootstrap) ?? []),
-                        ParsePrune(parsed.GetValue(prune), parsed.GetValue(noPrune)),
+                        servers.Read(parsed),
+                        prune.Read(parsed),
                         kubernetes.Read(parsed, services),
                         parsed.GetRequiredValue(output)
                     )
@@ -120,35 +106,5 @@ internal static class PlanCommand
                 )
         );
         return command;
-    }
-
-    private static bool? ParsePrune(bool prune, bool noPrune)
-    {
-        if (prune && noPrune)
-            throw new CliException("--prune and --no-prune cannot be used together");
-        return prune || noPrune ? prune : null;
-    }
-
-    /// <exception cref="CliException">An entry is not <c>namespace/name=servers</c>.</exception>
-    private static Dictionary<string, string> ParseBootstrap(IEnumerable<string> entries)
-    {
-        var servers = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var entry in entries)
-        {
-            var separator = entry.IndexOf('=', StringComparison.Ordinal);
-            var name = separator < 0 ? "" : entry[..separator];
-            if (
-                !ResourceKey.TryParse(
-                    name.StartsWith($"{KafkaConnect.KindName}/", StringComparison.Ordinal)
-                        ? name
-                        : $"{KafkaCluster.KindName}/{name}",
-                    out var key
-                )
-            )
-                throw new CliException($"--kafka-bootstrap {entry}: expected NAMESPACE/NAME=HOST:PORT");
-            servers[key.ToString()] = entry[(separator + 1)..];
-        }
-
-        return servers;
     }
 }

@@ -19,6 +19,8 @@ internal sealed class PlanHandler(CliServices services)
         var plan = CreatePlan(request, revision, observed);
         if (request.Format == "text")
             services.Console.Write(PlanLines.Of(plan));
+        else if (request.Format == "name")
+            services.Console.Write(plan.Changes.Select(change => StyledLine.Plain(change.Key.ToString())));
         else
             services.Console.WriteData(DocumentSerializer.Serialize(request.Format, PlanDocument.Of(plan, revision)));
         foreach (var denial in AdmissionPreview.Denials(plan, revision, observed))

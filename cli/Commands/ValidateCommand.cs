@@ -1,4 +1,6 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Desired;
 
 namespace GitOpsKafka.Cli.Commands;
 
@@ -37,24 +39,16 @@ internal static class ValidateCommand
 
     public static Command Create(CliServices services)
     {
-        var paths = new Argument<string[]>("PATH")
-        {
-            Description = "The files and directories to validate, or - for standard input.",
-            Arity = ArgumentArity.ZeroOrMore,
-            DefaultValueFactory = _ => ["."],
-        };
-        var namespaceOption = CommonOptions.Text(
-            "--namespace",
-            "The namespace for manifests that do not specify one. If not set, every manifest must specify a namespace.",
-            "NAMESPACE",
-            "-n"
+        var paths = new PathOptions();
+        var namespaceOption = CommonOptions.Namespace(
+            SharedSwitches.DefaultNamespace.WithNote("If not set, every manifest must specify a namespace.").Help
         );
         var among = CommonOptions.Text(
             "--among",
             "Validate the files in the context of all manifests in this directory. "
                 + "Rules can see the clusters and topics in other files, and errors that the files cause in other "
                 + "files are also reported.",
-            "FOLDER"
+            "DIR"
         );
         var revision = CommonOptions.Revision();
         var strict = CommonOptions.Flag("--strict", "Treat warnings as errors.");
@@ -65,20 +59,20 @@ internal static class ValidateCommand
             Help
         )
         {
-            paths,
             among,
             namespaceOption,
             revision,
             strict,
             output,
         };
+        paths.AddTo(command);
         var helm = new HelmFlags();
         helm.AddTo(command);
         command.SetAction(
             (parsed, cancellationToken) =>
                 new ValidateHandler(services).RunAsync(
                     new ValidateRequest(
-                        parsed.GetRequiredValue(paths),
+                        paths.Read(parsed, services, parsed.GetValue(revision)),
                         parsed.GetValue(among),
                         parsed.GetValue(revision),
                         parsed.GetValue(namespaceOption),

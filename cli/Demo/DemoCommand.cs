@@ -119,7 +119,7 @@ internal static class DemoCommand
                 $"""
 
                 The demo runs until you press Ctrl+C, and then deletes its resources. In another terminal, try:
-                  export GITOPSKAFKA_BOOTSTRAP={platform.BusOptions.BootstrapServers}
+                  export GITOPSKAFKA_BOOTSTRAP_SERVERS={platform.BusOptions.BootstrapServers}
                   gitopskafka get -n {platform.Manifests.Namespace}
                   gitopskafka audit follow
                 Commit to {platform.Git.Folder} to see a change applied within seconds.
@@ -145,7 +145,7 @@ internal static class DemoCommand
                 $"""
 
                 The demo runs until you press Ctrl+C. In another terminal, try:
-                  export KUBECONFIG={kubeconfig} GITOPSKAFKA_BOOTSTRAP={platform.BusOptions.BootstrapServers}
+                  export KUBECONFIG={kubeconfig} GITOPSKAFKA_BOOTSTRAP_SERVERS={platform.BusOptions.BootstrapServers}
                   gitopskafka get kafkatopics -A
                   gitopskafka audit follow
                   kubectl -n streaming patch kafkatopic orders.v1 --type merge -p '{"{\"spec\":{\"partitions\":24}}"}'

@@ -76,9 +76,9 @@ internal abstract class DemoPlatform : IAsyncDisposable
                     ["Git:Url"] = Git.Folder,
                     ["Git:PollInterval"] = "00:00:02",
                     ["Git:CacheDirectory"] = Path.Combine(Folder, "cache"),
-                    ["Reconciler:Tick"] = "00:00:02",
+                    ["Reconciler:ResyncInterval"] = "00:00:02",
                     ["Worker:Name"] = "demo",
-                    ["Pump:RevokeGrace"] = "00:00:01",
+                    ["Pump:RevokeTimeout"] = "00:00:01",
                 }
             );
         builder.Logging.ClearProviders();

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Git;
@@ -62,9 +63,9 @@ internal sealed record ReadSettings(string? Namespace, HelmOptions Helm)
         if (services.Environment("Git__RenderTimeout") is { Length: > 0 } time)
         {
             options.RenderTimeout =
-                TimeSpan.TryParse(time, out var timeout) && timeout > TimeSpan.Zero
+                GoDuration.TryParseSetting(time) is { } timeout && timeout > TimeSpan.Zero
                     ? timeout
-                    : throw new CliException($"Git__RenderTimeout={time}: expected a duration such as 00:02:00");
+                    : throw new CliException($"Git__RenderTimeout={time}: {GoDuration.Hint}");
         }
 
         if (services.Environment("Git__MaxRenderMemoryBytes") is { Length: > 0 } memory)

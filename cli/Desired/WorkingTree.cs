@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Git;
 using LibGit2Sharp;
@@ -93,8 +92,8 @@ internal static class WorkingTree
 
     private static ResourceKey KeyOf(string source) =>
         source.Split('/') is [var @namespace, var name]
-            ? ResourceKey.Of(GitSource.KindName, @namespace, name)
-            : ResourceKey.Of(GitSource.KindName, SourceNamespace, source);
+            ? ResourceKey.Of(CliKinds.Source, @namespace, name)
+            : ResourceKey.Of(CliKinds.Source, SourceNamespace, source);
 
     private static string NameOf(string location) => GitUrl.Parse(location.Replace(':', '/')).Name;
 }

@@ -1,21 +1,13 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Cli.Observed;
 
 /// <summary>The flags that select a Kubernetes API server.</summary>
 internal sealed class KubernetesOptions
 {
-    private readonly Option<string?> _kubeconfig = CommonOptions.Text(
-        "--kubeconfig",
-        "Path to the kubeconfig file. Defaults to $KUBECONFIG, then ~/.kube/config, then the service "
-            + "account of the pod.",
-        "FILE"
-    );
-    private readonly Option<string?> _context = CommonOptions.Text(
-        "--context",
-        "The name of the kubeconfig context to use. Defaults to the current context.",
-        "NAME"
-    );
+    private readonly Option<string?> _kubeconfig = CommonOptions.Text(SharedSwitches.Kubeconfig);
+    private readonly Option<string?> _context = CommonOptions.Text(SharedSwitches.Context);
 
     public void AddTo(Command command)
     {

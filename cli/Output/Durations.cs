@@ -1,4 +1,5 @@
 using System.Globalization;
+using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Cli.Output;
 
@@ -30,31 +31,14 @@ internal static class Durations
     /// Parses an RFC 3339 timestamp, or a duration before now such as <c>90s</c>, <c>15m</c>, <c>36h</c> or <c>7d</c>.
     /// Returns null if the text is invalid.
     /// </summary>
-    public static DateTimeOffset? TryParse(string text, DateTimeOffset now) =>
-        text.Length > 1
-        && double.TryParse(
-            text.AsSpan(0, text.Length - 1),
-            NumberStyles.AllowDecimalPoint,
-            CultureInfo.InvariantCulture,
-            out var amount
-        )
-        && SecondsPerUnit(text[^1]) is { } unit
-            ? amount * unit < (now - DateTimeOffset.UnixEpoch).TotalSeconds
-                ? now - TimeSpan.FromSeconds(amount * unit)
-                : null
-            : DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
-                ? time
-                : null;
-
-    private static double? SecondsPerUnit(char unit) =>
-        unit switch
-        {
-            's' => 1,
-            'm' => 60,
-            'h' => 3_600,
-            'd' => 86_400,
-            _ => null,
-        };
+    public static DateTimeOffset? TryParse(string text, DateTimeOffset now)
+    {
+        if (GoDuration.TryParse(text) is { } age)
+            return age < now - DateTimeOffset.UnixEpoch ? now - age : null;
+        return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
+            ? time
+            : null;
+    }
 
     private static string TwoUnits(int large, string largeUnit, int small, string smallUnit) =>
         small == 0 ? $"{large}{largeUnit}" : $"{large}{largeUnit}{small}{smallUnit}";

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
+using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -68,6 +69,8 @@ internal sealed class RebalanceOptions
     )
     {
         var name = parsed.GetRequiredValue(_name);
+        if (name.Split('/') is [var kind, var bareName] && KindNames.Find(kind)?.Type.Kind == KafkaCluster.KindName)
+            name = bareName;
         var key = ResourceKey.TryParse(
             $"{KafkaCluster.KindName}/{parsed.GetValue(_namespace) ?? kubernetes.Namespace}/{name}",
             out var parsedKey
@@ -82,7 +85,7 @@ internal sealed class RebalanceOptions
         new(option)
         {
             Description = description,
-            HelpName = "ID,…",
+            HelpName = "ID,...",
             CustomParser = ParseBrokerIds,
         };
 

@@ -18,7 +18,7 @@ internal static class RebalancePlanCommand
         gitopskafka rebalance plan orders --fill 5
 
         # Connect through a forwarded port, and print the plan as JSON
-        gitopskafka rebalance plan orders -o json --kafka-bootstrap localhost:9092
+        gitopskafka rebalance plan orders -o json --kafka-bootstrap streaming/orders=localhost:9092
         """,
         """
         0  No replicas need to move
@@ -30,11 +30,7 @@ internal static class RebalancePlanCommand
     public static Command Create(CliServices services)
     {
         var options = new RebalanceOptions();
-        var bootstrap = CommonOptions.Text(
-            "--kafka-bootstrap",
-            "The bootstrap servers to use if the cluster's Service is not reachable from this machine.",
-            "HOST:PORT"
-        );
+        var servers = new ServerAddressOption();
         var output = CommonOptions.Output("text", "json", "yaml");
         var command = new DocumentedCommand(
             "plan",
@@ -42,10 +38,10 @@ internal static class RebalancePlanCommand
             Help
         )
         {
-            bootstrap,
             output,
         };
         options.AddTo(command);
+        servers.AddTo(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
@@ -53,10 +49,7 @@ internal static class RebalancePlanCommand
                 var key = ResourceKinds.ResourceOf(
                     (await options.GetClusterAsync(parsed, kubernetes, cancellationToken)).Key
                 );
-                var bootstrapServers = new Dictionary<string, string>();
-                if (parsed.GetValue(bootstrap) is { } address)
-                    bootstrapServers[key.ToString()] = address;
-                var kafka = services.Kafka(kubernetes.Api, bootstrapServers);
+                var kafka = services.Kafka(kubernetes.Api, servers.Read(parsed, key));
                 using (kafka as IDisposable)
                 {
                     var plan = await new RebalancePlanHandler(services).RunAsync(

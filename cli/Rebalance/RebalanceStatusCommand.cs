@@ -26,7 +26,8 @@ internal static class RebalanceStatusCommand
     public static Command Create(CliServices services)
     {
         var options = new RebalanceOptions();
-        var command = new DocumentedCommand("status", "Show the progress of a rebalance.", Help);
+        var output = CommonOptions.Output("text", "json", "yaml");
+        var command = new DocumentedCommand("status", "Show the progress of a rebalance.", Help) { output };
         options.AddTo(command, withBrokers: false);
         command.SetAction(
             async (parsed, cancellationToken) =>
@@ -34,23 +35,33 @@ internal static class RebalanceStatusCommand
                 using var kubernetes = options.ConnectToKubernetes(parsed, services);
                 return PrintStatus(
                     services.Console,
-                    await options.GetClusterAsync(parsed, kubernetes, cancellationToken)
+                    await options.GetClusterAsync(parsed, kubernetes, cancellationToken),
+                    parsed.GetRequiredValue(output)
                 );
             }
         );
         return command;
     }
 
-    private static int PrintStatus(CliConsole console, KubeObject live)
+    private static int PrintStatus(CliConsole console, KubeObject live, string format)
     {
         var request = live.Annotation(MetadataKeys.Rebalance) ?? "";
-        if (request.Length == 0 && live.Annotation(MetadataKeys.Scaling) is null)
+        var isInProgress = request.Length > 0 || live.Annotation(MetadataKeys.Scaling) is not null;
+        var state = ResourceState.Of(live);
+        if (format != "text")
+        {
+            var cluster = ResourceKinds.ResourceOf(live.Key);
+            var document = new StatusDocument(cluster, isInProgress, request, state.Name, state.Message);
+            console.WriteData(DocumentSerializer.Serialize(format, document));
+            return isInProgress ? ExitCode.Findings : ExitCode.Success;
+        }
+
+        if (!isInProgress)
         {
             console.Note("no rebalance is in progress");
             return ExitCode.Success;
         }
 
-        var state = ResourceState.Of(live);
         console.Write(
             StyledLine.Of(
                 ($"{(request.Length > 0 ? request : "scaling")}: ", Tone.Plain),
@@ -60,4 +71,14 @@ internal static class RebalanceStatusCommand
         );
         return ExitCode.Findings;
     }
+
+    /// <summary>The JSON and YAML form of the status. The property names are a stable interface.</summary>
+    /// <param name="Request">The requested rebalance; empty if there is none.</param>
+    private sealed record StatusDocument(
+        ResourceKey Cluster,
+        bool InProgress,
+        string Request,
+        string State,
+        string Message
+    );
 }

@@ -11,19 +11,19 @@ internal static class RunCommand
     private static readonly HelpSections Help = new(
         """
         # Reconcile a repository, and store the audit log in an existing Kafka cluster
-        gitopskafka run --repo https://git.example.com/platform.git --bootstrap kafka:9092
+        gitopskafka run --repository https://git.example.com/platform.git --bootstrap-servers kafka:9092
 
         # Reconcile a local repository, with an in-memory audit log
-        gitopskafka run --repo . --context kind-dev
+        gitopskafka run --repository . --context kind-dev
 
         # Connect to a managed cluster through a forwarded port
-        gitopskafka run --repo . --kafka KafkaCluster/streaming/orders=localhost:9092
+        gitopskafka run --repository . --kafka-bootstrap streaming/orders=localhost:9092
 
         # Receive push webhooks from a Git server
-        gitopskafka run --repo . --urls http://0.0.0.0:8080 --hook-secret-file hook-secret
+        gitopskafka run --repository . --urls http://0.0.0.0:8080 --hook-secret-file hook-secret
 
         # Also serve the admission webhook
-        gitopskafka run --repo . --webhook-certificate-file tls.crt --webhook-key-file tls.key
+        gitopskafka run --repository . --webhook-certificate-file tls.crt --webhook-key-file tls.key
         """,
         """
         0  Stopped by Ctrl+C or SIGTERM
@@ -46,7 +46,8 @@ internal static class RunCommand
                 using var settings = RunSettings.Read(options, parsed, services);
                 if (settings.IsEventTopicEmbedded)
                     services.Console.Warn(
-                        "--bootstrap is not set, so the audit log is kept in memory and is lost when this process exits"
+                        "--bootstrap-servers is not set, so the audit log is kept in memory and is lost when "
+                            + "this process exits"
                     );
                 await using var host = new RunHost(
                     settings,

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Cli.Run;
 
@@ -6,100 +7,63 @@ namespace GitOpsKafka.Cli.Run;
 internal sealed class RunOptions
 {
     public Option<string> Repository { get; } =
-        new("--repo")
+        new(SharedSwitches.Repository.Name)
         {
-            Description = "The Git repository to track: a local path, or a file:// or https:// URL.",
-            HelpName = "URL",
+            Description = SharedSwitches.Repository.Help,
+            HelpName = SharedSwitches.Repository.ValueName,
             Required = true,
         };
 
-    public Option<string?> Branch { get; } =
-        CommonOptions.Text(
-            "--branch",
-            "The branch to track. Defaults to the default branch of the repository.",
-            "BRANCH"
-        );
+    public Option<string?> Branch { get; } = CommonOptions.Text(SharedSwitches.Branch);
 
-    public Option<string?> Path { get; } =
-        CommonOptions.Text(
-            "--path",
-            "The directory in the repository that contains the manifests. Defaults to the root.",
-            "FOLDER"
-        );
+    public Option<string?> Path { get; } = CommonOptions.Text(SharedSwitches.Path);
 
-    public Option<string?> DefaultNamespace { get; } =
-        CommonOptions.Text("--default-namespace", "The namespace for manifests that do not specify one.", "NAMESPACE");
+    public Option<string?> DefaultNamespace { get; } = CommonOptions.Text(SharedSwitches.DefaultNamespace);
 
-    public HelmFlags Helm { get; } = new("its root");
+    public HelmFlags Helm { get; } = new("the repository root");
 
-    public Option<string?> Name { get; } =
-        CommonOptions.Text(
-            "--name",
-            "The name of the source. Only resources that were applied under this name are pruned. "
-                + "Defaults to the repository name in the URL.",
-            "NAME"
-        );
+    public Option<string?> Source { get; } =
+        CommonOptions.Text(SharedSwitches.Source.WithNote("Defaults to the repository name in the URL."));
 
     public Option<string?> PollInterval { get; } =
-        CommonOptions.Text(
-            "--poll-interval",
-            "The interval at which to check the repository for new commits, such as 1m. Defaults to 15s.",
-            "TIME"
-        );
+        CommonOptions.Text(SharedSwitches.PollInterval.WithNote("Defaults to 15s."));
 
-    public Option<string?> TokenFile { get; } =
-        CommonOptions.Text(
-            "--token-file",
-            "Path to a file with the access token for a private HTTPS repository.",
-            "FILE"
-        );
+    public Option<string?> TokenFile { get; } = CommonOptions.Text(SharedSwitches.TokenFile);
 
-    public Option<string?> CaFile { get; } =
-        CommonOptions.Text("--ca-file", "Path to the PEM-encoded CA certificates of the Git server.", "FILE");
+    public Option<string?> CaFile { get; } = CommonOptions.Text(SharedSwitches.CaFile);
+
+    public Option<string?> SshKeyFile { get; } = CommonOptions.Text(SharedSwitches.SshKeyFile);
+
+    public Option<string?> KnownHostsFile { get; } = CommonOptions.Text(SharedSwitches.KnownHostsFile);
 
     public Option<string?> Bootstrap { get; } =
         CommonOptions.Text(
-            "--bootstrap",
-            "The bootstrap servers of the Kafka cluster that has the event topic. "
-                + "Defaults to $GITOPSKAFKA_BOOTSTRAP, or else in-memory brokers.",
-            "HOST:PORT"
+            SharedSwitches.BootstrapServers.WithNote(
+                "Defaults to $GITOPSKAFKA_BOOTSTRAP_SERVERS, or else in-memory brokers."
+            )
         );
 
     public Option<string?> Topic { get; } =
-        CommonOptions.Text("--topic", "The name of the event topic. Defaults to gitopskafka.changes.", "TOPIC");
+        CommonOptions.Text(
+            SharedSwitches.Topic.WithNote("Defaults to $GITOPSKAFKA_TOPIC, or else gitopskafka.changes.")
+        );
 
     public Option<string?> Spool { get; } =
         CommonOptions.Text(
-            "--spool",
-            "The directory that buffers events while the brokers are unavailable. "
-                + "Defaults to a directory in the user's local data directory.",
-            "FOLDER"
+            SharedSwitches.SpoolDirectory.WithNote("Defaults to a directory in the user's local data directory.")
         );
 
-    public Option<string?> Kubeconfig { get; } =
-        CommonOptions.Text(
-            "--kubeconfig",
-            "Path to the kubeconfig file. Defaults to $KUBECONFIG, then ~/.kube/config.",
-            "FILE"
-        );
+    public Option<string?> Kubeconfig { get; } = CommonOptions.Text(SharedSwitches.Kubeconfig);
 
-    public Option<string?> Context { get; } =
-        CommonOptions.Text("--context", "The name of the kubeconfig context to use.", "NAME");
+    public Option<string?> Context { get; } = CommonOptions.Text(SharedSwitches.Context);
 
-    public Option<string?> Namespace { get; } =
-        CommonOptions.Text("--namespace", "Manage only this namespace. Defaults to all namespaces.", "NAMESPACE", "-n");
+    public Option<string?> Namespace { get; } = CommonOptions.Namespace(SharedSwitches.Namespace.Help);
 
-    public Option<string[]> Kafka { get; } =
-        new("--kafka")
-        {
-            Description =
-                "The bootstrap servers of a managed cluster whose Service is not reachable from this "
-                + "machine, as KafkaCluster/namespace/name=host:port. Can be repeated.",
-            HelpName = "CLUSTER=HOST:PORT",
-        };
+    public Option<bool> AllNamespaces { get; } = CommonOptions.AllNamespaces();
 
-    public Option<bool> NoPrune { get; } =
-        CommonOptions.Flag("--no-prune", "Do not delete resources that were removed from the repository.");
+    public ServerAddressOption Servers { get; } = new();
+
+    public PruneOption Prune { get; } = new("Enabled by default; disable it with --prune=false.");
 
     public Option<string?> Urls { get; } =
         CommonOptions.Text(
@@ -109,13 +73,7 @@ internal sealed class RunOptions
             "URL"
         );
 
-    public Option<string?> HookSecretFile { get; } =
-        CommonOptions.Text(
-            "--hook-secret-file",
-            "Path to the secret that authenticates push webhooks at POST /hooks/generic. "
-                + "If not set, push webhooks are disabled.",
-            "FILE"
-        );
+    public Option<string?> HookSecretFile { get; } = CommonOptions.Text(SharedSwitches.HookSecretFile);
 
     public Option<string?> WebhookCertificateFile { get; } =
         CommonOptions.Text(
@@ -147,18 +105,20 @@ internal sealed class RunOptions
                 Repository,
                 Branch,
                 Path,
-                Name,
+                Source,
+                DefaultNamespace,
                 PollInterval,
                 TokenFile,
                 CaFile,
+                SshKeyFile,
+                KnownHostsFile,
                 Bootstrap,
                 Topic,
                 Spool,
                 Kubeconfig,
                 Context,
                 Namespace,
-                Kafka,
-                NoPrune,
+                AllNamespaces,
                 Urls,
                 HookSecretFile,
                 WebhookCertificateFile,
@@ -167,7 +127,8 @@ internal sealed class RunOptions
             }
         )
             command.Add(option);
-        command.Add(DefaultNamespace);
+        Servers.AddTo(command);
+        Prune.AddTo(command);
         Helm.AddTo(command);
     }
 }

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Cli.Run;
@@ -32,9 +32,9 @@ internal sealed class RunSettings : IDisposable
     /// <exception cref="CliException">An option is invalid.</exception>
     public static RunSettings Read(RunOptions options, ParseResult parsed, CliServices services)
     {
-        var bootstrap = parsed.GetValue(options.Bootstrap) ?? services.Environment("GITOPSKAFKA_BOOTSTRAP");
+        var bootstrap = parsed.GetValue(options.Bootstrap) ?? services.Variable("GITOPSKAFKA_BOOTSTRAP_SERVERS");
         var embeddedBus = string.IsNullOrEmpty(bootstrap) ? MockBus.Start() : null;
-        var topic = parsed.GetValue(options.Topic) ?? services.Environment("GITOPSKAFKA_TOPIC") ?? DefaultTopic;
+        var topic = parsed.GetValue(options.Topic) ?? services.Variable("GITOPSKAFKA_TOPIC") ?? DefaultTopic;
         var spool = parsed.GetValue(options.Spool) is { } spoolPath
             ? services.FullPath(spoolPath)
             : DefaultSpool(embeddedBus is not null);
@@ -77,18 +77,22 @@ internal sealed class RunSettings : IDisposable
             ["Git:Helm:Values"] = options.Helm.Read(parsed).Values,
             ["Git:Helm:ReleaseName"] = options.Helm.Read(parsed).ReleaseName,
             ["Git:Helm:Namespace"] = options.Helm.Read(parsed).Namespace,
-            ["Git:Name"] = parsed.GetValue(options.Name),
+            ["Git:Name"] = parsed.GetValue(options.Source),
             ["Git:TokenFile"] = parsed.GetValue(options.TokenFile) is { } token ? services.FullPath(token) : null,
             ["Git:CaFile"] = parsed.GetValue(options.CaFile) is { } file ? services.FullPath(file) : null,
+            ["Git:SshKeyFile"] = parsed.GetValue(options.SshKeyFile) is { } key ? services.FullPath(key) : null,
+            ["Git:KnownHostsFile"] = parsed.GetValue(options.KnownHostsFile) is { } hosts
+                ? services.FullPath(hosts)
+                : null,
             ["Git:PollInterval"] = ParseInterval(parsed.GetValue(options.PollInterval) ?? "15s"),
             ["Hooks:SecretFile"] = parsed.GetValue(options.HookSecretFile) is { } secret
                 ? services.FullPath(secret)
                 : null,
-            ["Reconciler:Prune"] = (!parsed.GetValue(options.NoPrune)).ToString(),
+            ["Reconciler:Prune"] = (options.Prune.Read(parsed) ?? true).ToString(),
         };
 
     private static string ParseInterval(string text) =>
-        DurationText.TryParse(text)?.ToString()
+        GoDuration.TryParseSetting(text)?.ToString()
         ?? throw new CliException($"--poll-interval {text}: expected a duration such as 15s or 1m");
 
     private static IEnumerable<string> BuildWebhookArguments(
@@ -110,7 +114,7 @@ internal sealed class RunSettings : IDisposable
         yield return $"--key-file={services.FullPath(key)}";
         // --urls serves the health of the whole process, and shutdown has no other webhook replica to wait for.
         yield return "--health-port=0";
-        yield return "--grace-period=00:00:00";
+        yield return "--grace-period=0s";
         if (address is not null)
             yield return $"--listen={address}";
         foreach (
@@ -134,16 +138,15 @@ internal sealed class RunSettings : IDisposable
                 ? services.FullPath(file)
                 : null,
             ["Kubernetes:Context"] = parsed.GetValue(options.Context),
-            ["Kubernetes:Namespace"] = parsed.GetValue(options.Namespace),
+            ["Kubernetes:Namespace"] = parsed.GetValue(options.AllNamespaces)
+                ? null
+                : parsed.GetValue(options.Namespace),
         };
-        foreach (var entry in parsed.GetValue(options.Kafka) ?? [])
+        foreach (var (key, address) in options.Servers.Read(parsed))
         {
-            if (
-                entry.Split('=', 2) is not [var cluster, { Length: > 0 } servers]
-                || !ResourceKey.TryParse(cluster, out _)
-            )
-                throw new CliException($"--kafka {entry}: expected KafkaCluster/namespace/name=host:port");
-            values[$"Kafka:Bootstrap:{cluster}"] = servers;
+            values[$"Kafka:Bootstrap:{key}"] = address;
+            if (ServerAddressOption.IsUrl(address))
+                values[$"Kafka:Registries:{key}"] = address;
         }
 
         return values;

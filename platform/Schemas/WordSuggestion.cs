@@ -1,7 +1,7 @@
 namespace GitOpsKafka.Platform.Schemas;
 
 /// <summary>Suggests the known word that an author most likely meant.</summary>
-internal static class WordSuggestion
+public static class WordSuggestion
 {
     /// <summary>A longer word is not a typo of a known word. The limit also bounds the work.</summary>
     private const int MaxWordLength = 64;

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Reconciler.Rendering;
 
 namespace GitOpsKafka.Reconciler.Git;
@@ -44,7 +45,7 @@ public sealed class GitSourceOptions
 
     /// <summary>The time limit for one run of Kustomize or Helm.</summary>
     /// <value>The default is 30 seconds; 1 second to 1 hour.</value>
-    [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
+    [DurationRange("1s", "1h")]
     public TimeSpan RenderTimeout { get; set; } = TimeSpan.FromSeconds(30);
 
     /// <summary>The memory limit for one run of Kustomize or Helm, in bytes. It is enforced only on Linux.</summary>
@@ -71,12 +72,12 @@ public sealed class GitSourceOptions
 
     /// <summary>The time between two polls of the branch, unless a Git webhook triggers one earlier.</summary>
     /// <value>The default is 60 seconds; 1 second to 1 day.</value>
-    [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
+    [DurationRange("1s", "1d")]
     public TimeSpan PollInterval { get; set; } = TimeSpan.FromSeconds(60);
 
     /// <summary>How long the server may send no data. A transfer that makes progress can take longer.</summary>
     /// <value>The default is 60 seconds; 1 second to 1 hour.</value>
-    [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
+    [DurationRange("1s", "1h")]
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(60);
 
     /// <summary>How many commits of history a new local copy fetches from a server.</summary>

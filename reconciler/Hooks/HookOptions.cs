@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Reconciler.Hooks;
 
@@ -21,16 +22,16 @@ public sealed class HookOptions
 
     /// <summary>The time limit for receiving a request body.</summary>
     /// <value>The default is 30 seconds; 1 second to 5 minutes.</value>
-    [Range(typeof(TimeSpan), "00:00:01", "00:05:00")]
+    [DurationRange("1s", "5m")]
     public TimeSpan ReadTimeout { get; set; } = TimeSpan.FromSeconds(30);
 
     /// <summary>How long a delivery id is kept to detect duplicates.</summary>
     /// <value>The default is 1 hour; 1 minute to 1 day.</value>
-    [Range(typeof(TimeSpan), "00:01:00", "1.00:00:00")]
-    public TimeSpan RememberFor { get; set; } = TimeSpan.FromHours(1);
+    [DurationRange("1m", "1d")]
+    public TimeSpan DeduplicationWindow { get; set; } = TimeSpan.FromHours(1);
 
     /// <summary>The maximum number of delivery ids that are kept. The oldest id is evicted first.</summary>
     /// <value>The default is 10,000.</value>
     [Range(1, 1_000_000)]
-    public int RememberAtMost { get; set; } = 10_000;
+    public int MaxDeliveryIds { get; set; } = 10_000;
 }

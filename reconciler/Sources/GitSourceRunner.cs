@@ -73,7 +73,7 @@ internal sealed class GitSourceRunner(
         );
         var requests = new RequestLog(
             time,
-            reconcilerOptions.Value.RepeatAfter,
+            reconcilerOptions.Value.RequeueAfter,
             services.GetRequiredService<DependencyStates>()
         );
         var reconciler = Create<Loop.Reconciler>(SourceSettings.ToPolicy(source, reconcilerOptions.Value), requests);

@@ -34,7 +34,7 @@ public sealed class DemoTests(ITestOutputHelper output)
         var log = await File.ReadAllTextAsync(demo.LogFile);
         output.WriteLine(log);
         var environment = Regex
-            .Matches(log, @"(KUBECONFIG|GITOPSKAFKA_BOOTSTRAP)=(\S+)")
+            .Matches(log, @"(KUBECONFIG|GITOPSKAFKA_BOOTSTRAP_SERVERS)=(\S+)")
             .ToDictionary(
                 match => match.Groups[1].Value,
                 string? (match) => match.Groups[2].Value,

@@ -27,10 +27,10 @@ public sealed class ProcessTests(ModernServerPlatform platform, ITestOutputHelpe
     [Theory]
     [InlineData(
         "reconciler",
-        "BootstrapServers|SpoolDirectory|Url|PollInterval|Tick",
+        "BootstrapServers|SpoolDirectory|Url|PollInterval|ResyncInterval",
         "--poll-interval",
         "00:00:00",
-        "--Reconciler:Tick",
+        "--Reconciler:ResyncInterval",
         "00:00:00"
     )]
     [InlineData("worker", "BootstrapServers|SpoolDirectory|Concurrency", "--concurrency", "0")]

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using Microsoft.Extensions.Options;
 
@@ -11,20 +12,20 @@ public sealed class HealthOptions
 
     /// <summary>The interval between two checks of all clusters.</summary>
     /// <value>1 second to 1 hour. Default 10 seconds.</value>
-    [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
+    [DurationRange("1s", "1h")]
     public TimeSpan Interval { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The used fraction at which a file system with log directories counts as nearly full.</summary>
     /// <value>0.01 to 1. Default 0.8.</value>
     [Range(0.01, 1.0)]
-    public double DiskShare { get; set; } = new HealthThresholds().MaxDiskUsage;
+    public double MaxDiskUsage { get; set; } = new HealthThresholds().MaxDiskUsage;
 
     /// <summary>The maximum lag of a voter behind the quorum leader.</summary>
     /// <value>1 second to 1 hour. Default 10 seconds.</value>
-    [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
-    public TimeSpan VoterLag { get; set; } = new HealthThresholds().MaxVoterLag;
+    [DurationRange("1s", "1h")]
+    public TimeSpan MaxVoterLag { get; set; } = new HealthThresholds().MaxVoterLag;
 
-    internal HealthThresholds Limits => new() { MaxDiskUsage = DiskShare, MaxVoterLag = VoterLag };
+    internal HealthThresholds Limits => new() { MaxDiskUsage = MaxDiskUsage, MaxVoterLag = MaxVoterLag };
 }
 
 [OptionsValidator]

@@ -165,7 +165,7 @@ internal sealed class Installation(
                   - Git__CaFile=/etc/gitopskafka/git/ca.crt
                   - Bus__BootstrapServers={{bootstrapServers}}
                   - Webhook__GracePeriod=00:00:01
-                  - Reconciler__Tick=00:00:03
+                  - Reconciler__ResyncInterval=00:00:03
                   - Certificates__PendingInterval=00:00:05
             secretGenerator:
               - {name: gitopskafka-git, files: [username, password, ca.crt], options: {disableNameSuffixHash: true} }

@@ -125,7 +125,7 @@ public sealed class RealPlatform : IAsyncLifetime
         (
             await ToolRun.RunAsync(
                 "dotnet",
-                [Checkout.GetProgramPath("cli"), "audit", .. arguments, "--bootstrap", _eventBroker!.BootstrapServers],
+                [Checkout.GetProgramPath("cli"), "audit", .. arguments, "--bootstrap-servers", _eventBroker!.BootstrapServers],
                 None
             )
         )
@@ -359,7 +359,7 @@ public sealed class RealPlatform : IAsyncLifetime
                 _folder.CreateFolder("reconciler-spool"),
                 "--cache-directory",
                 _folder.CreateFolder("git-cache"),
-                "--Reconciler:Tick",
+                "--Reconciler:ResyncInterval",
                 "00:00:03",
             ]
         );

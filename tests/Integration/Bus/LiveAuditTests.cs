@@ -98,7 +98,7 @@ public sealed class LiveAuditTests(ProxiedBroker kafka, ITestOutputHelper output
     {
         await using var text = new StringWriter();
         var services = LiveServices.Create() with { Console = new CliConsole(text, text) };
-        string[] arguments = ["audit", command, "--bootstrap", kafka.Proxy.Address, "--topic", topic];
+        string[] arguments = ["audit", command, "--bootstrap-servers", kafka.Proxy.Address, "--topic", topic];
         var code = await CommandRunner.InvokeAsync(arguments, services, CancellationToken.None);
         return (code, text.ToString());
     }

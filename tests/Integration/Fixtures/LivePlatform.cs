@@ -247,7 +247,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
             _git!.CaFile,
             "--hook-secret-file",
             HookSecretFile,
-            "--Reconciler:Tick",
+            "--Reconciler:ResyncInterval",
             "00:00:03",
         ];
 }

@@ -27,7 +27,7 @@ internal sealed class SimulatedEventPump(
     public const string BlockGroup = Group + " blocks";
 
     private static readonly TimeSpan InitialBackoff = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan MaxBackoff = new PumpOptions().LongestPause;
+    private static readonly TimeSpan MaxBackoff = new PumpOptions().MaxBackoff;
 
     private readonly Dictionary<ResourceKey, (BusRecord Record, CancellationTokenSource Superseded)> _inProgress = [];
 

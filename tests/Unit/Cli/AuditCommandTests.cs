@@ -28,6 +28,12 @@ public sealed class AuditCommandTests : AuditTestBase
 
     [Theory]
     [InlineData("1", "--resource", "KafkaTopic/streaming/orders")]
+    [InlineData("1", "--resource", "topic/streaming/orders")]
+    [InlineData("1", "--resource", "gkt/orders", "-n", "streaming")]
+    [InlineData("3", "-n", "streaming")]
+    [InlineData("0", "-n", "other")]
+    [InlineData("3", "-n", "other", "-A")]
+    [InlineData("2", "--since", "2h59m30s")]
     [InlineData("1", "--open")]
     [InlineData("3", "--commit", "AAAA")]
     [InlineData("0", "--commit", "bbbb")]
@@ -38,6 +44,13 @@ public sealed class AuditCommandTests : AuditTestBase
             $"{count} change",
             (await Harness.RunAsync(["audit", "list", .. options])).Error,
             StringComparison.Ordinal
+        );
+
+    [Fact]
+    public async Task List_prints_only_the_change_ids_with_output_name() =>
+        Assert.Matches(
+            @"^4f2a91c0\w*\n4f770000\w*\nb10c\n\z",
+            (await Harness.RunAsync("audit", "list", "-o", "name")).Output
         );
 
     [Fact]
@@ -301,7 +314,7 @@ public sealed class AuditCommandTests : AuditTestBase
         var result = await Harness.RunAsync("audit", "list");
 
         Assert.Equal(2, result.Code);
-        Assert.StartsWith("error: no audit log is specified; pass --bootstrap", result.Error, StringComparison.Ordinal);
+        Assert.StartsWith("error: no audit log is specified; pass --bootstrap-servers", result.Error, StringComparison.Ordinal);
     }
 
     [Fact]

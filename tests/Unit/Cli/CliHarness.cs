@@ -19,7 +19,7 @@ internal sealed class CliHarness : IDisposable
     /// <summary>The records in the event topic.</summary>
     public List<AuditLogRecord> AuditLog { get; } = [];
 
-    public Dictionary<string, string> Environment { get; } = new() { ["GITOPSKAFKA_BOOTSTRAP"] = "kafka:9092" };
+    public Dictionary<string, string> Environment { get; } = new() { ["GITOPSKAFKA_BOOTSTRAP_SERVERS"] = "kafka:9092" };
 
     public string Input { get; set; } = "";
 

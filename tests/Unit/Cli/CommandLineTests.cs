@@ -36,7 +36,7 @@ public sealed class CommandLineTests : IDisposable
         "orders"
     )]
     [InlineData(
-        "unknown option --boostrap; did you mean --bootstrap?",
+        "unknown option --boostrap; did you mean --bootstrap-servers?",
         "audit list",
         "audit",
         "list",
@@ -44,7 +44,7 @@ public sealed class CommandLineTests : IDisposable
         "kafka:9092"
     )]
     [InlineData(
-        "unknown option --boostrap; did you mean --bootstrap?",
+        "unknown option --boostrap; did you mean --bootstrap-servers?",
         "audit list",
         "audit",
         "list",

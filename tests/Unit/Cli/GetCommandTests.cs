@@ -119,10 +119,10 @@ public sealed class GetCommandTests : IDisposable
     [Fact]
     public async Task Get_lists_the_kinds_when_the_kind_is_unknown() =>
         Assert.Equal(
-            "error: unknown kind topics; valid kinds are gitsources (gkg), kafkaclusters (gkc), kafkatopics "
+            "error: unknown kind deployments; valid kinds are gitsources (gkg), kafkaclusters (gkc), kafkatopics "
                 + "(gkt), kafkausers (gku), schemaregistries (gksr), schemas (gks), kafkaconnects (gkco), "
                 + "kafkaconnectors (gkcr), restproxies (gkrp)\n",
-            (await _harness.RunAsync("get", "topics")).Error
+            (await _harness.RunAsync("get", "deployments")).Error
         );
 
     [Fact]

@@ -20,7 +20,7 @@ public sealed class RunCommandTests : IDisposable
 
         using var run = RunSettings.Read(
             options,
-            command.Parse("--repo . --spool spool --poll-interval 1m30s --token-file token"),
+            command.Parse("--repository . --spool-directory spool --poll-interval 1m30s --token-file token"),
             _harness.CreateServices(new CliConsole(TextWriter.Null, TextWriter.Null))
         );
 
@@ -45,7 +45,7 @@ public sealed class RunCommandTests : IDisposable
     )]
     public async Task Invalid_or_incomplete_options_are_rejected(string error, params string[] args)
     {
-        var result = await _harness.RunAsync(["run", "--repo", ".", "--spool", "spool", .. args]);
+        var result = await _harness.RunAsync(["run", "--repository", ".", "--spool-directory", "spool", .. args]);
 
         Assert.Equal((2, $"error: {error}\n"), (result.Code, result.Error));
     }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using GitOpsKafka.Cli;
+using GitOpsKafka.Cli.Usage;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -14,7 +15,9 @@ internal static class PublicInterface
     public static async Task<SortedSet<string>> ListAsync()
     {
         var names = new SortedSet<string>(await ProcessInterface.ListAsync(), StringComparer.Ordinal);
-        names.UnionWith(Commands(RootCommandFactory.Create(LiveServices.Create()), "gitopskafka"));
+        var root = RootCommandFactory.Create(LiveServices.Create());
+        HiddenOptions.AddAliases(root);
+        names.UnionWith(Commands(root, "gitopskafka"));
         names.UnionWith(ResourceKinds.All.SelectMany(kind => Fields(KindSchema.Of(kind).Manifest, kind.Type.Kind)));
         names.UnionWith(RuleSet.All.Select(rule => $"rule {rule.Id}"));
         names.UnionWith(

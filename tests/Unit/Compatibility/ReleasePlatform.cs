@@ -109,9 +109,9 @@ internal sealed class ReleasePlatform : IAsyncDisposable
                     ["Git:Url"] = Git.Folder,
                     ["Git:PollInterval"] = "00:00:01",
                     ["Git:CacheDirectory"] = Path.Combine(_folder.Path, "cache"),
-                    ["Reconciler:Tick"] = "00:00:01",
+                    ["Reconciler:ResyncInterval"] = "00:00:01",
                     ["Worker:Name"] = "worker-0",
-                    ["Pump:RevokeGrace"] = "00:00:01",
+                    ["Pump:RevokeTimeout"] = "00:00:01",
                 }
             );
         builder

@@ -53,7 +53,7 @@ internal static class ReleaseRecorder
     private static async Task RecordAuditLogAsync(Release release, ReleasePlatform platform)
     {
         await platform.Publisher.FlushAsync(platform.Deadline);
-        var export = await AuditCli.RunAsync("export", "--bootstrap", platform.Bus.BootstrapServers);
+        var export = await AuditCli.RunAsync("export", "--bootstrap-servers", platform.Bus.BootstrapServers);
         await File.WriteAllTextAsync(release.Export, export);
         await File.WriteAllTextAsync(
             release.Heads,

@@ -23,7 +23,7 @@ public sealed class WebhookOptionsTests
             [
                 "listen: \"everywhere\" must be an address and port, such as 0.0.0.0:9443",
                 "health-port: 70000 must be between 0 and 65535",
-                "grace-period: 01:00:00 must be between 00:00:00 and 00:05:00",
+                "grace-period: 1h must be between 0s and 5m",
                 "maximum-concurrency: 0 must be between 1 and 10000",
                 "certificate-file: required with key-file; set it to the PEM file with the serving certificate",
             ],
@@ -36,8 +36,8 @@ public sealed class WebhookOptionsTests
     {
         Assert.True(Validate(new WebhookOptions()).Succeeded);
         Assert.Equal(
-            ["registration: required without certificate-file"],
-            Validate(new WebhookOptions { Registration = "" }).Failures
+            ["webhook-configuration: required without certificate-file"],
+            Validate(new WebhookOptions { ConfigurationName = "" }).Failures
         );
     }
 

@@ -26,19 +26,19 @@ internal sealed class WebhookCaReconciler(
     private readonly ObjectKey _secret = new(
         ResourceType.Secrets,
         options.Value.Namespace,
-        options.Value.AuthoritySecret
+        options.Value.CaSecret
     );
     private readonly ObjectKey _validatingConfiguration = new(
         ResourceType.ValidatingWebhookConfigurations,
         "",
-        options.Value.Registration
+        options.Value.ConfigurationName
     );
 
     /// <summary>This configuration is optional, because users may disable defaulting.</summary>
     private readonly ObjectKey _mutatingConfiguration = new(
         ResourceType.MutatingWebhookConfigurations,
         "",
-        options.Value.Registration
+        options.Value.ConfigurationName
     );
 
     private Certificate? _served;

@@ -103,7 +103,7 @@ public sealed class EventPumpTests(MockBusFixture bus) : IClassFixture<MockBusFi
         );
         using var pump = new EventPump(
             options,
-            new PumpOptions { GroupId = options.Topic, RevokeGrace = TimeSpan.Zero },
+            new PumpOptions { GroupId = options.Topic, RevokeTimeout = TimeSpan.Zero },
             HangAsync,
             TimeProvider.System,
             new BusMetrics(meters),

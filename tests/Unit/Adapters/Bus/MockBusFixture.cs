@@ -51,7 +51,7 @@ public sealed class MockBusFixture : IDisposable
             new PumpOptions
             {
                 GroupId = options.Topic,
-                RevokeGrace = TimeSpan.FromSeconds(1),
+                RevokeTimeout = TimeSpan.FromSeconds(1),
                 MaxBuffered = maxBuffered,
             },
             handler,

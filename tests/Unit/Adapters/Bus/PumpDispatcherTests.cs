@@ -62,7 +62,7 @@ public sealed class PumpDispatcherTests(MockBusFixture bus) : IClassFixture<Mock
     [Fact]
     public async Task Handler_that_exceeds_the_grace_period_is_canceled_and_its_event_stays_unfinished()
     {
-        var dispatcher = CreateDispatcher(new PumpOptions { RevokeGrace = TimeSpan.Zero });
+        var dispatcher = CreateDispatcher(new PumpOptions { RevokeTimeout = TimeSpan.Zero });
         Accept(dispatcher, 0, "orders", 1);
         await GateOf("orders").Entered;
 
@@ -193,7 +193,7 @@ public sealed class PumpDispatcherTests(MockBusFixture bus) : IClassFixture<Mock
         var attempts = new ConcurrentQueue<int>();
         var billsHandled = new TaskCompletionSource();
         var dispatcher = CreateDispatcher(
-            new PumpOptions { Concurrency = 1, FirstPause = TimeSpan.FromMilliseconds(5) },
+            new PumpOptions { Concurrency = 1, InitialBackoff = TimeSpan.FromMilliseconds(5) },
             async (delivery, _) =>
             {
                 if (delivery.Envelope.Subject.Name == "bills")

@@ -189,9 +189,9 @@ public sealed class HealthLoopTests
 
     [Theory]
     [InlineData("Interval", "00:00:00.5")]
-    [InlineData("DiskShare", "0")]
-    [InlineData("DiskShare", "1.1")]
-    [InlineData("VoterLag", "02:00:00")]
+    [InlineData("MaxDiskUsage", "0")]
+    [InlineData("MaxDiskUsage", "1.1")]
+    [InlineData("MaxVoterLag", "02:00:00")]
     public void Out_of_range_options_are_rejected_at_startup(string name, string value)
     {
         var configuration = new ConfigurationBuilder()

@@ -113,7 +113,7 @@ public sealed class HookTests
     [Fact]
     public async Task Delivery_id_expires_after_the_retention_period()
     {
-        using var receiver = new HookReceiverFixture(("RememberFor", "01:00:00"));
+        using var receiver = new HookReceiverFixture(("DeduplicationWindow", "01:00:00"));
         (string, string)[] headers = [("X-Signature", HookReceiverFixture.Sign(Push)), ("X-Delivery-Id", "1")];
         await receiver.SendAsync(Push, headers);
 
@@ -126,7 +126,7 @@ public sealed class HookTests
     [Fact]
     public async Task Oldest_delivery_id_is_evicted_at_the_limit()
     {
-        using var receiver = new HookReceiverFixture(("RememberAtMost", "2"));
+        using var receiver = new HookReceiverFixture(("MaxDeliveryIds", "2"));
         async Task<int> DeliverAsync(string id) =>
             (
                 await receiver.SendAsync(Push, ("X-Signature", HookReceiverFixture.Sign(Push)), ("X-Delivery-Id", id))

@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using GitOpsKafka.Platform.Schemas;
 
-namespace GitOpsKafka.Cli;
+namespace GitOpsKafka.Cli.Usage;
 
 /// <summary>Describes the errors in a command line, one line each. Pure.</summary>
 internal static class UsageErrors
@@ -24,11 +24,23 @@ internal static class UsageErrors
         return unknown.Count > 0 ? unknown : [.. parsed.Errors.Select(error => JoinLines(error.Message))];
     }
 
-    /// <summary>Returns the command and its parents, innermost first.</summary>
-    public static IEnumerable<Command> SelfAndAncestors(Command command)
+    /// <summary>Suggests the option or subcommand that the user probably meant; empty if none is similar.</summary>
+    public static string Suggestion(string argument, Command command)
     {
-        for (var current = command; current is not null; current = current.Parents.OfType<Command>().FirstOrDefault())
-            yield return current;
+        // An old spelling is shorter than its name, so a typo may be close only to the old one.
+        var names = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var option in CommandPath.SelfAndAncestors(command).SelectMany(ancestor => ancestor.Options))
+        {
+            foreach (var spelling in option.Aliases.Where(alias => alias.Length > 2).Prepend(option.Name))
+            {
+                if (!option.Hidden)
+                    names.TryAdd(spelling, option.Name);
+            }
+        }
+
+        foreach (var name in command.Subcommands.SelectMany(subcommand => subcommand.Aliases.Prepend(subcommand.Name)))
+            names.TryAdd(name, name);
+        return WordSuggestion.FindClosest(argument, names.Keys) is { } closest ? $"; did you mean {names[closest]}?" : "";
     }
 
     /// <summary>
@@ -50,15 +62,6 @@ internal static class UsageErrors
             : parsed.CommandResult.Tokens.Select(token => token.Value);
 
     private static bool IsOption(string argument) => argument.Length > 1 && argument[0] == '-';
-
-    private static string Suggestion(string argument, Command command)
-    {
-        var known = SelfAndAncestors(command)
-            .SelectMany(ancestor => ancestor.Options)
-            .Select(option => option.Name)
-            .Concat(command.Subcommands.Select(subcommand => subcommand.Name));
-        return WordSuggestion.FindClosest(argument, known) is { } nearest ? $"; did you mean {nearest}?" : "";
-    }
 
     /// <summary>Joins the lines of a parser message, which lists each allowed value on its own line.</summary>
     private static string JoinLines(string message) =>

@@ -1,0 +1,77 @@
+using System.CommandLine;
+using GitOpsKafka.Cli.Commands;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Cli.Audit;
+
+/// <summary>The flags that build an <see cref="AuditLogFilter"/>.</summary>
+internal sealed class AuditFilterOptions
+{
+    private readonly Option<string?> _since = CommonOptions.Text(
+        "--since",
+        "Show only entries newer than a relative duration, such as 90s, 1h30m or 7d, or a timestamp, "
+            + "such as 2026-03-01T12:00:00Z.",
+        "WHEN"
+    );
+    private readonly Option<string?> _resource = CommonOptions.Text(
+        "--resource",
+        "Show only entries for this resource. With --namespace, KIND/NAME is enough.",
+        "KIND/NAMESPACE/NAME"
+    );
+    private readonly Option<string?> _commit = CommonOptions.Text(
+        "--commit",
+        "Show only entries for this commit. A prefix of the SHA is enough.",
+        "SHA"
+    );
+    private readonly Option<string?> _namespace = CommonOptions.Namespace(
+        "Show only entries for resources in this namespace. Defaults to all namespaces."
+    );
+    private readonly Option<bool> _allNamespaces = CommonOptions.AllNamespaces();
+
+    public void AddTo(Command command)
+    {
+        command.Add(_since);
+        command.Add(_resource);
+        command.Add(_commit);
+        command.Add(_namespace);
+        command.Add(_allNamespaces);
+    }
+
+    /// <exception cref="CliException">A value is invalid.</exception>
+    public AuditLogFilter Read(ParseResult parsed, TimeProvider time)
+    {
+        var @namespace = parsed.GetValue(_allNamespaces) ? null : parsed.GetValue(_namespace);
+        var since = parsed.GetValue(_since) is { } when ? ParseSince(when, time.GetUtcNow()) : (DateTimeOffset?)null;
+        var resource = parsed.GetValue(_resource) is { } text ? ParseResource(text, @namespace) : null;
+        return new AuditLogFilter(since, resource, parsed.GetValue(_commit))
+        {
+            Namespace = resource is null ? @namespace : null,
+        };
+    }
+
+    private static DateTimeOffset ParseSince(string text, DateTimeOffset now) =>
+        Durations.TryParse(text, now)
+        ?? throw new CliException(
+            $"--since {text}: expected a duration such as 15m or 7d, or a timestamp such as 2026-03-01T12:00:00Z"
+        );
+
+    private static ResourceKey ParseResource(string text, string? defaultNamespace)
+    {
+        var key = text.Split('/') switch
+        {
+            [var kind, var @namespace, var name] => KeyOf(kind, @namespace, name),
+            [var kind, var name] when defaultNamespace is not null => KeyOf(kind, defaultNamespace, name),
+            _ => null,
+        };
+        return key
+            ?? throw new CliException(
+                $"--resource {text}: expected KIND/NAMESPACE/NAME, such as topic/streaming/orders.v1, "
+                    + "or KIND/NAME with -n"
+            );
+    }
+
+    /// <summary>Keeps an unknown kind as it is, because a newer release may have written events about it.</summary>
+    private static ResourceKey? KeyOf(string kind, string @namespace, string name) =>
+        ResourceKey.TryOf(KindNames.Find(kind)?.Type.Kind ?? kind, @namespace, name);
+}
