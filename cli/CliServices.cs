@@ -1,8 +1,8 @@
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli;
 

@@ -1,6 +1,7 @@
 using System.Net;
 using Confluent.Kafka;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Queries.Audit;
 using k8s.Exceptions;
 using YamlDotNet.Core;
 
@@ -15,6 +16,7 @@ internal static class FailureMessages
         exception switch
         {
             CliException => exception.Message,
+            AuditLogException unreadable => WithRemedy(unreadable),
             KubernetesApiException apiError => $"Kubernetes: {FirstLine(apiError)}{Remedy(apiError)}",
             KubeConfigException or YamlException =>
                 $"failed to load the kubeconfig: {FirstLine(exception).TrimEnd('.')}; "
@@ -22,10 +24,23 @@ internal static class FailureMessages
             DesiredSourceException => FirstLine(exception),
             KafkaAdminException => $"Kafka: {FirstLine(exception)}",
             KafkaException kafka =>
-                $"failed to read the event topic: {kafka.Error.Reason}; check --bootstrap-servers, --topic and --kafka-config",
+                $"failed to read the event topic: {kafka.Error.Reason}; "
+                    + "check --bootstrap-servers, --topic and --kafka-config",
             IOException or UnauthorizedAccessException => FirstLine(exception),
             _ => $"unexpected failure: {FirstLine(exception)}; run the command again with --verbose and report "
                 + "the output as a bug",
+        };
+
+    private static string WithRemedy(AuditLogException exception) =>
+        exception.Failure switch
+        {
+            AuditLogFailure.ExportUnreadable => $"--file {exception.Message}",
+            AuditLogFailure.ExportInvalid =>
+                $"{exception.Message}; export the log again with 'gitopskafka audit export'",
+            AuditLogFailure.ExportNotFollowable => "--file cannot be used with 'audit follow'",
+            AuditLogFailure.TopicNotFound => $"{exception.Message}; check --topic and --bootstrap-servers",
+            AuditLogFailure.TopicUnreadable => $"{exception.Message}; check --bootstrap-servers and --kafka-config",
+            _ => exception.Message,
         };
 
     private static string Remedy(KubernetesApiException apiError) =>

@@ -2,10 +2,10 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Connect;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Queries.Audit;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 

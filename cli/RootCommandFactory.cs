@@ -34,6 +34,8 @@ internal static class RootCommandFactory
         foreach (var option in GlobalOptions.Create())
             root.Options.Add(option);
         root.Options.Add(CommonOptions.Verbose());
+        foreach (var version in root.Options.OfType<VersionOption>())
+            version.Description = "Print the version.";
         foreach (var help in root.Options.OfType<HelpOption>())
         {
             help.Action = new HelpPageAction();

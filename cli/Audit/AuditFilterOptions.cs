@@ -1,7 +1,8 @@
 using System.CommandLine;
 using GitOpsKafka.Cli.Commands;
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Audit;
 

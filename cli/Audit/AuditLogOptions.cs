@@ -1,5 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Audit;
 

@@ -2,6 +2,7 @@ using System.CommandLine;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Commands;
 

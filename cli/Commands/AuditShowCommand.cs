@@ -1,6 +1,7 @@
 using System.CommandLine;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Commands;
 

@@ -3,6 +3,7 @@ using System.Text.Json;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Commands;
 
@@ -74,30 +75,13 @@ internal static class AuditVerifyCommand
         CancellationToken cancellationToken
     )
     {
-        var report = await VerifyAsync(auditLog, savedHeads, cancellationToken);
+        var report = await AuditLogVerification.VerifyAsync(auditLog, savedHeads, cancellationToken);
         if (format == "text")
             console.Write(VerificationLines.Of(report));
         else
             console.WriteData(DocumentSerializer.Serialize(format, VerificationDocument.Of(report)));
         console.Note(VerificationLines.Summary(report));
         return report.IsIntact ? ExitCode.Success : ExitCode.Findings;
-    }
-
-    private static async Task<AuditLogReport> VerifyAsync(
-        IAuditLogSource auditLog,
-        IReadOnlyCollection<ChainHead> savedHeads,
-        CancellationToken cancellationToken
-    )
-    {
-        var verifier = new AuditLogVerifier(savedHeads);
-        while (true)
-        {
-            await foreach (var record in auditLog.ReadSnapshotAsync(cancellationToken))
-                verifier.Add(record);
-            if (verifier.CreateReport() is { } report)
-                return report;
-            verifier = verifier.ForNextPass();
-        }
     }
 
     private static async Task<IReadOnlyCollection<ChainHead>> ReadHeadsAsync(

@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Demo;
 

@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Demo;
 
@@ -64,7 +64,7 @@ internal sealed class Timeline(CliConsole console, TimeProvider time)
         Print(
             StyledLine.Of(
                 (FormatElapsed(), Tone.Faint),
-                (EventText.ShortType(envelope.Data).PadRight(20), EventText.ToneOf(envelope.Data)),
+                (EventText.ShortType(envelope.Data).PadRight(20), EventText.LevelOf(envelope.Data).ToTone()),
                 (envelope.Subject + "  ", Tone.Plain),
                 (EventText.Describe(envelope.Data), Tone.Faint)
             )

@@ -1,8 +1,8 @@
 using System.Text.Json;
-using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Output;
 

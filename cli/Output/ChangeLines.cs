@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Queries;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Output;
 
@@ -23,7 +24,7 @@ internal static class ChangeLines
             .. change.PlanId is { } plan ? [Field("plan", plan)] : Array.Empty<StyledLine>(),
             StyledLine.Of(
                 ("outcome    ", Tone.Strong),
-                (change.Outcome, change.Tone),
+                (change.Outcome, change.Level.ToTone()),
                 (
                     $"{(change.Duration is { } duration ? $" after {Durations.Format(duration)}" : "")}{(change.Remark is { } remark ? $": {remark}" : "")}",
                     Tone.Plain
@@ -85,7 +86,7 @@ internal static class ChangeLines
     private static ImmutableArray<StyledText> Row(AuditLogEntry entry) =>
         [
             Durations.FormatTime(entry.Envelope.Time),
-            new StyledText(EventText.ShortType(entry.Envelope.Data), EventText.ToneOf(entry.Envelope.Data)),
+            new StyledText(EventText.ShortType(entry.Envelope.Data), EventText.LevelOf(entry.Envelope.Data).ToTone()),
             entry.Record.Partition.ToString(),
             entry.Record.Offset.ToString(),
             $"{entry.Envelope.Producer} #{entry.Envelope.Sequence}",

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Queries;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Output;
 
@@ -31,7 +32,7 @@ internal static class ChangeTable
             change.Operation is { } operation ? PlanPrinter.OperationName(operation) : Unknown,
             change.Cause is { IsHandApplied: true } ? "-" : change.Cause?.Commit.ShortSha ?? Unknown,
             change.Cause is { } cause ? AuthorOf(cause) : Unknown,
-            new StyledText(change.Outcome, change.Tone),
+            new StyledText(change.Outcome, change.Level.ToTone()),
             change.Duration is { } duration ? Durations.Format(duration) : "-",
             change.Remark ?? "",
         ];

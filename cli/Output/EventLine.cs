@@ -1,5 +1,6 @@
-using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Queries;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Output;
 
@@ -18,7 +19,7 @@ internal static class EventLine
     public static StyledLine Of(EventEnvelope envelope) =>
         StyledLine.Of(
             (Durations.FormatTime(envelope.Time) + "  ", Tone.Faint),
-            (EventText.ShortType(envelope.Data).PadRight(TypeWidth) + "  ", EventText.ToneOf(envelope.Data)),
+            (EventText.ShortType(envelope.Data).PadRight(TypeWidth) + "  ", EventText.LevelOf(envelope.Data).ToTone()),
             (EventText.ShortId(ChangeHistory.IdOf(envelope.Data) ?? "").PadRight(IdWidth) + "  ", Tone.Plain),
             (envelope.Subject + "  ", Tone.Strong),
             (EventText.Describe(envelope.Data), Tone.Plain)

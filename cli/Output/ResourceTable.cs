@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries;
+using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Cli.Output;
 
@@ -49,7 +50,7 @@ internal sealed class ResourceTable
             live.Key.Name,
             .. _kind.Columns.Select(column => (StyledText)Column(live, column)),
             .. _isWide ? OriginCells(live) : [],
-            new StyledText(state.Name, state.Tone),
+            new StyledText(state.Name, state.Level.ToTone()),
             state.Message,
         ];
     }

@@ -1,8 +1,8 @@
 using System.CommandLine;
-using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Cli.Rebalance;
 
@@ -65,7 +65,7 @@ internal static class RebalanceStatusCommand
         console.Write(
             StyledLine.Of(
                 ($"{(request.Length > 0 ? request : "scaling")}: ", Tone.Plain),
-                (state.Name, state.Tone),
+                (state.Name, state.Level.ToTone()),
                 ($", {state.Message}", Tone.Plain)
             )
         );

@@ -1,8 +1,8 @@
-using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Cli.Rebalance;
 

@@ -6,7 +6,7 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>Redacts values that may be secrets from output. The output still shows that they changed. Pure.</summary>
-internal static class Redaction
+public static class Redaction
 {
     private const string Placeholder = "<redacted>";
 

@@ -32,6 +32,7 @@ public sealed class ReferenceTests
             { "GitOpsKafka.Reconciler", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Worker", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Webhook", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
+            { "GitOpsKafka.Queries", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Simulation", ["GitOpsKafka.Platform"] },
         };
 
@@ -55,6 +56,15 @@ public sealed class ReferenceTests
     [InlineData("Microsoft.AspNetCore")]
     public void Platform_references_no_network_library(string library) =>
         Assert.DoesNotContain(Platform.GetReferencedAssemblies(), name =>
+            name.Name!.StartsWith(library, StringComparison.Ordinal)
+        );
+
+    [Theory]
+    [InlineData("System.Console")]
+    [InlineData("System.CommandLine")]
+    [InlineData("Spectre.Console")]
+    public void Read_model_references_no_console_library(string library) =>
+        Assert.DoesNotContain(Assembly.Load("GitOpsKafka.Queries").GetReferencedAssemblies(), name =>
             name.Name!.StartsWith(library, StringComparison.Ordinal)
         );
 

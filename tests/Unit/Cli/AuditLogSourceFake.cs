@@ -1,5 +1,5 @@
-using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

@@ -4,6 +4,7 @@ using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Schemas;
+using GitOpsKafka.Queries;
 using k8s.Exceptions;
 
 namespace GitOpsKafka.Tests.Unit.Cli;

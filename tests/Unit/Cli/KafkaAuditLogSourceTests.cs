@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Cli;
-using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Tests.Unit.Adapters.Bus;
 using GitOpsKafka.Tests.Unit.Platform.Events;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -33,11 +33,11 @@ public sealed class KafkaAuditLogSourceTests(MockBusFixture bus) : IClassFixture
         var options = bus.NewTopicOptions();
         options.Topic = "misspelt";
 
-        var failure = await Assert.ThrowsAsync<CliException>(async () =>
+        var failure = await Assert.ThrowsAsync<AuditLogException>(async () =>
             await CreateSource(options).ReadAsync(null, CancellationToken.None).ToListAsync()
         );
 
-        Assert.StartsWith("topic misspelt not found at ", failure.Message, StringComparison.Ordinal);
+        Assert.StartsWith("topic misspelt not found at ", FailureMessages.Describe(failure), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Tests.Unit.Compatibility;
 

@@ -1,7 +1,7 @@
 using System.Text;
-using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 

@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
 
-namespace GitOpsKafka.Cli.Audit;
+namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>The decoded events of an audit log. Immutable.</summary>
 /// <param name="UnrecognizedRecords">The number of records that this version does not recognize as events.</param>
-internal sealed record AuditLogContents(ImmutableArray<AuditLogEntry> Entries, int UnrecognizedRecords)
+public sealed record AuditLogContents(ImmutableArray<AuditLogEntry> Entries, int UnrecognizedRecords)
 {
     public static async Task<AuditLogContents> ReadAsync(
         IAuditLogSource auditLog,

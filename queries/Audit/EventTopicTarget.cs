@@ -1,9 +1,9 @@
-namespace GitOpsKafka.Cli.Audit;
+namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>Identifies an event topic and how to connect to it. Immutable.</summary>
 /// <param name="Bootstrap">A comma-separated list of <c>host:port</c>.</param>
 /// <param name="ClientProperties">The librdkafka properties. They may contain secrets and are never printed.</param>
-internal sealed record EventTopicTarget(
+public sealed record EventTopicTarget(
     string Bootstrap,
     string Topic,
     IReadOnlyDictionary<string, string> ClientProperties

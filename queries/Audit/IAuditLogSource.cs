@@ -1,11 +1,11 @@
 using GitOpsKafka.Platform.Events;
 
-namespace GitOpsKafka.Cli.Audit;
+namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>
 /// Reads the audit log from the event topic or from an export. A missing log is an error and is never treated as empty.
 /// </summary>
-internal interface IAuditLogSource
+public interface IAuditLogSource
 {
     /// <summary>
     /// Reads the records up to the current end of the log, in offset order within each partition. The event topic

@@ -1,12 +1,11 @@
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules;
 
-namespace GitOpsKafka.Cli.Audit;
+namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>Describes events in human-readable text. Pure.</summary>
-internal static class EventText
+public static class EventText
 {
     private const string TypePrefix = "io.gitopskafka.";
 
@@ -73,16 +72,16 @@ internal static class EventText
     public static string Managers(IReadOnlyCollection<string> managers) =>
         managers.Count == 0 ? "unknown" : string.Join(", ", managers);
 
-    public static Tone ToneOf(PlatformEvent data) =>
+    public static StatusLevel LevelOf(PlatformEvent data) =>
         data switch
         {
-            PlatformEvent.ChangeApplied => Tone.Success,
+            PlatformEvent.ChangeApplied => StatusLevel.Success,
             PlatformEvent.ChangeFailed
             or PlatformEvent.ChangeBlocked
             or PlatformEvent.RevisionRejected
-            or PlatformEvent.AdmissionReviewed { IsAllowed: false } => Tone.Error,
-            PlatformEvent.DriftDetected or PlatformEvent.ChangeProgressed => Tone.Warning,
-            _ => Tone.Plain,
+            or PlatformEvent.AdmissionReviewed { IsAllowed: false } => StatusLevel.Error,
+            PlatformEvent.DriftDetected or PlatformEvent.ChangeProgressed => StatusLevel.Warning,
+            _ => StatusLevel.Neutral,
         };
 
     private static string DescribeCause(CauseData cause) =>

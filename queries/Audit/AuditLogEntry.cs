@@ -1,6 +1,6 @@
 using GitOpsKafka.Platform.Events;
 
-namespace GitOpsKafka.Cli.Audit;
+namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>A decoded event and the Kafka record that contains it. Immutable.</summary>
-internal sealed record AuditLogEntry(AuditLogRecord Record, EventEnvelope Envelope);
+public sealed record AuditLogEntry(AuditLogRecord Record, EventEnvelope Envelope);

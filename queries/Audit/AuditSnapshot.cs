@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
 
-namespace GitOpsKafka.Cli.Audit;
+namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>
 /// Completes a read of an event topic that is being written to. Partitions receive a producer's events independently,

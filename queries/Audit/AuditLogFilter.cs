@@ -1,10 +1,10 @@
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Cli.Audit;
+namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>Selects a part of the audit log. Immutable.</summary>
 /// <param name="Commit">A prefix of a commit SHA.</param>
-internal sealed record AuditLogFilter(DateTimeOffset? Since, ResourceKey? Resource, string? Commit)
+public sealed record AuditLogFilter(DateTimeOffset? Since, ResourceKey? Resource, string? Commit)
 {
     /// <summary>The namespace of the resources, or null for all namespaces.</summary>
     public string? Namespace { get; init; }

@@ -1,27 +1,26 @@
 using System.Text.Json;
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
-namespace GitOpsKafka.Cli.Observed;
+namespace GitOpsKafka.Queries.Resources;
 
 /// <summary>
 /// A short summary of the state of a live resource, derived from its conditions as kstatus does. Immutable. Source:
 /// https://github.com/kubernetes-sigs/cli-utils/blob/master/pkg/kstatus/README.md.
 /// </summary>
-internal sealed record ResourceState(string Name, Tone Tone, string Reason, string Message)
+public sealed record ResourceState(string Name, StatusLevel Level, string Reason, string Message)
 {
     public static ResourceState Of(KubeObject live)
     {
         if (live.IsTerminating)
             return OfTerminating(live);
         if (FindCondition(live, "Ready") is not { } ready)
-            return new ResourceState("unknown", Tone.Warning, "", "no status has been reported yet");
-        var (name, tone) = Classify(live, ready);
+            return new ResourceState("unknown", StatusLevel.Warning, "", "no status has been reported yet");
+        var (name, level) = Classify(live, ready);
         // The resource is ready with its last applied spec, but a newer change is blocked.
         return name == "ready" && ReportedBlock.Of(live) is { Reason: var reason }
-            ? new ResourceState("blocked", Tone.Error, reason.Code, reason.Explanation)
-            : new ResourceState(name, tone, StringProperty(ready, "reason"), StringProperty(ready, "message"));
+            ? new ResourceState("blocked", StatusLevel.Error, reason.Code, reason.Explanation)
+            : new ResourceState(name, level, StringProperty(ready, "reason"), StringProperty(ready, "message"));
     }
 
     /// <summary>
@@ -33,13 +32,13 @@ internal sealed record ResourceState(string Name, Tone Tone, string Reason, stri
         && StringProperty(ready, "reason") is "Deleting" or "DeletionProtected"
             ? new ResourceState(
                 "terminating",
-                IsTrue(live, "Stalled") ? Tone.Error : Tone.Warning,
+                IsTrue(live, "Stalled") ? StatusLevel.Error : StatusLevel.Warning,
                 StringProperty(ready, "reason"),
                 StringProperty(ready, "message")
             )
-            : new ResourceState("terminating", Tone.Warning, "Deleting", "");
+            : new ResourceState("terminating", StatusLevel.Warning, "Deleting", "");
 
-    private static (string Name, Tone Tone) Classify(KubeObject live, JsonElement ready)
+    private static (string Name, StatusLevel Level) Classify(KubeObject live, JsonElement ready)
     {
         // The conditions describe an older generation.
         if (
@@ -49,16 +48,16 @@ internal sealed record ResourceState(string Name, Tone Tone, string Reason, stri
                     : 0
             ) != live.Generation
         )
-            return ("waiting", Tone.Warning);
+            return ("waiting", StatusLevel.Warning);
         if (IsTrue(live, "Stalled"))
-            return ("stalled", Tone.Error);
+            return ("stalled", StatusLevel.Error);
         return (StringProperty(ready, "status"), IsTrue(live, "Reconciling")) switch
         {
-            ("False", true) => ("retrying", Tone.Error),
-            (_, true) => ("reconciling", Tone.Warning),
-            ("True", _) => ("ready", Tone.Success),
-            ("False", _) => ("not ready", Tone.Error),
-            _ => ("unknown", Tone.Warning),
+            ("False", true) => ("retrying", StatusLevel.Error),
+            (_, true) => ("reconciling", StatusLevel.Warning),
+            ("True", _) => ("ready", StatusLevel.Success),
+            ("False", _) => ("not ready", StatusLevel.Error),
+            _ => ("unknown", StatusLevel.Warning),
         };
     }
 

@@ -1,12 +1,11 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 
-namespace GitOpsKafka.Cli.Audit;
+namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>A human-readable view of one change in the audit log. Immutable.</summary>
-internal sealed record ChangeSummary(ChangeHistory History)
+public sealed record ChangeSummary(ChangeHistory History)
 {
     private EventEnvelope? Origin => History.Requested ?? History.Blocked;
 
@@ -49,13 +48,13 @@ internal sealed record ChangeSummary(ChangeHistory History)
             _ => "open",
         };
 
-    public Tone Tone =>
+    public StatusLevel Level =>
         Outcome switch
         {
-            "applied" => Tone.Success,
-            "failed" or "blocked" or "retrying" => Tone.Error,
-            "open" => Tone.Warning,
-            _ => Tone.Faint,
+            "applied" => StatusLevel.Success,
+            "failed" or "blocked" or "retrying" => StatusLevel.Error,
+            "open" => StatusLevel.Warning,
+            _ => StatusLevel.Inactive,
         };
 
     /// <summary>

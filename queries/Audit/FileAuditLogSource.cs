@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using GitOpsKafka.Platform.Events;
 
-namespace GitOpsKafka.Cli.Audit;
+namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>
 /// Reads an exported audit log. Each line is a JSON object with <c>partition</c>, <c>offset</c>, <c>timestamp</c>,
@@ -10,7 +10,7 @@ namespace GitOpsKafka.Cli.Audit;
 /// verification buffers fewer records the closer the lines are to timestamp order.
 /// </summary>
 /// <param name="path">The full path of the file.</param>
-internal sealed class FileAuditLogSource(string path) : IAuditLogSource
+public sealed class FileAuditLogSource(string path) : IAuditLogSource
 {
     // Many times the base64 size of the largest record that Kafka accepts by default.
     private const int MaxLineLength = 64 << 20;
@@ -49,16 +49,19 @@ internal sealed class FileAuditLogSource(string path) : IAuditLogSource
     }
 
     public IAsyncEnumerable<AuditLogRecord> FollowAsync(DateTimeOffset? since, CancellationToken cancellationToken) =>
-        throw new CliException("--file cannot be used with 'audit follow'");
+        throw new AuditLogException(AuditLogFailure.ExportNotFollowable, $"{path}: an export cannot be followed");
 
     private StreamReader OpenFile()
     {
         if (_isConsumed)
-            throw new CliException(
-                $"--file {path}: the log contains a duplicate event, which requires a second read, but a pipe "
+            throw new AuditLogException(
+                AuditLogFailure.ExportUnreadable,
+                $"{path}: the log contains a duplicate event, which requires a second read, but a pipe "
                     + "can be read only once; save it as a file first"
             );
-        return File.Exists(path) ? new StreamReader(path) : throw new CliException($"--file {path}: no such file");
+        return File.Exists(path)
+            ? new StreamReader(path)
+            : throw new AuditLogException(AuditLogFailure.ExportUnreadable, $"{path}: no such file");
     }
 
     private AuditLogRecord ParseLine(string line, int lineNumber)
@@ -79,9 +82,9 @@ internal sealed class FileAuditLogSource(string path) : IAuditLogSource
         }
         catch (JsonException exception)
         {
-            throw new CliException(
-                $"{path}:{lineNumber}: not a valid record of an audit log export; "
-                    + "export the log again with 'gitopskafka audit export'",
+            throw new AuditLogException(
+                AuditLogFailure.ExportInvalid,
+                $"{path}:{lineNumber}: not a valid record of an audit log export",
                 exception
             );
         }

@@ -1,10 +1,10 @@
 using System.Globalization;
 using GitOpsKafka.Adapters.Hosting;
 
-namespace GitOpsKafka.Cli.Output;
+namespace GitOpsKafka.Queries;
 
 /// <summary>Formats and parses durations and timestamps in human-readable form. Pure.</summary>
-internal static class Durations
+public static class Durations
 {
     /// <summary>
     /// Formats a duration with at most two units, as in the AGE column of kubectl: <c>45s</c>, <c>3h12m</c>, <c>5d</c>.

@@ -1,14 +1,14 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Cli.Observed;
+namespace GitOpsKafka.Queries.Resources;
 
 /// <summary>
 /// Evaluates the subset of JSONPath that printer columns use, such as <c>.spec.version</c> and
 /// <c>.status.conditions[?(@.type=="Ready")].status</c>. Pure. Source:
 /// https://kubernetes.io/docs/reference/kubectl/jsonpath/.
 /// </summary>
-internal static partial class ColumnPath
+public static partial class ColumnPath
 {
     /// <summary>Returns the value at the path as text, or an empty string if there is none.</summary>
     public static string Read(JsonElement json, string path)

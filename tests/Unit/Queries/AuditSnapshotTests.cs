@@ -1,9 +1,9 @@
 using CsCheck;
-using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Tests.Unit.Platform.Events;
 
-namespace GitOpsKafka.Tests.Unit.Cli;
+namespace GitOpsKafka.Tests.Unit.Queries;
 
 public sealed class AuditSnapshotTests
 {

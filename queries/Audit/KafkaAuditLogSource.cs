@@ -4,10 +4,10 @@ using Confluent.Kafka;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Events;
 
-namespace GitOpsKafka.Cli.Audit;
+namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>Reads the audit log from the event topic.</summary>
-internal sealed class KafkaAuditLogSource(AuditLogReader reader, EventTopicTarget target) : IAuditLogSource
+public sealed class KafkaAuditLogSource(AuditLogReader reader, EventTopicTarget target) : IAuditLogSource
 {
     // Each consumer has its own threads and connections. The topic has 12 partitions by default.
     private const int MaxConsumers = 16;
@@ -85,16 +85,17 @@ internal sealed class KafkaAuditLogSource(AuditLogReader reader, EventTopicTarge
         {
             var endOffsets = await reader.GetEndOffsetsAsync(cancellationToken);
             return endOffsets.IsEmpty
-                ? throw new CliException(
-                    $"topic {target.Topic} not found at {target.Bootstrap}; check --topic and --bootstrap-servers"
+                ? throw new AuditLogException(
+                    AuditLogFailure.TopicNotFound,
+                    $"topic {target.Topic} not found at {target.Bootstrap}"
                 )
                 : endOffsets;
         }
         catch (KafkaException failure)
         {
-            throw new CliException(
-                $"failed to read topic {target.Topic} at {target.Bootstrap}: {failure.Error.Reason}; "
-                    + "check --bootstrap-servers and --kafka-config",
+            throw new AuditLogException(
+                AuditLogFailure.TopicUnreadable,
+                $"failed to read topic {target.Topic} at {target.Bootstrap}: {failure.Error.Reason}",
                 failure
             );
         }

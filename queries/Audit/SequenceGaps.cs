@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Cli.Audit;
+namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>Tracks which sequence numbers of one producer are missing below the highest one. Not thread-safe.</summary>
 internal sealed class SequenceGaps
