@@ -1,3 +1,4 @@
+using GitOpsKafka.Benchmarks.Admission;
 using GitOpsKafka.Benchmarks.Commits;
 
 namespace GitOpsKafka.Benchmarks;
@@ -9,7 +10,6 @@ internal static class Program
     [
         new NoOpBenchmark(),
         new PlanBenchmark(),
-        new ApplyBenchmark(),
         new CommitBenchmark(),
         new BalanceBenchmark(),
         new RollingRestartBenchmark(),
@@ -18,12 +18,6 @@ internal static class Program
 
     internal static async Task<int> Main(string[] args)
     {
-        if (args is [BaselineEndpoint.Switch, var certificate, var key, var port])
-        {
-            await BaselineEndpoint.RunAsync(certificate, key, int.Parse(port));
-            return 0;
-        }
-
         if (args is ["--list"])
         {
             foreach (var known in All)

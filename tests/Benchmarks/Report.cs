@@ -29,10 +29,7 @@ internal sealed class Report(string name, BenchmarkOptions options)
     public void Print()
     {
         var width = _rows.Max(row => row.What.Length);
-        Console.WriteLine(
-            $"\n{name}: {options.Count} topics, custom resources on the "
-                + $"{(options.IsModern ? "modern" : "old")} API server"
-        );
+        Console.WriteLine($"\n{name}: {options}");
         foreach (var row in _rows)
             Console.WriteLine(FormatRow(row, width));
         Console.WriteLine(

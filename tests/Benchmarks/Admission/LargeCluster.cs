@@ -5,18 +5,20 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Benchmarks;
+namespace GitOpsKafka.Benchmarks.Admission;
 
 /// <summary>Builds the manifest of a large KafkaCluster that many teams share.</summary>
 internal static class LargeCluster
 {
+    public const int RetentionHours = 72;
+
     private const int TargetBytes = 20 << 10;
 
     /// <summary>
-    /// The maximum size of an object. See MaxRequestBodyBytes in
-    /// https://github.com/kubernetes/apiserver/blob/master/pkg/server/config.go.
+    /// The maximum size of a stored object, which is etcd's default request limit. Source:
+    /// https://etcd.io/docs/v3.5/dev-guide/limit/.
     /// </summary>
-    private const int MaxObjectBytes = 3 << 20;
+    private const int MaxObjectBytes = 3 << 19;
 
     private static readonly JsonSerializerOptions Json = new()
     {
@@ -56,7 +58,7 @@ internal static class LargeCluster
     {
         var json = cluster.ToNode();
         var variables = Enumerable
-            .Range(0, (MaxObjectBytes / 128) - 320)
+            .Range(0, (MaxObjectBytes / 128) - 512)
             .Select(number => new JsonObject { ["name"] = $"SETTING{number:00000}", ["value"] = new string('x', 93) });
         json["spec"]!["brokers"]!["template"] = new JsonObject
         {
@@ -101,12 +103,12 @@ internal static class LargeCluster
                 ["version"] = "4.2.1",
                 ["controllers"] = NodeRole("10Gi"),
                 ["brokers"] = NodeRole("100Gi"),
-                ["listeners"] = new JsonArray([.. Enumerable.Range(0, 8).Select(number => Listener(number, peers))]),
+                ["listeners"] = new JsonArray([.. Enumerable.Range(0, 10).Select(number => Listener(number, peers))]),
                 ["config"] = new JsonObject
                 {
                     ["default.replication.factor"] = 3,
                     ["min.insync.replicas"] = 2,
-                    ["log.retention.hours"] = 72,
+                    ["log.retention.hours"] = RetentionHours,
                 },
             },
         };

@@ -1,0 +1,104 @@
+using System.Diagnostics;
+using System.Text.RegularExpressions;
+using GitOpsKafka.TestCluster;
+
+namespace GitOpsKafka.Benchmarks.Admission;
+
+/// <summary>Runs the webhook on loopback and reports the CPU time and memory that it uses.</summary>
+internal sealed partial class MeasuredWebhook : IAsyncDisposable
+{
+    /// <summary>The heap limit that .NET derives from the container's limit of 384 MiB in manifests/install.</summary>
+    private static readonly Dictionary<string, string?> Limits = new() { ["DOTNET_GCHeapHardLimit"] = "0x12000000" };
+
+    private readonly LoopbackPort _port = LoopbackPort.Reserve();
+    private readonly CertificateAuthority _ca;
+    private readonly HttpClient _http;
+    private readonly ChildProcess _process;
+
+    public MeasuredWebhook(ControlPlane plane)
+    {
+        _ca = plane.Ca;
+        _http = _ca.CreateHttpClient();
+        var certificate = Path.Combine(plane.Folder, "webhook.crt");
+        var key = Path.Combine(plane.Folder, "webhook.key");
+        _ca.WriteServerCertificate(certificate, key, "127.0.0.1");
+        _process = ChildProcess.Start(
+            "webhook",
+            "dotnet",
+            [
+                Checkout.GetProgramPath("webhook"),
+                $"--listen={_port.Address}",
+                "--health-port=0",
+                "--grace-period=00:00:00",
+                $"--certificate-file={certificate}",
+                $"--key-file={key}",
+                $"--Kubernetes:Kubeconfig={plane.KubeconfigPath}",
+            ],
+            Path.Combine(plane.Folder, "webhook.log"),
+            Limits
+        );
+    }
+
+    public TimeSpan CpuTime => Read(process => process.TotalProcessorTime);
+
+    public double PeakMemoryMiB => Read(process => process.PeakWorkingSet64) / (1024.0 * 1024);
+
+    public Task WaitUntilReadyAsync(CancellationToken cancellationToken) =>
+        _process.WaitUntilAsync(IsReadyAsync, TimeSpan.FromSeconds(120), cancellationToken);
+
+    /// <summary>
+    /// Returns a webhook configuration from manifests/install, with this process instead of the Service and without
+    /// one namespace.
+    /// </summary>
+    public string ReadConfiguration(string file, string excludedNamespace)
+    {
+        var selector =
+            $"{{matchExpressions: [{{key: kubernetes.io/metadata.name, operator: NotIn, values: [{excludedNamespace}]}}]}}";
+        return ClientConfig()
+            .Replace(
+                File.ReadAllText(Path.Combine(Checkout.Root, "manifests", "install", "webhook", file)),
+                $"${{indent}}clientConfig: {{url: 'https://{_port.Address}${{path}}', caBundle: {_ca.CaBundle}}}\n"
+                    + $"${{indent}}namespaceSelector: {selector}\n"
+            );
+    }
+
+    /// <summary>Returns the number of requests that the webhook has validated since it started.</summary>
+    public async Task<double> CountValidationsAsync(CancellationToken cancellationToken)
+    {
+        // The exporter caches its response for 300 ms.
+        await Task.Delay(TimeSpan.FromMilliseconds(350), cancellationToken);
+        var metrics = await _http.GetStringAsync(new Uri($"https://{_port.Address}/metrics"), cancellationToken);
+        return metrics
+            .Split('\n')
+            .Where(line => line.StartsWith("gitopskafka_webhook_requests", StringComparison.Ordinal))
+            .Where(line => line.Contains("webhook=\"validate\"", StringComparison.Ordinal))
+            .Sum(line => double.Parse(line.Split(' ')[1]));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _process.DisposeAsync();
+        _http.Dispose();
+        _port.Dispose();
+    }
+
+    private async Task<bool> IsReadyAsync(CancellationToken cancellationToken)
+    {
+        if (!await _port.IsListeningAsync(cancellationToken))
+            return false;
+        using var response = await _http.GetAsync(new Uri($"https://{_port.Address}/readyz"), cancellationToken);
+        return response.IsSuccessStatusCode;
+    }
+
+    private T Read<T>(Func<Process, T> figure)
+    {
+        using var process = Process.GetProcessById(_process.Id);
+        return figure(process);
+    }
+
+    [GeneratedRegex(
+        @"(?<indent> +)clientConfig:\n(\k<indent> +path: (?<path>\S+)\n|\k<indent> .*\n)+",
+        RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex ClientConfig();
+}
