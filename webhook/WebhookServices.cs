@@ -6,7 +6,6 @@ using GitOpsKafka.Webhook.Admission;
 using GitOpsKafka.Webhook.Certificates;
 using GitOpsKafka.Webhook.Certificates.SelfManaged;
 using GitOpsKafka.Webhook.Serving;
-using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
@@ -70,8 +69,7 @@ internal static class WebhookServices
                     .AddPrometheusExporter()
             );
         services.AddReviewLimits();
-        builder.WebHost.UseKestrelHttpsConfiguration().UseSockets(KestrelSetup.Configure);
-        services.AddSingleton<IMemoryPoolFactory<byte>, ReviewMemoryPool>();
+        builder.WebHost.UseKestrelHttpsConfiguration();
         services
             .AddOptions<KestrelServerOptions>()
             .Configure<IOptions<WebhookOptions>, ServingCertificate>(

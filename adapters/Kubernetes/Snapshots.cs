@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kubernetes;
@@ -36,11 +37,16 @@ internal static class Snapshots
     public static ImmutableDictionary<ObjectKey, KubeObject> With(
         this ImmutableDictionary<ObjectKey, KubeObject> old,
         WatchEvent change
-    ) =>
-        change switch
+    )
+    {
+        var next = change switch
         {
             { Type: WatchEventType.Added or WatchEventType.Modified, Object: { } live } => old.SetItem(live.Key, live),
             { Type: WatchEventType.Deleted, Object: { } deleted } => old.Remove(deleted.Key),
             _ => old,
         };
+        if (!ReferenceEquals(next, old))
+            LiveIndexes.CarryOver(old, next, change.Object!.Key);
+        return next;
+    }
 }

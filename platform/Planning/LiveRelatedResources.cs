@@ -16,8 +16,7 @@ namespace GitOpsKafka.Platform.Planning;
 /// </summary>
 public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResources
 {
-    // A live object is immutable, so each one is parsed only once. This matters because validating one topic reads all
-    // other topics.
+    // A live object is immutable, so each one is parsed only once.
     private static readonly ConditionalWeakTable<KubeObject, CacheEntry> ResourceCache = [];
 
     // Snapshots are immutable too, so all rules and requests share one list per namespace until an object of the type
@@ -28,14 +27,10 @@ public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResou
     > NamespaceCache = [];
 
     public IEnumerable<KafkaCluster> Clusters =>
-        observed.OfType(ResourceKinds.Clusters).Values.Select(Read<KafkaCluster>).OfType<KafkaCluster>();
+        observed.OfType(ResourceKinds.Clusters).Values.Select(Read).OfType<KafkaCluster>();
 
-    public KafkaCluster? FindCluster(ResourceKey key) => FindCached(key)?.Resource as KafkaCluster;
-
-    public CachedResource? FindCached(ResourceKey key) =>
-        observed.Find(ResourceKinds.ObjectOf(key)) is { } live && Read<Resource>(live) is { } resource
-            ? new CachedResource(live, resource)
-            : null;
+    public KafkaCluster? FindCluster(ResourceKey key) =>
+        observed.Find(ResourceKinds.ObjectOf(key)) is { } live ? Read(live) as KafkaCluster : null;
 
     public IEnumerable<KafkaTopic> TopicsOf(ResourceKey cluster) =>
         OfKind<KafkaTopic>(cluster.Namespace).Where(topic => topic.Spec.ClusterRef.Name == cluster.Name);
@@ -43,9 +38,12 @@ public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResou
     public IEnumerable<T> OfKind<T>(string @namespace)
         where T : Resource
     {
-        var snapshot = observed.OfType(ResourceKinds.All.First(kind => kind.ClrType == typeof(T)).Type);
+        var snapshot = SnapshotOf<T>();
         return NamespaceCache.GetOrCreateValue(snapshot).GetOrAdd(@namespace, ListOf, snapshot).OfType<T>();
     }
+
+    public IEnumerable<T> FindByIndex<T>(ResourceIndex<T> index, string @namespace, string key)
+        where T : Resource => LiveIndexes.Find(SnapshotOf<T>(), index, @namespace, key).Cast<T>();
 
     public bool? AllowsVolumeExpansion(string storageClass) =>
         observed.Objects.TryGetValue(ResourceType.StorageClasses, out var classes)
@@ -73,17 +71,19 @@ public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResou
             ? size
             : null;
 
+    private ImmutableDictionary<ObjectKey, KubeObject> SnapshotOf<T>() =>
+        observed.OfType(ResourceKinds.All.First(kind => kind.ClrType == typeof(T)).Type);
+
     private static Resource[] ListOf(string @namespace, ImmutableDictionary<ObjectKey, KubeObject> snapshot) =>
-        [.. snapshot.Values.Where(live => live.Key.Namespace == @namespace).Select(Read<Resource>).OfType<Resource>()];
+        [.. snapshot.Values.Where(live => live.Key.Namespace == @namespace).Select(Read).OfType<Resource>()];
 
     /// <returns>Null if the object does not match its schema because it predates the current one.</returns>
-    private static T? Read<T>(KubeObject live)
-        where T : Resource =>
+    internal static Resource? Read(KubeObject live) =>
         ResourceCache
             .GetValue(live, static source => new CacheEntry(
                 ResourceJson.TryRead(ResourceKinds.Get(source.Key.Type.Kind), source.Json, out _)
             ))
-            .Resource as T;
+            .Resource;
 
     private sealed record CacheEntry(Resource? Resource);
 }

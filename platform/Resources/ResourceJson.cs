@@ -13,7 +13,7 @@ public static class ResourceJson
     /// <summary>
     /// Options that reject null in a non-nullable field, because the rules rely on such fields not being null.
     /// </summary>
-    public static JsonSerializerOptions NonNullableOptions { get; } = CreateNonNullableOptions();
+    private static JsonSerializerOptions NonNullableOptions { get; } = CreateNonNullableOptions();
 
     /// <summary>Deserializes a resource that has already been validated against the schema.</summary>
     /// <exception cref="JsonException">A value does not match its type.</exception>

@@ -21,22 +21,8 @@ public interface IRelatedResources
 
     KafkaCluster? FindCluster(ResourceKey key);
 
-    /// <summary>
-    /// Returns the cached copy of an object, which may be older than the API server's, or null if it is unknown.
-    /// Default null.
-    /// </summary>
-    CachedResource? FindCached(ResourceKey key) => null;
-
     /// <summary>Returns the known topics of a cluster. The list may be incomplete.</summary>
     IEnumerable<KafkaTopic> TopicsOf(ResourceKey cluster);
-
-    /// <summary>
-    /// Returns the topics of a cluster whose names equal the given name if dots and underscores are treated alike. The
-    /// default scans all topics, so an implementation that validates every topic against all others should use an
-    /// index.
-    /// </summary>
-    IEnumerable<KafkaTopic> TopicsCollidingWith(ResourceKey cluster, string name) =>
-        TopicsOf(cluster).Where(topic => MetricNameComparer.Instance.Equals(topic.TopicName, name));
 
     /// <summary>
     /// Returns the known resources of a kind in a namespace, without duplicates. The list may be incomplete. Default
@@ -44,6 +30,13 @@ public interface IRelatedResources
     /// </summary>
     IEnumerable<T> OfKind<T>(string @namespace)
         where T : Resource => [];
+
+    /// <summary>
+    /// Returns the resources in a namespace that have a key in an index. The default scans all resources of the kind,
+    /// which suits only small sets.
+    /// </summary>
+    IEnumerable<T> FindByIndex<T>(ResourceIndex<T> index, string @namespace, string key)
+        where T : Resource => OfKind<T>(@namespace).Where(resource => index.KeyOf(resource) == key);
 
     /// <summary>
     /// Returns whether a storage class allows volume expansion, or null while that is unknown. Default null.

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Resources;
@@ -12,8 +13,8 @@ public sealed class RelatedResourceSet : IRelatedResources
 {
     private readonly Dictionary<ResourceKey, KafkaCluster> _clusters;
     private readonly ILookup<ResourceKey, KafkaTopic> _topics;
-    private readonly ILookup<string, KafkaTopic> _topicsByMetricName;
     private readonly ILookup<(Type Kind, string Namespace), Resource> _byKind;
+    private readonly ConcurrentDictionary<(ResourceIndex, string Namespace), ILookup<string, Resource>> _indexes = [];
 
     /// <param name="isComplete">Whether a resource that is not in the set is known not to exist.</param>
     public RelatedResourceSet(IEnumerable<Resource> resources, bool isComplete)
@@ -30,9 +31,6 @@ public sealed class RelatedResourceSet : IRelatedResources
             .OfType<KafkaTopic>()
             .Where(topic => topic.TryClusterKey() is not null)
             .ToLookup(topic => topic.TryClusterKey()!);
-        _topicsByMetricName = _topics
-            .SelectMany(topics => topics)
-            .ToLookup(topic => topic.TopicName, MetricNameComparer.Instance);
         _byKind = distinct.ToLookup(resource => (resource.GetType(), resource.Metadata.Namespace));
     }
 
@@ -44,9 +42,16 @@ public sealed class RelatedResourceSet : IRelatedResources
 
     public IEnumerable<KafkaTopic> TopicsOf(ResourceKey cluster) => _topics[cluster];
 
-    public IEnumerable<KafkaTopic> TopicsCollidingWith(ResourceKey cluster, string name) =>
-        _topicsByMetricName[name].Where(topic => topic.TryClusterKey() == cluster);
-
     public IEnumerable<T> OfKind<T>(string @namespace)
         where T : Resource => _byKind[(typeof(T), @namespace)].Cast<T>();
+
+    public IEnumerable<T> FindByIndex<T>(ResourceIndex<T> index, string @namespace, string key)
+        where T : Resource
+    {
+        var table = _indexes.GetOrAdd(
+            (index, @namespace),
+            _ => _byKind[(typeof(T), @namespace)].ToLookup(index.KeyOf, StringComparer.Ordinal)
+        );
+        return table[key].Cast<T>();
+    }
 }

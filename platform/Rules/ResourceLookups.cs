@@ -66,6 +66,16 @@ internal static class ResourceLookups
             .OfKind<T>(resource.Metadata.Namespace)
             .Where(other => other.Metadata.Name != resource.Metadata.Name && other.Metadata.DeletionTimestamp is null);
 
+    /// <summary>
+    /// Returns the other resources of the same kind and namespace that have the same key in an index and are not being
+    /// deleted.
+    /// </summary>
+    public static IEnumerable<T> ActiveSiblings<T>(this IRelatedResources related, T resource, ResourceIndex<T> index)
+        where T : Resource =>
+        related
+            .FindByIndex(index, resource.Metadata.Namespace, index.KeyOf(resource))
+            .Where(other => other.Metadata.Name != resource.Metadata.Name && other.Metadata.DeletionTimestamp is null);
+
     /// <summary>Returns the topics that reference the cluster and are not being deleted.</summary>
     public static IEnumerable<KafkaTopic> ActiveTopicsOf(this IRelatedResources related, ResourceKey? cluster) =>
         cluster is null ? [] : related.TopicsOf(cluster).Where(topic => topic.Metadata.DeletionTimestamp is null);

@@ -86,19 +86,13 @@ internal sealed class Rule
     public Rule InPolicy(params ImmutableArray<CelConstraint> constraints) =>
         new(Info with { Tier = RuleTier.Policy }, _check) { PolicyConstraints = constraints };
 
-    /// <summary>
-    /// Returns the violations of the rules, in rule order. Almost all of the hundred or so rules find nothing, and that
-    /// case does not allocate.
-    /// </summary>
+    /// <summary>Returns the violations of the rules, in rule order.</summary>
     public static List<Violation> Evaluate(IEnumerable<Rule> rules, RuleInput input)
     {
         var violations = new List<Violation>();
         foreach (var rule in rules)
         {
-            var findings = rule._check(input);
-            if (IsKnownEmpty(findings))
-                continue;
-            foreach (var finding in findings)
+            foreach (var finding in rule._check(input))
             {
                 violations.Add(
                     new Violation(
@@ -131,7 +125,7 @@ internal sealed class Rule
         where T : Resource
     {
         var findings = check(old, subject, input);
-        if (IsKnownEmpty(findings) || !findings.Any())
+        if (!findings.Any())
             return [];
         return LastAppliedResource.Of(old) is T lastApplied
             ? FilterToPathsOf(check(lastApplied, subject, input), findings)
@@ -143,12 +137,6 @@ internal sealed class Rule
         var paths = others.Select(finding => finding.Path).ToHashSet();
         return findings.Where(finding => paths.Contains(finding.Path));
     }
-
-    /// <summary>
-    /// Detects an empty result without enumerating it. A LINQ query over an empty array returns the shared empty array.
-    /// </summary>
-    private static bool IsKnownEmpty(IEnumerable<Finding> findings) =>
-        ReferenceEquals(findings, Array.Empty<Finding>());
 
     private static RuleInfo Describe<T>(string id, Severity severity, RuleMoment moment, string title, string why) =>
         new(id, severity, [typeof(T).Name], moment, title, why);

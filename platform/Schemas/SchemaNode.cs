@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 
 namespace GitOpsKafka.Platform.Schemas;
 
@@ -22,22 +21,7 @@ public abstract class SchemaNode
 
         public ImmutableArray<SchemaProperty> Properties { get; } = properties;
 
-        /// <summary>The names of the required fields.</summary>
-        public ImmutableArray<string> Required { get; } =
-        [.. properties.Where(property => property.IsRequired).Select(property => property.Name)];
-
         public SchemaProperty? Find(string name) => _byName.GetValueOrDefault(name);
-
-        public SchemaProperty? Find(JsonProperty field)
-        {
-            foreach (var property in Properties)
-            {
-                if (property.Matches(field))
-                    return property;
-            }
-
-            return null;
-        }
     }
 
     /// <summary>A map with arbitrary keys, whose values share one schema.</summary>

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json;
 using GitOpsKafka.Platform.Rules;
 
@@ -17,11 +16,6 @@ public sealed record SchemaProperty(
     string Description
 )
 {
-    private readonly byte[] _utf8Name = Encoding.UTF8.GetBytes(Name);
-
     /// <summary>The path step from the object to the field.</summary>
     internal FieldStep Step { get; } = new FieldStep.Field(Name);
-
-    /// <summary>Compares the name as UTF-8, to avoid allocating a string for each property of an object.</summary>
-    internal bool Matches(JsonProperty field) => field.NameEquals(_utf8Name);
 }

@@ -63,7 +63,7 @@ internal sealed class SchemaWalker
     {
         foreach (var field in json.EnumerateObject())
         {
-            if (schema.Find(field) is { } known)
+            if (schema.Find(field.Name) is { } known)
                 Visit(known.Step, known.Node, field.Value);
             else
                 Add(

@@ -21,24 +21,17 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
     /// </summary>
     public const int MaxReviewBytes = 7 << 20;
 
-    internal const int MaxJsonDepth = 64;
-
     /// <summary>
     /// Validates the object in a review. It never throws because of the review's content: an unreadable review gets
     /// status 400 or 413.
     /// </summary>
-    public ReviewResponse Review(ReadOnlySequence<byte> review)
-    {
-        var known = getRelated();
-        return Review(review, known, request => Decide(request, known));
-    }
+    public ReviewResponse Review(ReadOnlySequence<byte> review) => Review(review, Decide);
 
     /// <summary>
     /// Returns the defaults to add to the object before it is validated and persisted. Errors are handled as in
     /// <see cref="Review(ReadOnlySequence{byte})"/>.
     /// </summary>
-    public static ReviewResponse ReviewForDefaults(ReadOnlySequence<byte> review) =>
-        Review(review, NoRelatedResources.Instance, AddDefaults);
+    public static ReviewResponse ReviewForDefaults(ReadOnlySequence<byte> review) => Review(review, AddDefaults);
 
     /// <summary>
     /// Rejects a review that is too large. If the first bytes contain the UID, the response is a regular denial,
@@ -53,23 +46,14 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
             : Reject(413, Message);
     }
 
-    private static ReviewResponse Review(
-        ReadOnlySequence<byte> review,
-        IRelatedResources related,
-        Func<ReviewRequest, ReviewResponse> handle
-    )
+    private static ReviewResponse Review(ReadOnlySequence<byte> review, Func<ReviewRequest, ReviewResponse> handle)
     {
         if (review.Length > MaxReviewBytes)
             return RejectTooLarge(review);
-        var buffer = ArrayPool<byte>.Shared.Rent((int)review.Length);
         try
         {
-            var known = PreparsedObjects.Extract(review, related, buffer, out var length);
-            using var document = JsonDocument.Parse(
-                buffer.AsMemory(0, length),
-                new JsonDocumentOptions { MaxDepth = MaxJsonDepth }
-            );
-            var (request, problem) = ReviewParser.Read(document.RootElement, known);
+            using var document = JsonDocument.Parse(review);
+            var (request, problem) = ReviewParser.Read(document.RootElement);
             return request is null ? Reject(400, problem!) : handle(request);
         }
         catch (JsonException exception)
@@ -87,15 +71,11 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
         {
             return Reject(400, "malformed AdmissionReview: it contains invalid Unicode");
         }
-        finally
-        {
-            ArrayPool<byte>.Shared.Return(buffer);
-        }
     }
 
-    private ReviewResponse Decide(ReviewRequest request, IRelatedResources related)
+    private ReviewResponse Decide(ReviewRequest request)
     {
-        var decision = new AdmissionValidator(related, preview, time).Decide(request);
+        var decision = new AdmissionValidator(getRelated(), preview, time).Decide(request);
         var summary = new ReviewSummary(
             request.Operation,
             KindLabel(request),

@@ -46,7 +46,7 @@ internal sealed class AdmissionValidator(IRelatedResources related, UpdatePrevie
                         + "rules were not checked"
                 )
                 : DecideDeletion(request, old);
-        var (resource, problems) = ResourceReader.ReadNew(kind, request);
+        var (resource, problems) = ResourceReader.Read(kind, request, request.Object);
         // Violations that the old object already had do not deny the request. Most writes have no violations, so the
         // old object rarely needs this check.
         var schemaViolations = problems.IsEmpty ? [] : ExceptPreexisting(problems, request, kind);
@@ -65,7 +65,7 @@ internal sealed class AdmissionValidator(IRelatedResources related, UpdatePrevie
         return decision.IsAllowed && old is KafkaCluster
             ? decision with
             {
-                Warnings = preview.ForUpdate(request),
+                Warnings = preview.ForUpdate(request, old, resource),
             }
             : decision;
     }

@@ -17,17 +17,8 @@ internal static class ResourceReader
     public const string RuleId = "SCHEMA";
 
     /// <summary>
-    /// Returns the new resource and its schema violations. The resource is null if the violations prevent parsing.
+    /// Returns the resource and its schema violations. The resource is null if the violations prevent parsing.
     /// </summary>
-    public static (Resource? Resource, ImmutableArray<Violation> Violations) ReadNew(
-        ResourceKind kind,
-        ReviewRequest request
-    ) =>
-        request.Preparsed.New is { } parsed
-            ? (WithRequestIdentity(parsed, kind, request), [])
-            : Read(kind, request, request.Object);
-
-    /// <inheritdoc cref="ReadNew"/>
     public static (Resource? Resource, ImmutableArray<Violation> Violations) Read(
         ResourceKind kind,
         ReviewRequest request,
@@ -55,11 +46,10 @@ internal static class ResourceReader
     /// Returns the old resource without checking its schema, or null if there is none or it cannot be parsed.
     /// </summary>
     public static Resource? ReadOld(ResourceKind kind, ReviewRequest request) =>
-        request.Preparsed.Old is { Resource: var live } ? WithRequestIdentity(live, kind, request)
-        : request.OldObject.ValueKind == JsonValueKind.Object
+        request.OldObject.ValueKind == JsonValueKind.Object
         && ResourceJson.TryRead(kind, request.OldObject, out _) is { } old
             ? WithRequestIdentity(old, kind, request)
-        : null;
+            : null;
 
     /// <summary>Fills in the kind and namespace from the request, because the object may omit them.</summary>
     private static Resource WithRequestIdentity(Resource resource, ResourceKind kind, ReviewRequest request) =>

@@ -1,8 +1,8 @@
-using System.Buffers;
 using System.Collections.Immutable;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Webhook.Admission;
@@ -19,128 +19,74 @@ internal static class ResponseWriter
     /// </summary>
     public const int MaxCauses = 50;
 
-    // Only the API server reads the response, and it is never embedded in HTML, so characters such as ≥ and → can stay
-    // unescaped.
-    private static readonly JsonWriterOptions Options = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private const string Failure = "Failure";
 
-    public static byte[] Write(ReviewRequest request, AdmissionDecision decision) =>
-        Write(request.Uid, decision.IsAllowed, json =>
-        {
-            if (!decision.IsAllowed)
-                WriteStatus(
-                    json,
-                    request,
-                    [.. decision.Violations.Where(violation => violation.Severity == Severity.Deny)]
-                );
-            WriteWarnings(json, decision);
-            WriteAuditAnnotations(json, decision);
-        });
+    private static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        // Only the API server reads the response, and it is never embedded in HTML, so characters such as ≥ and → can
+        // stay unescaped.
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
+
+    public static byte[] Write(ReviewRequest request, AdmissionDecision decision)
+    {
+        var denials = decision.Violations.RemoveAll(violation => violation.Severity != Severity.Deny);
+        var ruleWarnings = decision.Violations.RemoveAll(violation => violation.Severity != Severity.Warn);
+        var warnings = WarningList.Fit(ruleWarnings.Select(warning => warning.ToString()).Concat(decision.Warnings));
+        return Serialize(
+            new AdmissionResponse(request.Uid, decision.IsAllowed)
+            {
+                Status = decision.IsAllowed ? null : InvalidStatus(request, denials),
+                Warnings = warnings.IsEmpty ? null : warnings.ToArray(),
+                AuditAnnotations = new(JoinRuleIds(denials), JoinRuleIds(ruleWarnings), RuleSetVersion.Text),
+            }
+        );
+    }
 
     /// <summary>Writes a response that allows the request and carries the patch with the defaults.</summary>
-    public static byte[] WriteDefaults(string uid, JsonArray? patch) => Write(uid, isAllowed: true, json =>
-        {
-            if (patch is null)
-                return;
-            json.WriteString("patchType"u8, "JSONPatch"u8);
-            json.WriteBase64String("patch"u8, JsonSerializer.SerializeToUtf8Bytes(patch));
-        });
+    public static byte[] WriteDefaults(string uid, JsonArray? patch)
+    {
+        var response = new AdmissionResponse(uid, Allowed: true);
+        if (patch is not null)
+            response = response with { PatchType = "JSONPatch", Patch = JsonSerializer.SerializeToUtf8Bytes(patch) };
+        return Serialize(response);
+    }
 
     /// <summary>Writes a denial for a review of which only the UID was read.</summary>
-    public static byte[] WriteTooLarge(string uid, string message) => Write(uid, isAllowed: false, json =>
-        {
-            json.WriteStartObject("status"u8);
-            json.WriteString("status"u8, "Failure"u8);
-            json.WriteString("message"u8, message);
-            json.WriteString("reason"u8, "RequestEntityTooLarge"u8);
-            json.WriteNumber("code"u8, 413);
-            json.WriteEndObject();
-        });
-
-    /// <param name="writeDetails">Writes the fields that follow <c>allowed</c>.</param>
-    private static byte[] Write(string uid, bool isAllowed, Action<Utf8JsonWriter> writeDetails)
-    {
-        var output = new ArrayBufferWriter<byte>(1024);
-        using (var json = new Utf8JsonWriter(output, Options))
-        {
-            json.WriteStartObject();
-            json.WriteString("kind"u8, "AdmissionReview"u8);
-            json.WriteString("apiVersion"u8, ReviewParser.ApiVersion);
-            json.WriteStartObject("response"u8);
-            json.WriteString("uid"u8, uid);
-            json.WriteBoolean("allowed"u8, isAllowed);
-            writeDetails(json);
-            json.WriteEndObject();
-            json.WriteEndObject();
-        }
-
-        return output.WrittenSpan.ToArray();
-    }
-
-    private static void WriteStatus(Utf8JsonWriter json, ReviewRequest request, ImmutableArray<Violation> denials)
-    {
-        json.WriteStartObject("status"u8);
-        json.WriteString("status"u8, "Failure"u8);
-        json.WriteString("message"u8, DenialText.Format(request, denials));
-        json.WriteString("reason"u8, "Invalid"u8);
-        json.WriteStartObject("details"u8);
-        json.WriteString("name"u8, request.Name);
-        json.WriteString("group"u8, request.Group);
-        json.WriteString("kind"u8, request.Kind);
-        json.WriteStartArray("causes"u8);
-        foreach (var denial in denials.Take(MaxCauses))
-            WriteCause(json, denial);
-        json.WriteEndArray();
-        json.WriteEndObject();
-        json.WriteNumber("code"u8, 422);
-        json.WriteEndObject();
-    }
-
-    private static void WriteCause(Utf8JsonWriter json, Violation denial)
-    {
-        json.WriteStartObject();
-        json.WriteString("reason"u8, denial.Type.Reason());
-        json.WriteString("message"u8, $"{denial.Body} [{denial.RuleId}]");
-        json.WriteString("field"u8, denial.Path.ToString());
-        json.WriteEndObject();
-    }
-
-    private static void WriteWarnings(Utf8JsonWriter json, AdmissionDecision decision)
-    {
-        if (decision is { Violations: [], Warnings: [] })
-            return;
-        var warnings = WarningList.Fit(
-            decision
-                .Violations.Where(violation => violation.Severity == Severity.Warn)
-                .Select(violation => violation.ToString())
-                .Concat(decision.Warnings)
+    public static byte[] WriteTooLarge(string uid, string message) =>
+        Serialize(
+            new AdmissionResponse(uid, Allowed: false)
+            {
+                Status = new(Failure, message, "RequestEntityTooLarge", Details: null, Code: 413),
+            }
         );
-        if (warnings.IsEmpty)
-            return;
-        json.WriteStartArray("warnings"u8);
-        foreach (var warning in warnings)
-            json.WriteStringValue(warning);
-        json.WriteEndArray();
+
+    private static byte[] Serialize(AdmissionResponse response) =>
+        JsonSerializer.SerializeToUtf8Bytes(new Review("AdmissionReview", ReviewParser.ApiVersion, response), Options);
+
+    private static AdmissionResponse.FailureStatus InvalidStatus(
+        ReviewRequest request,
+        ImmutableArray<Violation> denials
+    )
+    {
+        var causes = denials
+            .Take(MaxCauses)
+            .Select(denial => new AdmissionResponse.StatusCause(
+                denial.Type.Reason(),
+                $"{denial.Body} [{denial.RuleId}]",
+                denial.Path.ToString()
+            ));
+        var details = new AdmissionResponse.StatusDetails(request.Name, request.Group, request.Kind, [.. causes]);
+        return new(Failure, DenialText.Format(request, denials), "Invalid", details, Code: 422);
     }
 
-    private static void WriteAuditAnnotations(Utf8JsonWriter json, AdmissionDecision decision)
+    /// <returns>Null if there are no violations.</returns>
+    private static string? JoinRuleIds(ImmutableArray<Violation> violations)
     {
-        json.WriteStartObject("auditAnnotations"u8);
-        WriteRules(json, "rules-failed", decision, Severity.Deny);
-        WriteRules(json, "rules-warned", decision, Severity.Warn);
-        json.WriteString("ruleset-version"u8, RuleSetVersion.Text);
-        json.WriteEndObject();
+        var ids = violations.Select(violation => violation.RuleId).Distinct(StringComparer.Ordinal);
+        return violations.IsEmpty ? null : string.Join(',', ids.Order(StringComparer.Ordinal));
     }
 
-    private static void WriteRules(Utf8JsonWriter json, string name, AdmissionDecision decision, Severity severity)
-    {
-        if (decision.Violations.IsEmpty)
-            return;
-        var ids = decision
-            .Violations.Where(violation => violation.Severity == severity)
-            .Select(violation => violation.RuleId)
-            .Distinct(StringComparer.Ordinal)
-            .Order(StringComparer.Ordinal);
-        if (string.Join(',', ids) is { Length: > 0 } text)
-            json.WriteString(name, text);
-    }
+    private sealed record Review(string Kind, string ApiVersion, AdmissionResponse Response);
 }

@@ -4,14 +4,16 @@ using System.Text.Json;
 
 namespace GitOpsKafka.Webhook.Admission;
 
-/// <summary>Parses AdmissionReviews. Pure and thread-safe.</summary>
+/// <summary>
+/// Reads the envelope of an AdmissionReview. The objects stay in the JSON document, so that they are not copied. Pure
+/// and thread-safe.
+/// </summary>
 internal static class ReviewParser
 {
     public const string ApiVersion = "admission.k8s.io/v1";
 
     /// <summary>Returns the request, or a one-line description of what is wrong with the review.</summary>
-    /// <param name="preparsed">The objects that were extracted from the review.</param>
-    public static (ReviewRequest? Request, string? Problem) Read(JsonElement review, PreparsedObjects preparsed)
+    public static (ReviewRequest? Request, string? Problem) Read(JsonElement review)
     {
         if (review.ValueKind != JsonValueKind.Object)
             return Malformed("expected a JSON object");
@@ -34,7 +36,7 @@ internal static class ReviewParser
             return Malformed("request.operation must be CREATE, UPDATE, DELETE or CONNECT");
         var kind = GetChild(request, "kind"u8);
         return GetString(kind, "kind"u8) is { Length: > 0 } kindName
-            ? (Read(request, uid, operation, kind, kindName, preparsed), null)
+            ? (Read(request, uid, operation, kind, kindName), null)
             : Malformed("request.kind.kind is missing");
     }
 
@@ -72,16 +74,13 @@ internal static class ReviewParser
         string uid,
         Operation operation,
         JsonElement kind,
-        string kindName,
-        PreparsedObjects preparsed
+        string kindName
     )
     {
-        var (resource, user, @object, oldObject) = (
-            GetChild(request, "resource"u8),
-            GetChild(request, "userInfo"u8),
-            GetChild(request, "object"u8),
-            GetChild(request, "oldObject"u8)
-        );
+        var resource = GetChild(request, "resource"u8);
+        var user = GetChild(request, "userInfo"u8);
+        var @object = GetChild(request, "object"u8);
+        var oldObject = GetChild(request, "oldObject"u8);
         return new ReviewRequest
         {
             Uid = uid,
@@ -110,8 +109,7 @@ internal static class ReviewParser
             IsForegroundDeletion = GetString(GetChild(request, "options"u8), "propagationPolicy"u8) == "Foreground",
             FieldManager = GetString(GetChild(request, "options"u8), "fieldManager"u8) ?? "",
             Object = @object,
-            OldObject = preparsed.Old?.Object.Json ?? oldObject,
-            Preparsed = preparsed,
+            OldObject = oldObject,
         };
     }
 

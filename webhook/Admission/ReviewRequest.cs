@@ -52,13 +52,11 @@ internal sealed record ReviewRequest
     /// <summary>The field manager of the write, or empty if the request has none.</summary>
     public required string FieldManager { get; init; }
 
-    /// <summary>The new object. Undefined if there is none or if it is in <see cref="Preparsed"/>.</summary>
+    /// <summary>The new object. Undefined if there is none.</summary>
     public required JsonElement Object { get; init; }
 
     /// <summary>The old object. Undefined if there is none.</summary>
     public required JsonElement OldObject { get; init; }
-
-    public PreparsedObjects Preparsed { get; init; } = PreparsedObjects.None;
 
     /// <summary>The kind of the object, or null if it is not a GitOpsKafka kind.</summary>
     public ResourceKind? KnownKind => Group == ResourceKinds.Group ? ResourceKinds.Find(Kind) : null;

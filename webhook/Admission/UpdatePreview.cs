@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using System.Text.Json;
@@ -36,14 +35,16 @@ public sealed class UpdatePreview(Func<ObservedState?> observe, ILogger<UpdatePr
     /// Returns the warnings for an update of a cluster. A worker gets none, because it applies what was already
     /// planned.
     /// </summary>
-    internal ImmutableArray<string> ForUpdate(ReviewRequest request) =>
-        request.FieldManager == MetadataKeys.FieldManager || IsDesiredStateUnchanged(request.Preparsed)
-            ? []
-            : TryPreview(observed =>
-                Size(request) > MaxClusterBytes
-                    ? TooLargeWarning
-                    : PreviewChange(LiveObject(request), DesiredObject(request), observed)
-            );
+    internal ImmutableArray<string> ForUpdate(ReviewRequest request, Resource old, Resource updated)
+    {
+        if (request.FieldManager == MetadataKeys.FieldManager || IsDesiredStateUnchanged(request, old, updated))
+            return [];
+        return TryPreview(observed =>
+            Math.Max(Size(request.OldObject), Size(request.Object)) > MaxClusterBytes
+                ? TooLargeWarning
+                : PreviewChange(CloneCluster(request.OldObject), CloneCluster(request.Object), observed)
+        );
+    }
 
     /// <summary>Returns the warnings for a change of the broker count.</summary>
     internal ImmutableArray<string> ForScale(ResourceKey cluster, int brokers) =>
@@ -73,34 +74,20 @@ public sealed class UpdatePreview(Func<ObservedState?> observe, ILogger<UpdatePr
     private static ImmutableArray<string> PreviewChange(KubeObject old, KubeObject desired, ObservedState observed) =>
         PreviewText.ToWarnings(UpdateForecast.Of(old, desired, observed));
 
-    /// <summary>Returns the size in bytes of the larger of the two objects, without copying either.</summary>
-    private static long Size(ReviewRequest request) =>
-        Math.Max(
-            Size(request.OldObject),
-            request.Preparsed.New is null ? Size(request.Object) : request.Preparsed.NewJson.Length
-        );
-
     private static int Size(JsonElement cluster) => JsonMarshal.GetRawUtf8Value(cluster).Length;
 
     /// <summary>Copies the JSON, because the request's buffer is released with the response.</summary>
     private static KubeObject CloneCluster(JsonElement json) => KubeObject.Of(ResourceKinds.Clusters, json.Clone());
 
-    private static KubeObject LiveObject(ReviewRequest request) =>
-        request.Preparsed.Old?.Object ?? CloneCluster(request.OldObject);
-
-    private static KubeObject DesiredObject(ReviewRequest request) =>
-        request.Preparsed.New is null
-            ? CloneCluster(request.Object)
-            : KubeObject.Of(ResourceKinds.Clusters, JsonElement.Parse(request.Preparsed.NewJson.ToArray()));
-
     /// <summary>
-    /// Returns whether the update leaves the desired state unchanged. <see cref="UpdateReader"/> shares unchanged
-    /// values between both resources, so reference equality is enough.
+    /// Returns whether the update changes only metadata that has no effect, such as a label. The API server serializes
+    /// equal specs to the same text.
     /// </summary>
-    private static bool IsDesiredStateUnchanged(PreparsedObjects preparsed) =>
-        preparsed is { Old.Resource: KafkaCluster old, New: KafkaCluster desired }
-        && ReferenceEquals(old.Spec, desired.Spec)
-        && UnmanagedResources.HaveSameSpecAnnotations(old.Metadata, desired.Metadata);
+    private static bool IsDesiredStateUnchanged(ReviewRequest request, Resource old, Resource updated) =>
+        request.OldObject.TryGetProperty("spec", out var oldSpec)
+        && request.Object.TryGetProperty("spec", out var spec)
+        && JsonMarshal.GetRawUtf8Value(oldSpec).SequenceEqual(JsonMarshal.GetRawUtf8Value(spec))
+        && UnmanagedResources.HaveSameSpecAnnotations(old.Metadata, updated.Metadata);
 
     private static KubeObject WithBrokers(KubeObject live, int brokers)
     {

@@ -2,7 +2,6 @@ using System.Net;
 using GitOpsKafka.Webhook.Certificates;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
-using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 
 namespace GitOpsKafka.Webhook.Serving;
 
@@ -29,14 +28,6 @@ internal static class KestrelSetup
             listen.Protocols = HttpProtocols.Http1
         );
     }
-
-    /// <summary>
-    /// Lets one thread pool thread read, validate and respond to a review. Inline scheduling is normally unsafe because
-    /// it stalls the connection, but an API server sends nothing more until it has the response. API servers keep few
-    /// connections, so each may hold a buffer while it waits, which saves a system call.
-    /// </summary>
-    public static void Configure(SocketTransportOptions sockets) =>
-        (sockets.UnsafePreferInlineScheduling, sockets.WaitForDataBeforeAllocatingBuffer) = (true, false);
 
     /// <summary>
     /// Binds to the endpoint. 0.0.0.0 means all IPv4 and IPv6 addresses, because some Kubernetes clusters have only

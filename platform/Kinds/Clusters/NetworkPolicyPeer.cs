@@ -25,18 +25,8 @@ public sealed record NetworkPolicyPeer
 public sealed record IpBlock
 {
     [Required, MinLength(1), MaxLength(64), Description("IP address range in CIDR notation, such as 10.0.0.0/8.")]
-    public string Cidr
-    {
-        get;
-        init => (field, HasValidCidr) = (value, CidrNotation.IsValid(value));
-    } = "";
+    public string Cidr { get; init; } = "";
 
     [MaxLength(64), Description("CIDR ranges within cidr that are excluded.")]
     public IReadOnlyList<string> Except { get; init; } = [];
-
-    /// <summary>
-    /// Whether <see cref="Cidr"/> is valid. This is computed during deserialization, because a cluster can have a
-    /// thousand blocks and is validated far more often than they change.
-    /// </summary>
-    internal bool HasValidCidr { get; private init; }
 }

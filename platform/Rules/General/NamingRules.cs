@@ -1,17 +1,13 @@
-using System.Buffers;
+using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules.General;
 
 /// <summary>GEN-01: the names of resources that have pods.</summary>
-internal static class NamingRules
+internal static partial class NamingRules
 {
-    private const int MaxLength = 40;
+    private const string LabelPattern = "[a-z]([-a-z0-9]{0,38}[a-z0-9])?";
     private const string MustBeLabel = "must be a DNS-1035 label of at most 40 characters";
-
-    private static readonly SearchValues<char> AllowedCharacters = SearchValues.Create(
-        "-0123456789abcdefghijklmnopqrstuvwxyz"
-    );
 
     public static IEnumerable<Rule> All { get; } =
     [
@@ -27,7 +23,7 @@ internal static class NamingRules
             .InPolicy(
                 new CelConstraint(
                     "metadata.name",
-                    $"self.metadata.name.matches('^[a-z]([-a-z0-9]{{0,{MaxLength - 2}}}[a-z0-9])?$')",
+                    $"self.metadata.name.matches('^{LabelPattern}$')",
                     FieldErrorType.Invalid,
                     MustBeLabel
                 )
@@ -36,12 +32,10 @@ internal static class NamingRules
 
     private static IEnumerable<Finding> CheckName(Resource resource, RuleInput input)
     {
-        if (!IsDnsLabel(resource.Metadata.Name))
+        if (!DnsLabel().IsMatch(resource.Metadata.Name))
             yield return Finding.Invalid(FieldPath.Name, Print.Value(resource.Metadata.Name), MustBeLabel);
     }
 
-    private static bool IsDnsLabel(string name) =>
-        name is [>= 'a' and <= 'z', ..] and not [.., '-']
-        && name.Length <= MaxLength
-        && !name.AsSpan().ContainsAnyExcept(AllowedCharacters);
+    [GeneratedRegex($"^{LabelPattern}\\z", RegexOptions.ExplicitCapture)]
+    private static partial Regex DnsLabel();
 }

@@ -41,13 +41,8 @@ public static partial class KafkaVersions
     /// <returns>Null if the text is not a version, or is older than <see cref="Oldest"/>.</returns>
     public static KafkaVersion? Find(string? text)
     {
-        // Most rules call this for each cluster, so the common case does not allocate.
-        foreach (var catalog in All)
-        {
-            if (catalog.Text == text)
-                return catalog;
-        }
-
+        if (All.FirstOrDefault(catalog => catalog.Text == text) is { } exact)
+            return exact;
         if (text is null || Supported().Match(text) is not { Success: true } match || match.Length != text.Length)
             return null;
         var line = LineOf(text);

@@ -70,11 +70,18 @@ internal static partial class LiteralSecrets
         PrivateKey().IsMatch(masked)
         || HasLiteral(UrlPassword(), masked)
         || HasLiteral(OraclePassword(), masked)
-        || HasLiteral(ConnectionStringSecret(), masked)
-        || HasLiteral(SpaceSeparatedPassword(), masked)
+        || HasAssignedSecret(masked)
         || HasLiteral(JsonSecret(), masked)
         || HasLiteral(AuthorizationHeader(), masked)
         || (masked.Contains("LoginModule", StringComparison.Ordinal) && JaasOptionsHaveSecret(masked));
+
+    /// <summary>
+    /// Finds a secret in the form <c>name=value</c>. These patterns start with no fixed text, so the regex engine would
+    /// try them at every position of every value.
+    /// </summary>
+    private static bool HasAssignedSecret(string masked) =>
+        masked.Contains('=')
+        && (HasLiteral(ConnectionStringSecret(), masked) || HasLiteral(SpaceSeparatedPassword(), masked));
 
     /// <summary>A value that is not a JAAS entry at all may be the bare password.</summary>
     private static bool JaasHasSecret(string masked) =>
@@ -101,7 +108,7 @@ internal static partial class LiteralSecrets
     /// <summary>Plugins write the same name as <c>secret.key</c>, <c>secret_key</c> or <c>secretKey</c>.</summary>
     private static bool EndsWithAny(string name, string[] endings)
     {
-        var letters = string.Concat(name.Where(char.IsLetterOrDigit));
+        var letters = new string(Array.FindAll(name.ToCharArray(), char.IsLetterOrDigit));
         return Array.Exists(endings, ending => letters.EndsWith(ending, StringComparison.OrdinalIgnoreCase));
     }
 

@@ -33,17 +33,10 @@ public static class SettingTable
         );
 
     /// <summary>Returns the definition of a setting, or null if the release line does not have the setting.</summary>
-    public static SettingDefinition? Find(SettingScope scope, KafkaVersion version, string name)
-    {
-        // This runs several times for each setting of an object, so it must not allocate.
-        foreach (var definition in ByName.GetValueOrDefault(name, []))
-        {
-            if (definition.Scope == scope && definition.Minors.Contains(version.Minor))
-                return definition;
-        }
-
-        return null;
-    }
+    public static SettingDefinition? Find(SettingScope scope, KafkaVersion version, string name) =>
+        ByName
+            .GetValueOrDefault(name, [])
+            .FirstOrDefault(definition => definition.Scope == scope && definition.Minors.Contains(version.Minor));
 
     /// <summary>
     /// Returns the last definition from an older release line if this release line no longer has the setting. Otherwise

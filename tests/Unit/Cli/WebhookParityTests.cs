@@ -165,7 +165,7 @@ public sealed class WebhookParityTests
         }
 
         using var review = JsonDocument.Parse(Reviews.Create(sent.ToJsonString(), sent["kind"]!.GetValue<string>()));
-        var request = ReviewParser.Read(review.RootElement, PreparsedObjects.None).Request!;
+        var request = ReviewParser.Read(review.RootElement).Request!;
         return Sorted(
             Webhook
                 .Decide(request)

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -33,6 +34,39 @@ public sealed class UpdatePreviewTests
             ],
             PreviewWarnings(Reviews.Submit(Update(), observed))
         );
+    }
+
+    [Theory]
+    [InlineData("kubectl", true)]
+    [InlineData(MetadataKeys.FieldManager, false)]
+    public void Restart_preview_is_returned_to_every_client_except_the_worker(string fieldManager, bool expectsPreview)
+    {
+        var observed = _world.Observed;
+        var options = $"\"options\":{{\"fieldManager\":\"{fieldManager}\"}}";
+
+        var response = Reviews.Submit(Update().Replace("\"dryRun\":false", options, StringComparison.Ordinal), observed);
+
+        Assert.Equal(expectsPreview, response.Text().Contains("this change will restart", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Label_change_of_a_very_large_cluster_gets_no_preview_warning()
+    {
+        _world.Edit(
+            key => key.Type == ResourceKinds.Clusters,
+            json => json["metadata"]!["annotations"]!["example.com/notes"] = new string('x', 1 << 20)
+        );
+        var old = _world.GetLive(World.OrdersCluster).ToNode();
+        var labeled = old.DeepClone();
+        labeled["metadata"]!["labels"] = new JsonObject { ["team"] = "orders" };
+
+        var response = Reviews.Submit(
+            Reviews.Update(old.ToJsonString(), labeled.ToJsonString(), "KafkaCluster"),
+            _world.Observed
+        );
+
+        Assert.True(response.IsAllowed());
+        Assert.DoesNotContain(response.Warnings(), warning => warning.Contains("preview", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -93,10 +127,13 @@ public sealed class UpdatePreviewTests
         );
         var observed = _world.Observed;
         using var review = JsonDocument.Parse(Update());
-        var request = ReviewParser.Read(review.RootElement, PreparsedObjects.None).Request!;
+        var request = ReviewParser.Read(review.RootElement).Request!;
+        var old = ResourceJson.Read<KafkaCluster>(request.OldObject);
+        var updated = ResourceJson.Read<KafkaCluster>(request.Object);
+        var preview = new UpdatePreview(() => observed, NullLogger<UpdatePreview>.Instance);
         var before = GC.GetAllocatedBytesForCurrentThread();
 
-        Assert.Single(new UpdatePreview(() => observed, NullLogger<UpdatePreview>.Instance).ForUpdate(request));
+        Assert.Single(preview.ForUpdate(request, old, updated));
 
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, AnnotationLength / 2);
     }

@@ -133,34 +133,19 @@ internal static class ListenerRules
     public static ListenerEntry[] ListenersOf(KafkaCluster cluster) =>
         NonNullItems.Map(cluster.Spec.Listeners, static (index, listener) => new ListenerEntry(index, listener));
 
-    /// <summary>
-    /// Returns the listeners that match the predicate. Usually none match, and then neither this method nor a query
-    /// over its result allocates.
-    /// </summary>
-    public static ListenerEntry[] ListenersOf(KafkaCluster cluster, Func<Listener, bool> predicate)
-    {
-        var listeners = cluster.Spec.Listeners ?? [];
-        List<ListenerEntry>? matches = null;
-        for (var index = 0; index < listeners.Count; index++)
-        {
-            if (listeners[index] is { } listener && predicate(listener))
-                (matches ??= []).Add(new ListenerEntry(index, listener));
-        }
-
-        return matches?.ToArray() ?? [];
-    }
+    /// <summary>Returns the listeners that match the predicate.</summary>
+    public static ListenerEntry[] ListenersOf(KafkaCluster cluster, Func<Listener, bool> predicate) =>
+        Array.FindAll(ListenersOf(cluster), entry => predicate(entry.Listener));
 
     /// <summary>
-    /// Pairs the old and new listeners by name. Returns nothing if both clusters share the same list instance. Only the
-    /// first listener with a duplicate name counts, because KC-035 reports the others.
+    /// Pairs the old and new listeners by name. Only the first listener with a duplicate name counts, because KC-035
+    /// reports the others.
     /// </summary>
     public static IEnumerable<(Listener Old, ListenerEntry New)> PairByName(KafkaCluster old, KafkaCluster cluster) =>
-        ReferenceEquals(old.Spec.Listeners, cluster.Spec.Listeners)
-            ? []
-            : from before in ListenersOf(old).DistinctBy(entry => entry.Listener.Name)
-            from after in ListenersOf(cluster).DistinctBy(entry => entry.Listener.Name)
-            where before.Listener.Name == after.Listener.Name
-            select (before.Listener, after);
+        from before in ListenersOf(old).DistinctBy(entry => entry.Listener.Name)
+        from after in ListenersOf(cluster).DistinctBy(entry => entry.Listener.Name)
+        where before.Listener.Name == after.Listener.Name
+        select (before.Listener, after);
 
     /// <summary>Returns the listeners that have options in <c>external</c>.</summary>
     public static ListenerEntry[] WithExternalOptions(KafkaCluster cluster) =>

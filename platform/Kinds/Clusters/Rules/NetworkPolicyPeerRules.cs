@@ -18,24 +18,10 @@ internal static class NetworkPolicyPeerRules
     ];
 
     private static IEnumerable<Finding> CheckPeers(KafkaCluster cluster, RuleInput input) =>
-        from entry in ListenerRules.ListenersOf(cluster, listener =>
-            listener.NetworkPolicyPeers?.All(IsPlainCidr) == false
-        )
+        from entry in ListenerRules.ListenersOf(cluster, listener => listener.NetworkPolicyPeers is not null)
         from peer in entry.Listener.NetworkPolicyPeers.Index().Where(indexed => indexed.Item is not null)
         from finding in Check(peer.Item, entry.Path.Field("networkPolicyPeers").Index(peer.Index))
         select finding;
-
-    /// <summary>
-    /// Returns whether the peer is only a valid CIDR block. Most peers are, and a cluster has up to a thousand, so this
-    /// fast path avoids allocations for them.
-    /// </summary>
-    private static bool IsPlainCidr(NetworkPolicyPeer? peer) =>
-        peer
-            is {
-                PodSelector: null,
-                NamespaceSelector: null,
-                IpBlock: { HasValidCidr: true, Except: null or { Count: 0 } }
-            };
 
     private static IEnumerable<Finding> Check(NetworkPolicyPeer peer, FieldPath path)
     {

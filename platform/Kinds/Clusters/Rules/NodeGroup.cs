@@ -45,16 +45,9 @@ internal sealed record NodeGroup(string Noun, NodeRole Role, FieldPath Path)
             ({ } controllers, { } ensemble) => [Brokers(cluster), controllers, ensemble],
         };
 
-    /// <summary>
-    /// Returns the groups that match the predicate. Usually none match, and then neither this method nor a query over
-    /// its result allocates.
-    /// </summary>
+    /// <summary>Returns the groups that match the predicate.</summary>
     public static NodeGroup[] Of(KafkaCluster cluster, Func<NodeRole, bool> predicate) =>
-        predicate(cluster.Spec.Brokers)
-        || (cluster.Spec.Controllers is { } controllers && predicate(controllers))
-        || (cluster.Spec.Zookeeper is { } ensemble && predicate(ensemble))
-            ? [.. Of(cluster).Where(group => predicate(group.Role))]
-            : [];
+        Array.FindAll(Of(cluster), group => predicate(group.Role));
 
     public static NodeGroup Brokers(KafkaCluster cluster) => new("broker", cluster.Spec.Brokers, BrokersPath);
 
@@ -98,22 +91,12 @@ internal sealed record NodeGroup(string Noun, NodeRole Role, FieldPath Path)
             ),
         ];
 
-    /// <summary>
-    /// Pairs the old and new groups by role. A role that is the same instance in both clusters is skipped, because no
-    /// rule can find a difference in it.
-    /// </summary>
+    /// <summary>Pairs the old and new groups by role.</summary>
     public static IEnumerable<(NodeGroup Old, NodeGroup New)> PairByRole(KafkaCluster old, KafkaCluster cluster) =>
-        HaveSameRoles(old.Spec, cluster.Spec)
-            ? []
-            : from before in Of(old)
-            from after in Of(cluster)
-            where before.Noun == after.Noun && !ReferenceEquals(before.Role, after.Role)
-            select (before, after);
-
-    private static bool HaveSameRoles(KafkaClusterSpec old, KafkaClusterSpec spec) =>
-        ReferenceEquals(old.Brokers, spec.Brokers)
-        && ReferenceEquals(old.Controllers, spec.Controllers)
-        && ReferenceEquals(old.Zookeeper, spec.Zookeeper);
+        from before in Of(old)
+        from after in Of(cluster)
+        where before.Noun == after.Noun
+        select (before, after);
 
     private static NodeGroup? Controllers(KafkaCluster cluster) =>
         cluster.Spec.Controllers is { } role ? new("controller", role, ControllersPath) : null;

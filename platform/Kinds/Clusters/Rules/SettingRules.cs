@@ -112,7 +112,6 @@ internal static class SettingRules
     private static ClassifiedSetting[] FindSettings(KafkaCluster cluster, SettingClass settingClass) =>
         FindSettings(cluster, setting => setting.Class == settingClass);
 
-    /// <returns>An array, because a query over an empty array does not allocate.</returns>
     private static ClassifiedSetting[] FindSettings(KafkaCluster cluster, Func<ClassifiedSetting, bool> predicate)
     {
         var (version, matches) = (cluster.VersionOrNewest(), new List<ClassifiedSetting>());

@@ -23,6 +23,8 @@ internal static class ConnectorFieldRules
         ("tasks.max", "tasksMax"),
     ];
 
+    private static readonly ResourceIndex<KafkaConnector> ByConnectorName = new(connector => connector.ConnectorName);
+
     public static IEnumerable<Rule> All { get; } =
     [
         Rule.State<KafkaConnector>(
@@ -115,10 +117,8 @@ internal static class ConnectorFieldRules
 
     private static IEnumerable<Finding> CheckNameIsUnique(KafkaConnector connector, RuleInput input) =>
         input
-            .Related.ActiveSiblings(connector)
-            .Where(other =>
-                other.Spec.ConnectRef == connector.Spec.ConnectRef && other.ConnectorName == connector.ConnectorName
-            )
+            .Related.ActiveSiblings(connector, ByConnectorName)
+            .Where(other => other.Spec.ConnectRef == connector.Spec.ConnectRef)
             .Select(other =>
                 Finding.Duplicate(
                     connector.Spec.ConnectorName is null ? FieldPath.Name : ConnectorNamePath,

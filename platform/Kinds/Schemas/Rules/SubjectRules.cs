@@ -7,6 +7,8 @@ namespace GitOpsKafka.Platform.Kinds.Schemas.Rules;
 /// <summary>SR-09, SR-101 and SR-102: validates the subject name of a Schema.</summary>
 internal static class SubjectRules
 {
+    private static readonly ResourceIndex<Schema> BySubjectName = new(schema => schema.SubjectName);
+
     public static IEnumerable<Rule> All { get; } =
     [
         Rule.State<Schema>(
@@ -75,11 +77,8 @@ internal static class SubjectRules
 
     private static IEnumerable<Finding> CheckSubjectIsUnique(Schema schema, RuleInput input) =>
         input
-            .Related.ActiveSiblings(schema)
-            .Where(other =>
-                other.SubjectName == schema.SubjectName
-                && other.Spec.SchemaRegistryRef.Name == schema.Spec.SchemaRegistryRef.Name
-            )
+            .Related.ActiveSiblings(schema, BySubjectName)
+            .Where(other => other.Spec.SchemaRegistryRef.Name == schema.Spec.SchemaRegistryRef.Name)
             .Select(other =>
                 Finding.Duplicate(
                     SubjectPath(schema),

@@ -17,6 +17,8 @@ internal static class UserNameRules
 
     private const string NameIsReserved = "is reserved; choose another name";
 
+    private static readonly ResourceIndex<KafkaUser> ByUserName = new(user => user.UserName);
+
     public static IEnumerable<Rule> All { get; } =
     [
         Rule.State<KafkaUser>(
@@ -94,8 +96,8 @@ internal static class UserNameRules
 
     private static IEnumerable<Finding> CheckNameIsUnique(KafkaUser user, RuleInput input) =>
         input
-            .Related.ActiveSiblings(user)
-            .Where(other => other.Spec.ClusterRef.Name == user.Spec.ClusterRef.Name && other.UserName == user.UserName)
+            .Related.ActiveSiblings(user, ByUserName)
+            .Where(other => other.Spec.ClusterRef.Name == user.Spec.ClusterRef.Name)
             .Select(other =>
                 Finding.Duplicate(
                     NamePath(user),

@@ -46,20 +46,4 @@ public sealed class NetworkPolicyPeerTests
                 .Violations.All(violation => violation.RuleId != "KC-130")
         );
     }
-
-    [Fact]
-    public void Copy_of_an_IP_block_is_validated_by_its_own_CIDR()
-    {
-        var block = new IpBlock { Cidr = "10.0.0.0/8" };
-
-        Assert.Equal(
-            [true, false, true, false],
-            [
-                block.HasValidCidr,
-                (block with { Cidr = "10/8" }).HasValidCidr,
-                (block with { Except = [] }).HasValidCidr,
-                new IpBlock().HasValidCidr,
-            ]
-        );
-    }
 }

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Topics.Rules;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;

@@ -1,0 +1,23 @@
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Rules;
+
+/// <summary>
+/// Defines a key by which a rule finds related resources without scanning all resources of their kind. The tables are
+/// cached per instance, so keep each index in a static field. Immutable.
+/// </summary>
+public abstract class ResourceIndex
+{
+    private protected ResourceIndex() { }
+
+    /// <summary>Returns the key of a resource of the indexed kind. Several resources can have the same key.</summary>
+    public abstract string KeyOf(Resource resource);
+}
+
+/// <inheritdoc/>
+/// <param name="keyOf">A pure function that does not throw for any resource, even an invalid one.</param>
+public sealed class ResourceIndex<T>(Func<T, string> keyOf) : ResourceIndex
+    where T : Resource
+{
+    public override string KeyOf(Resource resource) => keyOf((T)resource);
+}

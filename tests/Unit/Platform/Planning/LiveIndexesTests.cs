@@ -1,0 +1,81 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+
+public sealed class LiveIndexesTests
+{
+    private static readonly KubeObject Template = World.Topic().Manifest;
+
+    [Fact]
+    public void Updated_table_matches_a_scan_after_each_create_update_and_delete()
+    {
+        var index = new ResourceIndex<KafkaTopic>(topic => topic.TopicName);
+        var random = new Random(1);
+        var snapshot = ImmutableDictionary<ObjectKey, KubeObject>.Empty;
+
+        for (var step = 0; step < 300; step++)
+        {
+            var topic = Topic($"team-{random.Next(2)}", $"resource-{random.Next(4)}", $"topic-{random.Next(3)}");
+            if (random.Next(8) == 0)
+                topic = Unreadable(topic);
+            var next = random.Next(3) == 0 ? snapshot.Remove(topic.Key) : snapshot.SetItem(topic.Key, topic);
+            LiveIndexes.CarryOver(snapshot, next, topic.Key);
+            snapshot = next;
+
+            var (@namespace, name) = ($"team-{random.Next(2)}", $"topic-{random.Next(3)}");
+            Assert.Equal(
+                snapshot
+                    .Values.Where(live => live.Key.Namespace == @namespace)
+                    .Where(live => live.At("spec", "topicName")?.ToString() == name)
+                    .Select(live => live.Key.Name)
+                    .Order(),
+                LiveIndexes.Find(snapshot, index, @namespace, name).Select(found => found.Metadata.Name).Order()
+            );
+        }
+    }
+
+    [Fact]
+    public void Change_of_one_topic_does_not_read_the_other_topics_again()
+    {
+        var reads = 0;
+        var index = new ResourceIndex<KafkaTopic>(topic =>
+        {
+            reads++;
+            return topic.TopicName;
+        });
+        var snapshot = Enumerable
+            .Range(0, 100)
+            .Select(number => Topic("streaming", $"resource-{number}", $"topic-{number}"))
+            .ToImmutableDictionary(topic => topic.Key);
+        Assert.Empty(LiveIndexes.Find(snapshot, index, "streaming", "added"));
+        reads = 0;
+
+        var added = Topic("streaming", "added", "added");
+        var next = snapshot.Add(added.Key, added);
+        LiveIndexes.CarryOver(snapshot, next, added.Key);
+
+        Assert.Single(LiveIndexes.Find(next, index, "streaming", "added"));
+        Assert.Empty(LiveIndexes.Find(snapshot, index, "streaming", "added"));
+        Assert.Equal(1, reads);
+    }
+
+    private static KubeObject Topic(string @namespace, string name, string topicName)
+    {
+        var json = Template.ToNode();
+        json["metadata"]!["namespace"] = @namespace;
+        json["metadata"]!["name"] = name;
+        json["spec"]!["topicName"] = topicName;
+        return KubeObject.Of(Template.Key.Type, json);
+    }
+
+    private static KubeObject Unreadable(KubeObject topic)
+    {
+        var json = topic.ToNode();
+        json["spec"]!["topicName"] = 7;
+        return KubeObject.Of(topic.Key.Type, json);
+    }
+}
