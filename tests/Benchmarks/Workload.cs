@@ -73,6 +73,17 @@ internal static class Workload
 
             """;
 
+    /// <summary>Returns the cluster of the users, which has SCRAM authentication and ACLs.</summary>
+    public static string UserCluster() =>
+        Cluster("accounts")
+        + """
+              internalTls: true
+              authorization: {type: simple}
+              listeners:
+                - {name: clients, port: 9093, tls: true, authentication: {type: scram-sha-512}}
+
+            """;
+
     public static string User(string name) =>
         $$"""
             apiVersion: gitopskafka.io/v1alpha1
@@ -81,7 +92,7 @@ internal static class Workload
               name: {{name}}
               namespace: {{Namespace}}
             spec:
-              clusterRef: {name: orders}
+              clusterRef: {name: accounts}
               authentication: {type: scram-sha-512}
               acls:
                 - {resource: {type: topic, name: orders-, patternType: prefixed}, operations: [Read, Describe]}

@@ -18,7 +18,7 @@ internal sealed class AdmissionPlatform : IAsyncDisposable
     public const string ValidatedNamespace = Workload.Namespace;
     public const string ExcludedNamespace = "excluded";
 
-    /// <summary>The cluster that was applied with kubectl. The topics, users and pods belong to it.</summary>
+    /// <summary>The cluster that was applied with kubectl. The topics and pods belong to it.</summary>
     public const string Cluster = "orders";
 
     public const string GitCluster = "payments";
@@ -76,6 +76,7 @@ internal sealed class AdmissionPlatform : IAsyncDisposable
         ApiRequest[] clusters =
         [
             ApiRequest.Create(LargeCluster.AppliedWithKubectl(Cluster)),
+            ApiRequest.Create(Workload.ParseResource("accounts.yaml", Workload.UserCluster()).Manifest),
             ApiRequest.ApplyAsWorker(LargeCluster.FromGit(GitCluster)),
             ApiRequest.Create(LargeCluster.PadToMaxSize(LargeCluster.AppliedWithKubectl(LargestCluster))),
         ];
