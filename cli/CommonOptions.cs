@@ -31,12 +31,18 @@ internal static class CommonOptions
         return option.AcceptOnlyFromAmong([.. formats.Union(["table", "text"])]);
     }
 
+    /// <summary>Creates an option with one value. If it is repeated, the last value wins, as in kubectl.</summary>
     public static Option<string?> Text(string name, string description, string helpName, params string[] aliases) =>
-        new(name, aliases) { Description = description, HelpName = helpName };
+        new(name, aliases)
+        {
+            Description = description,
+            HelpName = helpName,
+            AllowMultipleArgumentsPerToken = true,
+        };
 
     /// <summary>Creates the option that a process also has, with the same name and help text.</summary>
     public static Option<string?> Text(Switch shared) =>
-        new(shared.Name) { Description = shared.Help, HelpName = shared.ValueName };
+        Text(shared.Name, shared.Help, shared.ValueName ?? "");
 
     public static Option<string?> Namespace(string description) => Text("--namespace", description, "NAMESPACE", "-n");
 

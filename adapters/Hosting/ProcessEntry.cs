@@ -33,18 +33,14 @@ public static class ProcessEntry
         }
         catch (OptionsValidationException invalid)
         {
-            return PrintAndReturn(Console.Error, string.Join(Environment.NewLine, invalid.Failures), exitCode: 2);
+            return PrintFailures(switches, invalid.Failures);
         }
         catch (AggregateException aggregate)
             when (aggregate.InnerExceptions.All(inner => inner is OptionsValidationException))
         {
-            return PrintAndReturn(
-                Console.Error,
-                string.Join(
-                    Environment.NewLine,
-                    aggregate.InnerExceptions.Cast<OptionsValidationException>().SelectMany(invalid => invalid.Failures)
-                ),
-                exitCode: 2
+            return PrintFailures(
+                switches,
+                aggregate.InnerExceptions.Cast<OptionsValidationException>().SelectMany(invalid => invalid.Failures)
             );
         }
         catch (InvalidOperationException invalid) when (IsConversionFailure(invalid))
@@ -72,6 +68,13 @@ public static class ProcessEntry
     /// </summary>
     private static bool IsConversionFailure(InvalidOperationException failure) =>
         failure.Source == typeof(ConfigurationBinder).Assembly.GetName().Name;
+
+    private static int PrintFailures(SwitchTable switches, IEnumerable<string> failures) =>
+        PrintAndReturn(
+            Console.Error,
+            string.Join(Environment.NewLine, failures.Select(switches.WithRemedy)),
+            exitCode: 2
+        );
 
     private static int PrintAndReturn(TextWriter output, string text, int exitCode)
     {

@@ -65,6 +65,21 @@ public sealed record SwitchTable(string Program, string Purpose, ImmutableArray<
         return completed;
     }
 
+    /// <summary>
+    /// Adds the flag and the environment variable to a validation failure of a required option. The validators know
+    /// only the name of the property, with which their messages start.
+    /// </summary>
+    public string WithRemedy(string failure)
+    {
+        var option = All.FirstOrDefault(candidate =>
+            candidate.Help.EndsWith(" Required.", StringComparison.Ordinal)
+            && failure.StartsWith($"{candidate.Setting.Split(':')[^1]}: ", StringComparison.Ordinal)
+        );
+        if (option is null || !failure.EndsWith(" is required.", StringComparison.Ordinal))
+            return failure;
+        return $"{failure} Set {option.Name} or {option.Setting.Replace(":", "__", StringComparison.Ordinal)}.";
+    }
+
     private static bool IsSwitch(string arg) => arg.StartsWith("--", StringComparison.Ordinal);
 
     private Switch? Find(string name) => All.FirstOrDefault(option => SpellingsOf(option).Contains(name));

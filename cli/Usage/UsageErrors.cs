@@ -7,6 +7,9 @@ namespace GitOpsKafka.Cli.Usage;
 /// <summary>Describes the errors in a command line, one line each. Pure.</summary>
 internal static class UsageErrors
 {
+    /// <summary>The commands of kubectl that modify resources, which this CLI leaves to Git.</summary>
+    private static readonly string[] KubectlWrites = ["apply", "create", "delete", "edit", "patch", "scale"];
+
     /// <returns>
     /// Empty if the command line is valid. If it has unknown options or commands, only those are returned, because they
     /// usually cause the other errors.
@@ -21,12 +24,15 @@ internal static class UsageErrors
                 + $"{argument}{Suggestion(argument, parsed.CommandResult.Command)}"
             )
             .ToList();
-        return unknown.Count > 0 ? unknown : [.. parsed.Errors.Select(error => JoinLines(error.Message))];
+        return unknown.Count > 0 ? unknown : [.. parsed.Errors.Select(Describe)];
     }
 
     /// <summary>Suggests the option or subcommand that the user probably meant; empty if none is similar.</summary>
     public static string Suggestion(string argument, Command command)
     {
+        if (command is RootCommand && KubectlWrites.Contains(argument))
+            return "; commit the change to Git, or use kubectl";
+
         // An old spelling is shorter than its name, so a typo may be close only to the old one.
         var names = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var option in CommandPath.SelfAndAncestors(command).SelectMany(ancestor => ancestor.Options))
@@ -62,6 +68,17 @@ internal static class UsageErrors
             : parsed.CommandResult.Tokens.Select(token => token.Value);
 
     private static bool IsOption(string argument) => argument.Length > 1 && argument[0] == '-';
+
+    /// <summary>Describes a parser error. The parser's own message does not say what is missing.</summary>
+    private static string Describe(ParseError error) =>
+        error.SymbolResult switch
+        {
+            CommandResult { Command.Subcommands: { Count: > 0 } subcommands } =>
+                $"a command is required: {string.Join(", ", subcommands.Select(subcommand => subcommand.Name))}",
+            ArgumentResult { Parent: CommandResult, Tokens.Count: 0 } missing =>
+                $"{missing.Argument.Name} is required. {missing.Argument.Description}",
+            _ => JoinLines(error.Message),
+        };
 
     /// <summary>Joins the lines of a parser message, which lists each allowed value on its own line.</summary>
     private static string JoinLines(string message) =>

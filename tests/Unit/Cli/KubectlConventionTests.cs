@@ -75,6 +75,7 @@ public sealed class KubectlConventionTests : IDisposable
     [InlineData("-n get get topics", "")]
     [InlineData("get topics -n other", "")]
     [InlineData("--context dev -n streaming get topics", Topic)]
+    [InlineData("-n other get -n streaming topics", Topic)]
     [InlineData("-n other -A get topics", Topic)]
     public async Task Get_accepts_the_forms_of_kubectl(string line, string names)
     {
@@ -104,6 +105,7 @@ public sealed class KubectlConventionTests : IDisposable
     [InlineData("get topcis", "unknown kind topcis; did you mean topics?")]
     [InlineData("get topic/a b", "b: use either KIND NAME or KIND/NAME for all resources")]
     [InlineData("get topic/streaming/a", "topic/streaming/a: pass the namespace as a flag: topic/a -n streaming")]
+    [InlineData("help apply", "unknown command apply; commit the change to Git, or use kubectl")]
     [InlineData("help audit lst", "unknown command lst; did you mean list?")]
     public async Task Mistake_is_reported_with_a_remedy(string line, string error) =>
         Assert.Equal(new CliResult(2, "", $"error: {error}\n"), await RunAsync(line));

@@ -1,4 +1,6 @@
 using System.Text.Json;
+using GitOpsKafka.Cli;
+using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
@@ -41,6 +43,22 @@ public sealed class PlanInputTests : IDisposable
         Assert.DoesNotContain(Delete, partial.Output, StringComparison.Ordinal);
         Assert.Contains("add --prune", partial.Error, StringComparison.Ordinal);
         Assert.Contains(Delete, pruned.Output, StringComparison.Ordinal);
+    }
+
+    /// <summary>The colors depend on how the lines of the plan start, so a reworded line would lose its color.</summary>
+    [Theory]
+    [InlineData("  risk: ")]
+    [InlineData("  blocked: ")]
+    [InlineData("  from ")]
+    public async Task Remarks_of_a_plan_are_colored(string start)
+    {
+        using var output = new StringWriter();
+        var services = _harness.CreateServices(new CliConsole(output, TextWriter.Null, isOutputColored: true));
+        await CommandRunner.InvokeAsync(["plan"], services, CancellationToken.None);
+        _harness.Write("topics/orders.yaml", YamlText.Write(World.Topic(partitions: 1).Manifest.Json));
+        await CommandRunner.InvokeAsync(["plan"], services, CancellationToken.None);
+
+        Assert.Matches($"\e\\[[1-9][0-9;]*m{start}", output.ToString());
     }
 
     [Fact]

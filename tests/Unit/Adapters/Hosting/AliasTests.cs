@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Reconciler;
+using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Tests.Unit.Adapters.Bus;
 using GitOpsKafka.Webhook;
 using GitOpsKafka.Worker;
@@ -115,6 +116,15 @@ public sealed class AliasTests
 
         Assert.Equal(2, code);
     }
+
+    [Fact]
+    public void Missing_required_option_is_reported_with_its_flag_and_variable() =>
+        Assert.Contains(
+            new GitSourceOptionsValidator()
+                .Validate(null, new GitSourceOptions())
+                .Failures!.Select(ReconcilerSwitches.Table.WithRemedy),
+            failure => failure.EndsWith("is required. Set --repository or Git__Url.", StringComparison.Ordinal)
+        );
 
     [Fact]
     public void Help_of_every_process_fits_in_120_columns() =>
