@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Cli.Output;
@@ -16,14 +14,7 @@ internal sealed record PlannedEffect(string Kind, string Summary, RiskClass Risk
     public static PlannedEffect Of(Effect effect)
     {
         var (kind, summary, risk) = EffectData.Of(effect);
-        return new PlannedEffect(kind, summary, risk, PlanOf(effect) is { IsEmpty: false } plan ? plan.Moves : null);
+        var plan = CliKinds.MovePlanOf(effect);
+        return new PlannedEffect(kind, summary, risk, plan is { IsEmpty: false } ? plan.Moves : null);
     }
-
-    private static MovePlan? PlanOf(Effect effect) =>
-        effect switch
-        {
-            ClusterEffect.MovePartitions moves => moves.Plan,
-            TopicEffect.ChangeReplication change => change.Plan,
-            _ => null,
-        };
 }
