@@ -8,20 +8,20 @@ using Assembly = System.Reflection.Assembly;
 namespace GitOpsKafka.Tests.Architecture;
 
 /// <summary>
-/// Enforces the allowed project references. The adapters and the simulation depend on the platform, the three processes
-/// depend on the adapters, and the CLI may depend on all of them.
+/// Enforces the allowed project references. The adapters and the simulation depend on the platform, the controllers and
+/// the three processes depend on the adapters, and the CLI may depend on all of them.
 /// </summary>
 public sealed class ReferenceTests
 {
     private static readonly Assembly Platform = Assembly.Load("GitOpsKafka.Platform");
-    private static readonly Assembly Cluster = Assembly.Load("GitOpsKafka.Adapters");
+    private static readonly Assembly Adapters = Assembly.Load("GitOpsKafka.Adapters");
     private static readonly Assembly Reconciler = Assembly.Load("GitOpsKafka.Reconciler");
     private static readonly Assembly Worker = Assembly.Load("GitOpsKafka.Worker");
     private static readonly Assembly Webhook = Assembly.Load("GitOpsKafka.Webhook");
     private static readonly Assembly Simulation = Assembly.Load("GitOpsKafka.Simulation");
 
     private static readonly ArchUnitNET.Domain.Architecture LoadedArchitecture = new ArchLoader()
-        .LoadAssemblies(Platform, Cluster, Reconciler, Worker, Webhook, Simulation)
+        .LoadAssemblies(Platform, Adapters, Reconciler, Worker, Webhook, Simulation)
         .Build();
 
     public static TheoryData<string, string[]> AllowedReferences =>
@@ -29,8 +29,9 @@ public sealed class ReferenceTests
         {
             { "GitOpsKafka.Platform", [] },
             { "GitOpsKafka.Adapters", ["GitOpsKafka.Platform"] },
-            { "GitOpsKafka.Reconciler", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
-            { "GitOpsKafka.Worker", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
+            { "GitOpsKafka.Controllers", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
+            { "GitOpsKafka.Reconciler", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters", "GitOpsKafka.Controllers"] },
+            { "GitOpsKafka.Worker", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters", "GitOpsKafka.Controllers"] },
             { "GitOpsKafka.Webhook", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Queries", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Simulation", ["GitOpsKafka.Platform"] },
@@ -103,10 +104,10 @@ public sealed class ReferenceTests
     {
         string[] pureNamespaces =
         [
+            "Kinds",
             "Certificates",
             "Planning",
             "Rendering",
-            "Rolling",
             "Rules",
             "Manifests",
             "Events",

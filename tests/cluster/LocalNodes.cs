@@ -52,12 +52,12 @@ internal sealed class LocalNodes : IAsyncDisposable
     /// <summary>Starts the nodes. Waits first if another test run has nodes on this machine.</summary>
     public static async Task<LocalNodes> StartAsync(int count, CancellationToken cancellationToken)
     {
-        var machineLock = await AcquireLockAsync(cancellationToken);
+        var acquiredLock = await AcquireLockAsync(cancellationToken);
         LocalNodes? nodes = null;
         try
         {
             nodes = new LocalNodes(
-                machineLock,
+                acquiredLock,
                 TestDependencies.WithNodes,
                 await ControlPlane.StartAsync(cancellationToken, TestDependencies.WithNodes, hasNodes: true)
             );
@@ -68,7 +68,7 @@ internal sealed class LocalNodes : IAsyncDisposable
         }
         catch
         {
-            await (nodes?.DisposeAsync() ?? machineLock.DisposeAsync());
+            await (nodes?.DisposeAsync() ?? acquiredLock.DisposeAsync());
             throw;
         }
     }
