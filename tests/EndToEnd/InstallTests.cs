@@ -9,7 +9,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.EndToEnd;
 
 /// <summary>
-/// Tests GitOpsKafka running from its own image, with only the RBAC permissions of <c>manifests/install</c>.
+/// Tests GitOpsKafka running from its own image, with only the RBAC permissions of <c>manifests/install</c>. The
+/// commands of the quick start install it.
 /// </summary>
 [Collection(RealPlatformCollection.Name)]
 public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output)
@@ -38,27 +39,28 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
     private NamespacePods Pods => new(platform.Kubernetes, platform.Cluster.Kubectl, Namespace);
 
     [SkippableFact]
-    public async Task Installed_pods_work_with_exactly_the_permissions_they_are_granted()
+    public async Task Quick_start_works_and_installed_pods_use_exactly_the_permissions_they_are_granted()
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);
         Skip.If(!platform.Cluster.IsLocal, $"The nodes of {NodeCluster.KubeconfigVariable} do not have the image.");
         await platform.Namespaces.CreateAsync(Namespace);
         await KubectlAsync("create", "secret", "generic", "letters", "--from-literal=topic=trial");
         var source = TrialManifests.Source(platform.Repository.GitUrl, "notes");
-        await platform.CommitAsync(
-            new Dictionary<string, string?>
-            {
-                ["trial.yaml"] = TrialManifests.All("1Gi", TrialManifests.IngressListener),
-                ["source.yaml"] = source,
-                ["notes/README.md"] = "Nothing yet\n",
-            },
-            "Write trial.yaml"
-        );
         var started = Stopwatch.GetTimestamp();
+        await using var quickStart = new QuickStart(platform.Cluster, platform.Repository.GitUrl, output);
 
-        await platform.RunInstalledAsync(async installation =>
+        await platform.RunInstalledAsync(quickStart, async installation =>
         {
-            LogStep("image built, installed and available", started);
+            LogStep("image built, quick start completed, and pods reconfigured", started);
+            await platform.PushAsync(
+                new Dictionary<string, string?>
+                {
+                    ["trial.yaml"] = TrialManifests.All("1Gi", TrialManifests.IngressListener),
+                    ["source.yaml"] = source,
+                    ["notes/README.md"] = "Nothing yet\n",
+                },
+                "Write trial.yaml"
+            );
             foreach (var resource in Resources)
                 await platform.WaitForConditionAsync(resource, "True", WaitTimeout, Namespace);
             LogStep("KafkaCluster and its dependent resources ready", started);
@@ -74,6 +76,7 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
             await AssertLeastPrivilegeAsync(installation);
         });
         await platform.RemoveAsync("kept.yaml");
+        quickStart.AssertOutputMatchedThePage();
     }
 
     /// <summary>

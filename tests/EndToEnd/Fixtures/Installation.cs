@@ -36,11 +36,11 @@ internal sealed class Installation(
     public string Overlay => _folder.File("overlay");
 
     /// <summary>
-    /// Builds the image, installs it, and waits until the webhook, the worker and the reconciler are available.
+    /// Applies the overlay, and waits until the webhook, the worker and the reconciler are available. Call
+    /// <see cref="BuildImageAsync"/> first.
     /// </summary>
     public async Task StartAsync()
     {
-        await BuildImageAsync();
         await WriteOverlayAsync();
         (await cluster.Kubectl.RunAsync(None, "apply", "--server-side", "-k", Overlay)).EnsureSuccess();
         foreach (
@@ -109,7 +109,8 @@ internal sealed class Installation(
         deletion.EnsureSuccess();
     }
 
-    private async Task BuildImageAsync() =>
+    /// <summary>Builds the image and loads it on every node.</summary>
+    public async Task BuildImageAsync() =>
         await cluster.LoadProductImageAsync(Version, Checkout.PublishedFolder ?? await PublishAsync(), None);
 
     private async Task<string> PublishAsync()

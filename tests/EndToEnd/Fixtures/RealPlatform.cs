@@ -32,6 +32,7 @@ public sealed class RealPlatform : IAsyncLifetime
     private Kubernetes? _kubernetes;
     private Task<ProvisioningTimes>? _provisioning;
     private TestNamespaces? _namespaces;
+    private bool _isInstalled;
 
     /// <summary>The reason why the tests cannot run on this machine, or null if they can.</summary>
     public string? SkipReason { get; private set; }
@@ -107,7 +108,8 @@ public sealed class RealPlatform : IAsyncLifetime
     public Task RemoveAsync(params string[] files) =>
         PushAsync(files.ToDictionary(file => file, _ => (string?)null), $"Remove {string.Join(", ", files)}");
 
-    private async Task PushAsync(IReadOnlyDictionary<string, string?> files, string message)
+    /// <summary>Pushes a commit of several files and sends a webhook. A null text deletes the file.</summary>
+    internal async Task PushAsync(IReadOnlyDictionary<string, string?> files, string message)
     {
         await CommitAsync(files, message);
         var body = JsonSerializer.SerializeToUtf8Bytes(new { @ref = "refs/heads/main" });
@@ -121,16 +123,19 @@ public sealed class RealPlatform : IAsyncLifetime
     public Task<PrometheusText> GetWorkerMetricsAsync() => _worker!.GetMetricsAsync();
 
     /// <summary>Runs <c>gitopskafka audit</c> against the event topic and returns its output.</summary>
-    internal async Task<string> AuditAsync(params IEnumerable<string> arguments) =>
-        (
-            await ToolRun.RunAsync(
-                "dotnet",
-                [Checkout.GetProgramPath("cli"), "audit", .. arguments, "--bootstrap-servers", _eventBroker!.BootstrapServers],
-                None
-            )
-        )
-            .EnsureSuccess()
-            .Output;
+    internal async Task<string> AuditAsync(params IEnumerable<string> arguments)
+    {
+        var servers = _isInstalled ? QuickStart.BootstrapServers : _eventBroker!.BootstrapServers;
+        var commandLine = Cluster.WithClusterDns([
+            "dotnet",
+            Checkout.GetProgramPath("cli"),
+            "audit",
+            .. arguments,
+            "--bootstrap-servers",
+            servers,
+        ]);
+        return (await ToolRun.RunAsync(commandLine[0], commandLine.Skip(1), None)).EnsureSuccess().Output;
+    }
 
     /// <summary>
     /// Writes a file to the working copy and returns the output of <c>gitopskafka plan</c>. The next commit includes
@@ -161,9 +166,10 @@ public sealed class RealPlatform : IAsyncLifetime
 
     /// <summary>
     /// Replaces the local processes with the pods of <c>manifests/install</c> while <paramref name="action"/> runs. The
-    /// pods track the same repository and write to the same event topic.
+    /// quick start installs the pods. An overlay with the Secrets of docs/install.md then reconfigures them. They track
+    /// the same repository as the local processes, and write to the event topic of the quick start.
     /// </summary>
-    internal Task RunInstalledAsync(Func<Installation, Task> action) =>
+    internal Task RunInstalledAsync(QuickStart quickStart, Func<Installation, Task> action) =>
         RunWithoutProductAsync(async () =>
         {
             await using var installation = new Installation(
@@ -171,8 +177,21 @@ public sealed class RealPlatform : IAsyncLifetime
                 _repository!.PrivateUrl,
                 _git!.CaFile,
                 _hookSecret,
-                _eventBroker!.BootstrapServers
+                QuickStart.BootstrapServers
             );
+            await installation.BuildImageAsync();
+            _isInstalled = true;
+            try
+            {
+                await quickStart.RunAsync();
+            }
+            finally
+            {
+                // The quick start pushes from its own clone. Remove its cluster even if it failed, to free the CPUs.
+                await _workingCopy!.PullAsync(None);
+                await CommitAsync(new Dictionary<string, string?> { [QuickStart.Manifest] = null }, "End quick start");
+            }
+
             await installation.StartAsync();
             _reconciler = ProductInstance.At(await installation.GetHookUrlAsync());
             await action(installation);
@@ -188,6 +207,7 @@ public sealed class RealPlatform : IAsyncLifetime
         }
         finally
         {
+            _isInstalled = false;
             await StopProductAsync();
             await StartProductAsync();
         }
