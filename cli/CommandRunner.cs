@@ -23,11 +23,7 @@ internal static class CommandRunner
     public static async Task<int> InvokeAsync(string[] args, CliServices services, CancellationToken cancellationToken)
     {
         var (parsed, unusedOptions) = Parse(RootCommandFactory.Create(services), args);
-        // Help and shell completion work even if the command line has errors.
-        if (
-            (parsed.Action is ParseErrorAction || parsed.Action == parsed.CommandResult.Command.Action)
-            && UsageErrors.Of(parsed) is { Count: > 0 } errors
-        )
+        if (ErrorsOf(parsed) is { Count: > 0 } errors)
             return ReportUsageErrors(errors, parsed.CommandResult.Command, services.Console);
         foreach (var option in unusedOptions.Where(option => parsed.GetResult(option) is not null))
             services.Console.Warn($"{option.Name} has no effect on '{CommandPath.Of(parsed.CommandResult.Command)}'");
@@ -52,7 +48,14 @@ internal static class CommandRunner
         }
     }
 
-    private static (ParseResult Parsed, List<Option> UnusedOptions) Parse(RootCommand root, string[] args)
+    /// <summary>Returns the usage errors. Help and shell completion work even if the command line has errors.</summary>
+    public static IReadOnlyList<string> ErrorsOf(ParseResult parsed) =>
+        parsed.Action is ParseErrorAction || parsed.Action == parsed.CommandResult.Command.Action
+            ? UsageErrors.Of(parsed)
+            : [];
+
+    /// <summary>Parses the arguments, and also returns the global options that the commands accept but ignore.</summary>
+    public static (ParseResult Parsed, List<Option> UnusedOptions) Parse(RootCommand root, string[] args)
     {
         // Shell completion must not offer the hidden spellings.
         if (args is [var first, ..] && first.StartsWith("[suggest", StringComparison.Ordinal))
