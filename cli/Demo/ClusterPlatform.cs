@@ -20,6 +20,10 @@ internal sealed class ClusterPlatform(KubernetesTarget target, string @namespace
 
     public override DemoManifests Manifests { get; } = DemoManifests.OnCluster(@namespace);
 
+    public override string Introduction =>
+        $"This demo runs GitOpsKafka with a temporary Git repository and real brokers in the namespace {@namespace}.\n"
+        + "Lines with $ show what a user would type. Lines with a time are events from the audit log.";
+
     public override TimeSpan StepTimeout => TimeSpan.FromMinutes(10);
 
     public override async Task StartAsync(Timeline timeline, CancellationToken cancellationToken)

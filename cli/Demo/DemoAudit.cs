@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Demo;
@@ -8,12 +9,7 @@ namespace GitOpsKafka.Cli.Demo;
 /// <summary>
 /// The last step of the demo. It shows that the audit log is complete and that tampering is detected.
 /// </summary>
-internal sealed class DemoAudit(
-    DemoPlatform platform,
-    Timeline timeline,
-    CliConsole console,
-    CancellationToken cancellationToken
-)
+internal sealed class DemoAudit(DemoPlatform platform, Timeline timeline, CancellationToken cancellationToken)
 {
     public async Task ShowAsync()
     {
@@ -24,16 +20,21 @@ internal sealed class DemoAudit(
             var record in platform.AuditLog.ReadAsync(new AuditLogStart.Beginning(), follow: false, cancellationToken)
         )
             records.Add(record);
-        timeline.Write("gitopskafka audit list", Tone.Strong);
+        timeline.WriteCommand("gitopskafka audit list   # shown without the TIME and MESSAGE columns");
         var changes = ChangesOf(records);
-        console.Write(ChangeTable.Lines(changes));
-        timeline.Expect(changes.All(change => !change.IsOpen), $"all {changes.Count} changes have an outcome");
+        foreach (var row in ChangeTable.Lines(changes))
+            timeline.Write(new StyledLine(row.Parts[1..^1]).ToString());
+        timeline.Expect(
+            changes.All(change => !change.IsOpen),
+            $"the log has {Print.Count(changes.Count, "change")}, each with its author and outcome"
+        );
 
-        timeline.Write("gitopskafka audit verify", Tone.Strong);
-        console.Write(VerificationLines.Summary(AuditLogVerifier.Verify(records)));
-        timeline.Expect(AuditLogVerifier.Verify(records).IsIntact, "the hash chain is intact");
+        timeline.WriteCommand("gitopskafka audit verify");
+        var verification = AuditLogVerifier.Verify(records);
+        timeline.Write(VerificationLines.Summary(verification).ToString());
+        timeline.Expect(verification.IsIntact, "the hash chain is intact");
 
-        timeline.Write("altering one byte in a copy of the log", Tone.Strong);
+        timeline.WriteCommand("gitopskafka audit verify --file copy.jsonl   # a copy of the log with one altered byte");
         var (copy, offset) = FlipOneBit(records);
         var report = AuditLogVerifier.Verify(copy);
         foreach (var finding in report.Findings)

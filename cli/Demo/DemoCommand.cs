@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 
 namespace GitOpsKafka.Cli.Demo;
@@ -6,6 +7,15 @@ namespace GitOpsKafka.Cli.Demo;
 /// <summary><c>gitopskafka demo</c> runs the whole product on a simulated platform or on a real cluster.</summary>
 internal static class DemoCommand
 {
+    private const string NextSteps = """
+
+        What to try next:
+          gitopskafka demo --serve                  # keep the demo running, and explore it from another terminal
+          gitopskafka validate manifests/samples    # validate the sample manifests in a clone of GitOpsKafka
+          gitopskafka --help                        # list all commands
+        To run Kafka on your own cluster, follow docs/quick-start.md.
+        """;
+
     private static readonly HelpSections Help = new(
         """
         # Run the demo on a simulated cluster
@@ -50,7 +60,10 @@ internal static class DemoCommand
             await using var embedded = new EmbeddedPlatform(services.Time);
             return await RunScenarioAsync(
                 embedded,
-                services,
+                services with
+                {
+                    Kubernetes = _ => new KubernetesAccess(embedded.Simulated, () => embedded.Manifests.Namespace),
+                },
                 parsed.GetValue(options.Serve) ? console => ServeAsync(embedded, console, cancellationToken) : null,
                 cancellationToken
             );
@@ -66,7 +79,10 @@ internal static class DemoCommand
         );
         return await RunScenarioAsync(
             cluster,
-            services,
+            services with
+            {
+                Kubernetes = _ => services.Kubernetes(target),
+            },
             parsed.GetValue(options.Serve) ? console => ServeAsync(cluster, console, cancellationToken) : null,
             cancellationToken
         );
@@ -85,13 +101,17 @@ internal static class DemoCommand
         var following = Task.CompletedTask;
         try
         {
+            timeline.Write(platform.Introduction);
             await platform.StartAsync(timeline, cancellationToken);
             following = timeline.FollowAsync(platform.AuditLog, stopFollowing.Token);
-            await new DemoScenario(platform, timeline, console, cancellationToken).RunAsync();
+            var plan = new DemoPlan(services, platform.Git.Folder, timeline);
+            await new DemoScenario(platform, timeline, plan, cancellationToken).RunAsync();
             console.Write(
                 StyledLine.Of(($"\nAll steps succeeded in {timeline.Elapsed.TotalSeconds:0.0}s.", Tone.Success))
             );
-            if (serve is not null)
+            if (serve is null)
+                timeline.Write(NextSteps);
+            else
                 await serve(console);
             return ExitCode.Success;
         }
@@ -145,7 +165,8 @@ internal static class DemoCommand
                 $"""
 
                 The demo runs until you press Ctrl+C. In another terminal, try:
-                  export KUBECONFIG={kubeconfig} GITOPSKAFKA_BOOTSTRAP_SERVERS={platform.BusOptions.BootstrapServers}
+                  export KUBECONFIG={kubeconfig}
+                  export GITOPSKAFKA_BOOTSTRAP_SERVERS={platform.BusOptions.BootstrapServers}
                   gitopskafka get kafkatopics -A
                   gitopskafka audit follow
                   kubectl -n streaming patch kafkatopic orders.v1 --type merge -p '{"{\"spec\":{\"partitions\":24}}"}'

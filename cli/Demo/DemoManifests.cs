@@ -11,7 +11,12 @@ internal sealed record DemoManifests(string Namespace, string NodeSpec, string L
     private const string PlainListener = "{name: plain, port: 9092}";
 
     public static DemoManifests Embedded { get; } =
-        new("streaming", "storage: {volumes: [{id: 0, size: 100Gi}]}", $"[{PlainListener}]");
+        new(
+            "streaming",
+            "storage: {volumes: [{id: 0, size: 100Gi}]}, resources: {requests: {cpu: 500m, memory: 4Gi}, "
+                + "limits: {memory: 4Gi}}, jvm: {heap: 2Gi}",
+            $"[{PlainListener}]"
+        );
 
     /// <summary>Returns the manifests for a real cluster, with nodes that are small enough for a laptop.</summary>
     public static DemoManifests OnCluster(string @namespace) =>

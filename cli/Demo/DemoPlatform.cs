@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Cli.Run;
 using GitOpsKafka.Platform.Objects;
@@ -37,6 +36,9 @@ internal abstract class DemoPlatform : IAsyncDisposable
     public BusOptions BusOptions { get; }
 
     public abstract DemoManifests Manifests { get; }
+
+    /// <summary>The first lines of the demo, which say what is real and what is simulated.</summary>
+    public abstract string Introduction { get; }
 
     /// <summary>How long a step may wait for its expected result.</summary>
     public abstract TimeSpan StepTimeout { get; }
@@ -89,12 +91,11 @@ internal abstract class DemoPlatform : IAsyncDisposable
         return _host.StartAsync(cancellationToken);
     }
 
-    /// <summary>Creates a commit and triggers the reconciler, as the push webhook of a Git server does.</summary>
-    public string Push(string message, ImmutableDictionary<string, string?> files)
+    /// <summary>Commits the working tree and triggers the reconciler, as the push webhook of a Git server does.</summary>
+    public void Push(string message)
     {
-        var sha = Git.Commit(message, files);
+        Git.Commit(message);
         Services.GetRequiredService<WakeUpSignal>().Signal();
-        return sha;
     }
 
     /// <summary>Performs a server-side apply as a user with kubectl.</summary>

@@ -18,20 +18,32 @@ internal sealed class DemoRepository : IDisposable
 
     public string Folder { get; }
 
+    /// <summary>Writes a file to the working tree.</summary>
+    public void Write(string path, string text)
+    {
+        var fullPath = Path.Combine(Folder, path);
+        Directory.CreateDirectory(Path.GetDirectoryName(fullPath)!);
+        File.WriteAllText(fullPath, text);
+    }
+
     /// <param name="files">The content of each file, by path. Null deletes the file.</param>
     /// <returns>The SHA of the commit.</returns>
     public string Commit(string message, ImmutableDictionary<string, string?> files)
     {
         foreach (var (path, text) in files)
         {
-            var fullPath = Path.Combine(Folder, path);
-            Directory.CreateDirectory(Path.GetDirectoryName(fullPath)!);
             if (text is null)
-                File.Delete(fullPath);
+                File.Delete(Path.Combine(Folder, path));
             else
-                File.WriteAllText(fullPath, text);
+                Write(path, text);
         }
 
+        return Commit(message);
+    }
+
+    /// <summary>Commits the whole working tree, and returns the SHA of the commit.</summary>
+    public string Commit(string message)
+    {
         LibGit2Sharp.Commands.Stage(_repository, "*");
         var author = new Signature("Ada Lovelace", "ada@example.com", _time.GetUtcNow());
         return _repository.Commit(message, author, author).Sha;

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Events;
@@ -15,10 +12,12 @@ namespace GitOpsKafka.Cli.Demo;
 internal sealed class DemoScenario(
     DemoPlatform platform,
     Timeline timeline,
-    CliConsole console,
+    DemoPlan plan,
     CancellationToken cancellationToken
 )
 {
+    private const string ClusterFile = "clusters/orders.yaml";
+
     private ObjectKey Cluster => new(ResourceKinds.Clusters, Manifests.Namespace, "orders");
 
     private DemoManifests Manifests => platform.Manifests;
@@ -27,25 +26,27 @@ internal sealed class DemoScenario(
 
     public async Task RunAsync()
     {
+        // The reconciler reports the initial, empty commit. That event must not appear in the first step.
+        await _wait.EventAsync<PlatformEvent.RevisionObserved>(_ => true);
         await CreateAsync();
         await ScaleAsync();
         await UpgradeAsync();
         await DenyAtAdmissionAsync();
         await RejectCommitAsync();
         await RevertDriftAsync();
-        await new DemoAudit(platform, timeline, console, cancellationToken).ShowAsync();
+        await new DemoAudit(platform, timeline, cancellationToken).ShowAsync();
     }
 
     private async Task CreateAsync()
     {
         timeline.BeginStep(1, "A commit creates a cluster and two topics");
-        Push(
-            "Create the orders cluster and its topics",
-            [
-                ("clusters/orders.yaml", Manifests.Cluster("4.2.1", 3)),
-                ("topics/orders.yaml", Manifests.Topic("orders.v1", 12) + "---\n" + Manifests.Topic("payments.v1", 6)),
-            ]
+        Edit(ClusterFile, Manifests.Cluster("4.2.1", 3), "Kafka 4.2.1 with 3 controllers and 3 brokers");
+        Edit(
+            "topics/orders.yaml",
+            Manifests.Topic("orders.v1", 12) + "---\n" + Manifests.Topic("payments.v1", 6),
+            "the topics orders.v1 and payments.v1"
         );
+        await PlanAndPushAsync("Create the orders cluster and its topics");
         await _wait.ReadyAsync(Cluster);
         await _wait.ReadyAsync(TopicKey("orders.v1"));
         await _wait.ReadyAsync(TopicKey("payments.v1"));
@@ -54,35 +55,43 @@ internal sealed class DemoScenario(
             .DescribeTopicsAsync(null, cancellationToken);
         timeline.Expect(
             topics["orders.v1"].Partitions.Length == 12 && topics["payments.v1"].ReplicationFactor == 3,
-            "both topics exist in Kafka as specified"
+            "the cluster and both topics are Ready, and the topics exist in Kafka as specified"
         );
     }
 
     private async Task ScaleAsync()
     {
         timeline.BeginStep(2, "A commit scales the brokers from 3 to 5");
-        Push("Add two brokers for the sale", [("clusters/orders.yaml", Manifests.Cluster("4.2.1", 5))]);
+        Edit(ClusterFile, Manifests.Cluster("4.2.1", 5), "replicas: 5");
+        await PlanAndPushAsync("Add two brokers");
         await _wait.ReadyAsync(Cluster, live => live.At("status", "readyBrokers")?.GetInt32() == 5);
-        timeline.Expect(_wait.Restarts == 0, "no running node was restarted");
+        timeline.Expect(_wait.RestartedPods().Count == 0, "5 brokers are ready, and no running node was restarted");
     }
 
     private async Task UpgradeAsync()
     {
         timeline.BeginStep(3, "A commit upgrades Kafka from 4.2.1 to 4.3.1 with a rolling restart");
-        Push("Upgrade to Kafka 4.3.1", [("clusters/orders.yaml", Manifests.Cluster("4.3.1", 5))]);
+        Edit(ClusterFile, Manifests.Cluster("4.3.1", 5), "version: 4.3.1");
+        await PlanAndPushAsync("Upgrade to Kafka 4.3.1");
         await _wait.ReadyAsync(Cluster, live => live.At("status", "version")?.GetString() == "4.3.1");
-        timeline.Expect(_wait.Restarts == 8, "8 nodes were restarted once each, controllers first");
-        if (platform.UnavailableWrites is { } unavailable)
-            timeline.Expect(unavailable == 0, "no partition ever fell below min.insync.replicas");
+        var restartsBeforeFinalizing = _wait.RestartedPods().Count;
         var finalizing = await _wait.EventAsync<PlatformEvent.ChangeRequested>(requested =>
             requested.Effects.Any(effect => effect.Kind == "finalize")
         );
         await _wait.EventAsync<PlatformEvent.ChangeApplied>(applied => applied.ChangeId == finalizing.ChangeId);
         await _wait.ReadyAsync(Cluster, live => live.At("status", "metadataVersion")?.GetString() == "4.3-IV0");
+        var pods = _wait.RestartedPods();
         timeline.Expect(
-            _wait.Restarts == 8,
-            "a separate change raised the metadata version after the last restart; "
-                + "until then, a Git revert could have rolled back the upgrade"
+            pods.Count == 8
+                && pods.Distinct(StringComparer.Ordinal).Count() == 8
+                && pods.Take(3).All(pod => pod.Contains("-controllers-", StringComparison.Ordinal)),
+            "8 nodes were restarted once each, controllers first"
+        );
+        if (platform.UnavailableWrites is { } unavailable)
+            timeline.Expect(unavailable == 0, "no partition ever fell below min.insync.replicas");
+        timeline.Expect(
+            pods.Count == restartsBeforeFinalizing,
+            "the metadata version was raised after the last restart; until then, a Git revert could roll back the upgrade"
         );
     }
 
@@ -99,9 +108,8 @@ internal sealed class DemoScenario(
                 ["config"] = new JsonObject { ["min.insync.replicas"] = 3, ["retention.ms"] = "7d" },
             }
         );
-        timeline.Write(
-            "kubectl apply -f clicks.yaml   # replicationFactor: 2, min.insync.replicas: 3, retention.ms: 7d",
-            Tone.Strong
+        timeline.WriteCommand(
+            "kubectl apply -f clicks.yaml   # replicationFactor: 2, min.insync.replicas: 3, retention.ms: 7d"
         );
         try
         {
@@ -128,10 +136,8 @@ internal sealed class DemoScenario(
     private async Task RejectCommitAsync()
     {
         timeline.BeginStep(5, "The reconciler rejects the same mistake in Git");
-        Push(
-            "Add the clicks topic",
-            [("topics/clicks.yaml", Manifests.Topic("clicks", 6, 2, "min.insync.replicas: 3"))]
-        );
+        Edit("topics/clicks.yaml", Manifests.Topic("clicks", 6, 2, "min.insync.replicas: 3"), "the invalid topic");
+        Push("Add the clicks topic");
         var rejected = await _wait.EventAsync<PlatformEvent.RevisionRejected>(_ => true);
         foreach (var error in rejected.Errors)
             timeline.Write(error, Tone.Error);
@@ -142,29 +148,33 @@ internal sealed class DemoScenario(
             ),
             "the error gives the file, line, field and rule; nothing was changed"
         );
-        Push(
-            "Give the clicks topic three replicas",
-            [("topics/clicks.yaml", Manifests.Topic("clicks", 6, 3, "min.insync.replicas: 2"))]
+        Edit(
+            "topics/clicks.yaml",
+            Manifests.Topic("clicks", 6, 3, "min.insync.replicas: 2"),
+            "replicationFactor: 3, min.insync.replicas: 2"
         );
+        await PlanAndPushAsync("Give the clicks topic three replicas");
         await _wait.ReadyAsync(TopicKey("clicks"));
+        timeline.Write("✔ the corrected topic is Ready", Tone.Success);
     }
 
     private async Task RevertDriftAsync()
     {
         timeline.BeginStep(6, "A manual change is detected as drift and reverted");
-        timeline.Write("kubectl edit kafkatopic orders.v1   # retention.ms: 60000", Tone.Strong);
+        _wait.Checkpoint();
+        timeline.WriteCommand("kubectl edit kafkatopic orders.v1   # set retention.ms to 60000");
         await platform.ApplyAsUserAsync(
             Topic("orders.v1", new JsonObject { ["config"] = new JsonObject { ["retention.ms"] = 60000 } }),
             new ApplyOptions("kubectl-edit"),
             cancellationToken
         );
         var drift = await _wait.EventAsync<PlatformEvent.DriftDetected>(_ => true);
+        await _wait.EventAsync<PlatformEvent.ChangeApplied>(applied => applied.ChangeId == drift.ChangeId);
         timeline.Expect(
             drift.Managers.Contains("kubectl-edit")
                 && drift.Deltas.Any(delta => delta.Path == "spec.config[retention.ms]"),
             "the event names the field and who changed it"
         );
-        await _wait.EventAsync<PlatformEvent.ChangeApplied>(applied => applied.ChangeId == drift.ChangeId);
         var live = await platform.Kubernetes.GetAsync(TopicKey("orders.v1"), cancellationToken);
         timeline.Expect(
             live?.At("spec", "config", "retention.ms")?.GetRawText() == "604800000",
@@ -172,11 +182,24 @@ internal sealed class DemoScenario(
         );
     }
 
-    private void Push(string message, (string Path, string Text)[] files)
+    private void Edit(string path, string text, string comment)
+    {
+        timeline.WriteCommand($"vi {path}   # {comment}");
+        platform.Git.Write(path, text);
+    }
+
+    private async Task PlanAndPushAsync(string message)
+    {
+        await plan.ShowAsync(cancellationToken);
+        Push(message);
+    }
+
+    private void Push(string message)
     {
         _wait.Checkpoint();
-        var sha = platform.Push(message, files.ToImmutableDictionary(file => file.Path, file => (string?)file.Text));
-        timeline.Write($"git push   # {sha[..8]} {message}", Tone.Strong);
+        // Print the command first, so that it precedes the events that it causes.
+        timeline.WriteCommand($"git add . && git commit -m \"{message}\" && git push");
+        platform.Push(message);
     }
 
     private ObjectKey TopicKey(string name) => new(ResourceKinds.Topics, Manifests.Namespace, name);

@@ -1,4 +1,3 @@
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 
@@ -9,20 +8,23 @@ internal sealed class DemoStepWaiter(DemoPlatform platform, Timeline timeline, C
 {
     private int _checkpoint;
 
-    /// <summary>The number of node restarts in the audit log since the last <see cref="Checkpoint"/>.</summary>
-    public int Restarts =>
-        EventsSinceCheckpoint()
-            .Count(envelope =>
-                envelope.Data is PlatformEvent.ChangeProgressed progress
-                && progress.Step.StartsWith("restart ", StringComparison.Ordinal)
-            );
+    /// <summary>The pods that were restarted since the last <see cref="Checkpoint"/>, in order.</summary>
+    public List<string> RestartedPods() =>
+        [
+            .. EventsSinceCheckpoint()
+                .Select(envelope => envelope.Data)
+                .OfType<PlatformEvent.ChangeProgressed>()
+                .Where(progress => progress.Step.StartsWith("restart ", StringComparison.Ordinal))
+                .Select(progress => progress.Step.Split(' ')[1]),
+        ];
 
     /// <summary>Makes later queries ignore the events that have been seen so far.</summary>
     public void Checkpoint() => _checkpoint = timeline.Events.Count;
 
     /// <summary>
     /// Waits as <c>kubectl wait --for=condition=Ready</c> does, and also requires the status to be for the current
-    /// generation.
+    /// generation. The status can be written before the events arrive, so this method then waits until the outcome of
+    /// the change is printed.
     /// </summary>
     public async Task ReadyAsync(ObjectKey key, Func<KubeObject, bool>? extraCondition = null)
     {
@@ -33,7 +35,7 @@ internal sealed class DemoStepWaiter(DemoPlatform platform, Timeline timeline, C
                 && (extraCondition is null || extraCondition(live)),
             $"{key} to be Ready"
         );
-        timeline.Write($"✔ {key} is Ready", Tone.Success);
+        await UntilAsync(() => Task.FromResult(HasOutcome(key)), $"the outcome of the change to {key}");
     }
 
     public async Task<T> EventAsync<T>(Func<T, bool> predicate)
@@ -55,6 +57,13 @@ internal sealed class DemoStepWaiter(DemoPlatform platform, Timeline timeline, C
         );
         return found!;
     }
+
+    private bool HasOutcome(ObjectKey key) =>
+        EventsSinceCheckpoint()
+            .LastOrDefault(envelope => envelope.Subject.Kind == key.Type.Kind && envelope.Subject.Name == key.Name)
+            ?.Data
+            is PlatformEvent.ChangeApplied
+                or PlatformEvent.ChangeUnchanged;
 
     private IEnumerable<EventEnvelope> EventsSinceCheckpoint() => timeline.Events.Skip(_checkpoint);
 

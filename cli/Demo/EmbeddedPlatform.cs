@@ -47,6 +47,10 @@ internal sealed class EmbeddedPlatform : DemoPlatform
 
     public override DemoManifests Manifests => DemoManifests.Embedded;
 
+    public override string Introduction =>
+        "This demo runs GitOpsKafka with a temporary Git repository. Kubernetes and Kafka are simulated in memory.\n"
+        + "Lines with $ show what a user would type. Lines with a time are events from the audit log.";
+
     public override TimeSpan StepTimeout => TimeSpan.FromSeconds(60);
 
     public override int? UnavailableWrites => _kafka.UnavailableWrites;

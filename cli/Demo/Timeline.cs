@@ -6,15 +6,23 @@ using GitOpsKafka.Queries.Audit;
 namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>
-/// Prints the messages of the demo, interleaved with the events of the audit log as they arrive. Thread-safe.
+/// Prints the messages of the demo, interleaved with the events of the audit log in the order of their
+/// publication. It wraps lines at <see cref="Width"/> columns. Thread-safe.
 /// </summary>
 internal sealed class Timeline(CliConsole console, TimeProvider time)
 {
+    public const int Width = 120;
+
+    private const int StepCount = 7;
+    private const int EventTypeWidth = 19;
+    private const int SubjectWidth = 24;
+
     private readonly Lock _lock = new();
+    private readonly EventSequencer _sequencer = new();
     private readonly List<EventEnvelope> _events = [];
     private readonly long _started = time.GetTimestamp();
 
-    /// <summary>All events that have arrived so far.</summary>
+    /// <summary>All events that have been printed so far.</summary>
     public IReadOnlyList<EventEnvelope> Events
     {
         get
@@ -26,11 +34,26 @@ internal sealed class Timeline(CliConsole console, TimeProvider time)
 
     public TimeSpan Elapsed => time.GetElapsedTime(_started);
 
-    public void BeginStep(int number, string title) =>
-        Print(StyledLine.Empty, StyledLine.Of(($"{number}. {title}", Tone.Strong)));
+    public void BeginStep(int number, string title)
+    {
+        Write("");
+        Write($"Step {number} of {StepCount}: {title}", Tone.Strong);
+    }
 
-    public void Write(string text, Tone tone = Tone.Plain) =>
-        Print(StyledLine.Of((FormatElapsed(), Tone.Faint), (text, tone)));
+    /// <summary>Prints the command with which a user would do what the demo does next.</summary>
+    public void WriteCommand(string commandLine) => Write($"$ {commandLine}", Tone.Strong);
+
+    public void Write(string text, Tone tone = Tone.Plain)
+    {
+        lock (_lock)
+        {
+            foreach (var line in text.Split('\n'))
+            {
+                var indent = Math.Min(line.Length - line.TrimStart().Length + 3, Width / 2);
+                console.Write(LineWrapper.Wrap(line, Width, indent).Select(part => StyledLine.Of((part, tone))));
+            }
+        }
+    }
 
     /// <summary>Prints an expectation and whether it was met.</summary>
     /// <exception cref="DemoFailedException">The expectation was not met.</exception>
@@ -50,8 +73,13 @@ internal sealed class Timeline(CliConsole console, TimeProvider time)
                 var record in auditLog.ReadAsync(new AuditLogStart.Beginning(), follow: true, cancellationToken)
             )
             {
-                if (EventCodec.Decode(record.Bytes) is DecodedEvent.Known known)
-                    Record(known.Envelope);
+                if (EventCodec.Decode(record.Bytes) is not DecodedEvent.Known known)
+                    continue;
+                lock (_lock)
+                {
+                    foreach (var envelope in _sequencer.Add(known.Envelope))
+                        Record(envelope);
+                }
             }
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested) { }
@@ -59,26 +87,22 @@ internal sealed class Timeline(CliConsole console, TimeProvider time)
 
     private void Record(EventEnvelope envelope)
     {
-        lock (_lock)
-            _events.Add(envelope);
-        Print(
+        _events.Add(envelope);
+        var elapsed = $"{Elapsed.TotalSeconds, 5:0.0}s  ";
+        var type = $"{EventText.ShortType(envelope.Data)} ".PadRight(EventTypeWidth);
+        var subject = $"{envelope.Subject.Kind}/{envelope.Subject.Name} ".PadRight(SubjectWidth);
+        var prefixWidth = elapsed.Length + type.Length + subject.Length;
+        // The name of a resource that a user adds during --serve can be of any length.
+        var indent = Math.Min(prefixWidth, Width / 2);
+        var lines = LineWrapper.Wrap(DemoEventText.Describe(envelope.Data), Width - indent, 0).ToList();
+        console.Write(
             StyledLine.Of(
-                (FormatElapsed(), Tone.Faint),
-                (EventText.ShortType(envelope.Data).PadRight(20), EventText.LevelOf(envelope.Data).ToTone()),
-                (envelope.Subject + "  ", Tone.Plain),
-                (EventText.Describe(envelope.Data), Tone.Faint)
+                (elapsed, Tone.Faint),
+                (type, EventText.LevelOf(envelope.Data).ToTone()),
+                (subject, Tone.Plain),
+                (lines[0], Tone.Faint)
             )
         );
+        console.Write(lines.Skip(1).Select(line => StyledLine.Of((new string(' ', indent) + line, Tone.Faint))));
     }
-
-    private void Print(params ReadOnlySpan<StyledLine> lines)
-    {
-        lock (_lock)
-        {
-            foreach (var line in lines)
-                console.Write(line);
-        }
-    }
-
-    private string FormatElapsed() => $"{Elapsed.TotalSeconds, 6:0.0}s  ";
 }

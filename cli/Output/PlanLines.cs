@@ -8,7 +8,7 @@ internal static class PlanLines
     public static IEnumerable<StyledLine> Of(Plan plan) =>
         PlanPrinter.Print(plan).Select(line => StyledLine.Of((line, ToneOf(line))));
 
-    private static Tone ToneOf(string line) =>
+    public static Tone ToneOf(string line) =>
         line switch
         {
             ['+', ..] => Tone.Success,

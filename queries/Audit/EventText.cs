@@ -58,7 +58,7 @@ public static class EventText
             PlatformEvent.ChangeSuperseded change => $"by commit number {change.By}",
             PlatformEvent.ChangeUnchanged => "the live state already matched",
             PlatformEvent.DriftDetected drift =>
-                $"changed by {Managers(drift.Managers)}: {string.Join("; ", drift.Deltas.Select(PlanPrinter.Print))}",
+                $"changed by {Managers(drift.Managers)}: {string.Join("; ", DriftedFields(drift))}",
             PlatformEvent.AdmissionReviewed admission => $"{admission.Operation} by "
                 + $"{admission.User}{(admission.IsDryRun ? " (dry run)" : "")}{(admission.RuleIds.IsEmpty ? "" : $": {string.Join(", ", admission.RuleIds)}")}",
             _ => "",
@@ -84,11 +84,22 @@ public static class EventText
             _ => StatusLevel.Neutral,
         };
 
-    private static string DescribeCause(CauseData cause) =>
+    /// <summary>Returns text such as <c>commit 69f74e14 by Ada</c> or <c>drift by kubectl-edit</c>.</summary>
+    public static string DescribeCause(CauseData cause) =>
         cause.Kind switch
         {
             "drift" => $"drift by {Managers(cause.Managers)}",
             "kubectl" => $"a manual change by {Managers(cause.Managers)}",
             _ => $"commit {cause.Commit.ShortSha} by {Author(cause.Commit)}",
         };
+
+    /// <summary>
+    /// Describes each field in the direction in which it drifted. The event stores the correction, from the live value
+    /// to the desired value, so the values are swapped. The event for a generated Secret has no commit and no values;
+    /// it only records what the worker did, and is not swapped.
+    /// </summary>
+    private static IEnumerable<string> DriftedFields(PlatformEvent.DriftDetected drift) =>
+        drift
+            .Deltas.Select(delta => drift.Commit is null ? delta : new FieldDelta(delta.Path, delta.After, delta.Before))
+            .Select(PlanPrinter.Print);
 }

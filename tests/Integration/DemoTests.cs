@@ -58,5 +58,60 @@ public sealed class DemoTests(ITestOutputHelper output)
         output.WriteLine(verification.EnsureSuccess().Output);
         Assert.True(await demo.StopAsync(TimeSpan.FromSeconds(30), None));
         Assert.Equal(0, demo.ExitCode);
+        AssertReadable(log.Split('\n'));
+        AssertEventsAreInCausalOrder(log);
+        AssertReadmeShowsAnExcerpt(log);
     }
+
+    private static void AssertReadable(string[] lines)
+    {
+        Assert.All(lines, line => Assert.True(line.Length <= 120, line));
+        Assert.DoesNotContain(lines, line => Regex.IsMatch(line, @"\b1 (change|error|node|producer|resource)s\b|\(s\)"));
+        Assert.Contains(lines, line => line.EndsWith("[retention.ms]: 604800000 → 60000", StringComparison.Ordinal));
+        Assert.Contains(lines, line => line.EndsWith("In another terminal, try:", StringComparison.Ordinal));
+    }
+
+    /// <summary>Reduces each step to its commands, events and checks, and compares their order.</summary>
+    private static void AssertEventsAreInCausalOrder(string log)
+    {
+        const string Push = "plan push observed";
+        const string Change = "requested started( progressed)* applied";
+        string[] expected =
+        [
+            $"{Push} requested( (?!observed)[a-z]+)+ ✔",
+            $"{Push} {Change} ✔",
+            $"{Push} {Change} {Change} ✔ ✔ ✔",
+            "✔",
+            $"push rejected ✔ {Push} {Change} ✔",
+            $"edit detected {Change} ✔ ✔",
+            "✔ ✔ ✔",
+        ];
+        var steps = log.Split("\nStep ")[1..];
+
+        Assert.Equal(expected.Length, steps.Length);
+        foreach (var (pattern, step) in expected.Zip(steps))
+        {
+            var words = Regex
+                .Matches(
+                    step,
+                    @"^(\$ .*\b(?<word>plan$|push$|edit)| *[\d.]+s  \w+\.(?<word>\w+)|(?<word>✔))",
+                    RegexOptions.Multiline
+                )
+                .Select(match => match.Groups["word"].Value);
+            Assert.Matches($"^{pattern}$", string.Join(' ', words));
+        }
+    }
+
+    private static void AssertReadmeShowsAnExcerpt(string log)
+    {
+        var readme = File.ReadAllText(Path.Combine(Checkout.Root, "README.md"));
+        var excerpt = readme.Split("```console\n")[1].Split("```")[0];
+
+        Assert.NotEmpty(excerpt);
+        foreach (var part in excerpt.Split("  …\n"))
+            Assert.Contains(Normalize(part), Normalize(log), StringComparison.Ordinal);
+    }
+
+    /// <summary>Replaces the times and commit hashes, which differ between runs.</summary>
+    private static string Normalize(string text) => Regex.Replace(text, @" *\b\d+(\.\d)?s\b|\b[0-9a-f]{8}\b", "_");
 }
