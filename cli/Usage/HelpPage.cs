@@ -49,7 +49,7 @@ internal static class HelpPage
 
     private static IEnumerable<string> Indent(string text) => text.Split('\n').Select(line => $"  {line}".TrimEnd());
 
-    private static string UsageOf(Command command)
+    public static string UsageOf(Command command)
     {
         var words = new List<string> { CommandPath.Of(command) };
         if (command.Subcommands.Count > 0)
@@ -69,7 +69,7 @@ internal static class HelpPage
 
     private static (string, string) ArgumentRow(Argument argument) => (argument.Name, argument.Description ?? "");
 
-    private static IEnumerable<(string, string)> OptionRows(Command command) =>
+    public static IEnumerable<(string, string)> OptionRows(Command command) =>
         from owner in CommandPath.SelfAndAncestors(command)
         from option in owner.Options
         where !option.Hidden && (option.Recursive || owner == command)

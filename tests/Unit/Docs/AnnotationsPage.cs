@@ -1,0 +1,234 @@
+namespace GitOpsKafka.Tests.Unit.Docs;
+
+/// <summary>
+/// The catalog from which <c>docs/reference/annotations.md</c> is generated. A test compares it with the constants in the
+/// code.
+/// </summary>
+internal static class AnnotationsPage
+{
+    private const string Prefix = "gitopskafka.io/";
+
+    private static readonly string[][] Requests =
+    [
+        [
+            "gitopskafka.io/allow-credential-change",
+            "KafkaUser",
+            "Confirms a change of `spec.authentication.type`. The value is the new type or `none`.",
+        ],
+        [
+            "gitopskafka.io/cascade",
+            "A resource that others refer to",
+            "`true` allows you to delete the resource while other resources refer to it.",
+        ],
+        [
+            "gitopskafka.io/clients-ca-secret",
+            "KafkaCluster",
+            "The name of the Secret with a user-provided [clients CA](../guides/tls.md).",
+        ],
+        [
+            "gitopskafka.io/cluster-ca-secret",
+            "KafkaCluster",
+            "The name of the Secret with a user-provided [cluster CA](../guides/tls.md).",
+        ],
+        [
+            "gitopskafka.io/finalize",
+            "KafkaCluster",
+            "The version whose [upgrade](../guides/upgrades.md) may be finalized if `spec.upgrade.finalize`"
+                + " is `Manual`.",
+        ],
+        [
+            "gitopskafka.io/hold",
+            "KafkaCluster",
+            "A comma-separated list of pods that a [rolling restart](../guides/rolling-restarts.md) must "
+                + "not restart.",
+        ],
+        [
+            "gitopskafka.io/paused",
+            "KafkaCluster",
+            "`true` pauses all [rolling restarts](../guides/rolling-restarts.md) of the cluster.",
+        ],
+        [
+            "gitopskafka.io/rebalance",
+            "KafkaCluster",
+            "Requests one [rebalance](../guides/rebalancing.md): `all`, `drain=3` or `fill=4,5`. "
+                + "GitOpsKafka removes the annotation when the replicas have moved.",
+        ],
+        [
+            "gitopskafka.io/restart-for",
+            "Kafka pod, KafkaConnector",
+            "Requests one restart. The value is the reason. For a connector, each new value triggers one "
+                + "restart.",
+        ],
+        [
+            "gitopskafka.io/rotate",
+            "KafkaUser",
+            "Each new value [rotates the credential](../guides/users.md#rotate-a-password-or-certificate) "
+                + "once. The user's Secret records the last handled value.",
+        ],
+        [
+            "gitopskafka.io/rotate-ca",
+            "KafkaCluster, CA Secret of the webhook",
+            "Each new value [rotates a CA](../guides/tls.md#rotate-a-ca) once. On a KafkaCluster, the value"
+                + " names the CA, such as `cluster` or `cluster:2027-01`.",
+        ],
+    ];
+
+    private static readonly string[][] Records =
+    [
+        [
+            "gitopskafka.io/admission-mutations",
+            "Resources and generated objects",
+            "The fields that another admission webhook has mutated, so that they do not count as drift.",
+        ],
+        ["gitopskafka.io/advertised", "Kafka pod", "The advertised addresses of the external listeners."],
+        ["gitopskafka.io/applied-spec", "Resource that is not managed by Git", "The last applied spec, as JSON."],
+        [
+            "gitopskafka.io/ca-generation",
+            "Secret with a CA key",
+            "The number of CAs of this kind that the cluster has had.",
+        ],
+        ["gitopskafka.io/ca-rotated-for", "Secret with a CA key", "The last rotation request that was handled."],
+        [
+            "gitopskafka.io/ca-trusted-since",
+            "Secret with certificates",
+            "The time at which the trusted CAs last changed.",
+        ],
+        ["gitopskafka.io/change", "Resource", "The id of the last applied change."],
+        ["gitopskafka.io/commit", "Resource", "The SHA of the last applied commit."],
+        ["gitopskafka.io/config-hash", "Pod", "The hash of the configuration that the pod reads only at startup."],
+        [
+            "gitopskafka.io/default-acks",
+            "StatefulSet of a RestProxy",
+            "Records that the StatefulSet has the default producer setting `acks=all`.",
+        ],
+        [
+            "gitopskafka.io/desired-hash",
+            "Resource",
+            "The hash of the last applied manifest. It distinguishes a new commit from drift.",
+        ],
+        [
+            "gitopskafka.io/host-addresses",
+            "Kafka pod",
+            "The addresses of the Kubernetes node, if a listener uses node ports.",
+        ],
+        [
+            "gitopskafka.io/pending-config",
+            "ConfigMap of the brokers",
+            "Marks a change of the dynamic configuration that is not complete.",
+        ],
+        ["gitopskafka.io/rack", "Kafka pod", "The rack of the Kubernetes node that runs the pod."],
+        ["gitopskafka.io/rejected-config", "ConfigMap of the brokers", "The configuration that Kafka last rejected."],
+        [
+            "gitopskafka.io/scaling",
+            "KafkaCluster",
+            "The range of broker counts, such as `3-5`, until partitions have been reassigned after "
+                + "scaling.",
+        ],
+        [
+            "gitopskafka.io/sequence",
+            "Resource",
+            "The sequence number of the last applied commit. Workers drop older requests.",
+        ],
+        [
+            "gitopskafka.io/taken-from",
+            "Resource",
+            "The source that previously owned the resource, and the hash of its manifest at that time.",
+        ],
+        ["gitopskafka.io/version", "Pod", "The Kafka version that the node runs."],
+    ];
+
+    private static readonly string[][] Labels =
+    [
+        [
+            "gitopskafka.io/cluster",
+            "Generated objects",
+            "The name of the resource that the object belongs to. The prefix `connect.`, `registry.` or "
+                + "`proxy.` marks a KafkaConnect, SchemaRegistry or RestProxy.",
+        ],
+        [
+            "gitopskafka.io/operator",
+            "Namespace",
+            "`true` on the namespace of the worker. The NetworkPolicies of the clusters require it.",
+        ],
+        ["gitopskafka.io/role", "Kafka pods and their objects", "`broker`, `controller`, `combined` or `zookeeper`."],
+        [
+            "gitopskafka.io/source",
+            "Resource",
+            "The source that applied the resource. A source prunes only the resources that have its label.",
+        ],
+    ];
+
+    private static readonly string[][] Finalizers =
+    [
+        [
+            "gitopskafka.io/teardown",
+            "KafkaCluster, KafkaUser, KafkaConnector",
+            "Delays the deletion until the nodes have [shut down in order](../guides/deleting-clusters.md),"
+                + " or until the user or connector has been removed from Kafka.",
+        ],
+    ];
+
+    private static readonly string[][] FieldManagers =
+    [
+        ["gitopskafka", "Resources from Git, and generated objects."],
+        ["gitopskafka-blocks", "The condition `Blocked`."],
+        ["gitopskafka-certificates", "The certificate annotations on pods."],
+        ["gitopskafka-cli", "Requests from the CLI, such as a rebalance."],
+        ["gitopskafka-evictions", "The number of brokers that can be evicted while replicas catch up."],
+        ["gitopskafka-hand-applied", "The metadata that GitOpsKafka adds to resources that are not managed by Git."],
+        ["gitopskafka-node", "The values that are set for nodes after they are scheduled or have formed a quorum."],
+        ["gitopskafka-pending-config", "The annotation `gitopskafka.io/pending-config`."],
+        ["gitopskafka-scaling", "The annotation `gitopskafka.io/scaling`."],
+        ["gitopskafka-status", "The status of resources."],
+        ["gitopskafka-validation", "The annotation `gitopskafka.io/rejected-config`."],
+    ];
+
+    public static IEnumerable<string> Names =>
+        new[] { Requests, Records, Labels, Finalizers, FieldManagers }.SelectMany(rows => rows.Select(row => row[0]));
+
+    /// <summary>Returns the string constants that have the product's prefix or that name a field manager.</summary>
+    public static HashSet<string> FindInCode()
+    {
+        var names = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var constant in ProductCode.Constants)
+        {
+            if (constant.GetRawConstantValue() is not string value || value == Prefix)
+                continue;
+
+            var isApiVersion = constant.Name.EndsWith("ApiVersion", StringComparison.Ordinal);
+            var isKey = value.StartsWith(Prefix, StringComparison.Ordinal) && !isApiVersion;
+            if (isKey || constant.Name.EndsWith("Manager", StringComparison.Ordinal))
+                names.Add(value);
+        }
+
+        return names;
+    }
+
+    public static string Generate()
+    {
+        var page = new MarkdownPage("Annotations and labels", nameof(AnnotationsPage));
+        page.Add($"This page lists the metadata that GitOpsKafka reads and writes. The prefix `{Prefix}` is reserved.");
+        page.Add("## Annotations that you set");
+        page.AddTable(["Annotation", "Object", "Description"], Requests.Select(Row));
+        page.Add("## Annotations that GitOpsKafka sets");
+        page.Add("Do not edit these annotations or copy them to your manifests.");
+        page.AddTable(["Annotation", "Object", "Description"], Records.Select(Row));
+        page.Add("## Labels");
+        page.AddTable(["Label", "Object", "Description"], Labels.Select(Row));
+        page.Add(
+            """
+            Generated workloads also have the standard labels `app.kubernetes.io/name` (`kafka`, `kafka-connect` or
+            `karapace`), `app.kubernetes.io/instance` (the name of the resource) and `app.kubernetes.io/managed-by`
+            (`gitopskafka`).
+            """
+        );
+        page.Add("## Finalizers");
+        page.AddTable(["Finalizer", "Object", "Description"], Finalizers.Select(Row));
+        page.Add("## Field managers");
+        page.Add("GitOpsKafka writes with server-side apply. `kubectl get -o yaml --show-managed-fields` shows these names.");
+        page.AddTable(["Field manager", "Fields"], FieldManagers.Select(Row));
+        return page.ToString();
+    }
+
+    private static string[] Row(string[] entry) => [MarkdownPage.Code(entry[0]), .. entry[1..]];
+}

@@ -1,0 +1,75 @@
+using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli;
+using GitOpsKafka.Cli.Usage;
+using static GitOpsKafka.Tests.Unit.Docs.MarkdownPage;
+
+namespace GitOpsKafka.Tests.Unit.Docs;
+
+/// <summary>Generates <c>docs/reference/cli.md</c> from the command tree.</summary>
+internal static class CliPage
+{
+    public static string Generate()
+    {
+        var commands = SelfAndDescendants(RootCommandFactory.Create(LiveServices.Create())).ToList();
+        var page = new MarkdownPage("CLI reference", nameof(CliPage));
+        page.Add(
+            "This page lists every command and flag of `gitopskafka`. For an introduction, see\n"
+                + "[Use the command line](../guides/command-line.md)."
+        );
+        foreach (var command in commands)
+            AddCommand(page, command);
+
+        page.Add("## Old names");
+        page.Add("These names still work, but the help does not show them.");
+        page.AddTable(
+            ["Command", "Old flag", "Current flag"],
+            Aliases
+                .Flags.Where(flag => commands.Exists(command => CommandPath.Of(command) == flag.Command))
+                .Select(flag => new[] { Code(flag.Command), Code(flag.Alias), Code(flag.Name) })
+        );
+        page.AddTable(
+            ["Old environment variable", "Current environment variable"],
+            Aliases.Variables.Select(variable => new[] { Code(variable.Alias), Code(variable.Name) })
+        );
+        return page.ToString();
+    }
+
+    private static IEnumerable<Command> SelfAndDescendants(Command command) =>
+        VisibleSubcommands(command).SelectMany(SelfAndDescendants).Prepend(command);
+
+    private static IEnumerable<Command> VisibleSubcommands(Command command) =>
+        command.Subcommands.Where(child => !child.Hidden);
+
+    private static void AddCommand(MarkdownPage page, Command command)
+    {
+        page.Add($"## {CommandPath.Of(command)}");
+        page.Add(FromPlainText(command.Description!));
+        page.AddCode("text", HelpPage.UsageOf(command));
+        if (command.Aliases.Count > 0)
+            page.Add($"Aliases: {Code(command.Aliases)}");
+
+        page.AddTable(["Command", "Description"], VisibleSubcommands(command).Select(CommandRow));
+        page.AddTable(
+            ["Argument", "Description"],
+            command.Arguments.Select(argument => new[] { Code(argument.Name), FromPlainText(argument.Description ?? "") })
+        );
+        page.AddTable(
+            ["Flag", "Description"],
+            HelpPage.OptionRows(command).Select(row => new[] { Code(row.Item1), FromPlainText(row.Item2) })
+        );
+        if (command is not DocumentedCommand documented)
+            return;
+
+        page.Add("Examples:");
+        page.AddCode("sh", documented.Help.Examples);
+        page.Add("Exit codes:");
+        page.AddCode("text", documented.Help.ExitCodes);
+    }
+
+    private static string[] CommandRow(Command command) =>
+        [
+            $"[`{command.Name}`](#{CommandPath.Of(command).Replace(' ', '-')})",
+            FromPlainText(command.Description ?? "").ReplaceLineEndings(" "),
+        ];
+}

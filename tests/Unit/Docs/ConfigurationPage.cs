@@ -1,0 +1,159 @@
+using System.ComponentModel.DataAnnotations;
+using System.Globalization;
+using System.Reflection;
+using System.Text.RegularExpressions;
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers;
+using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Clusters.Health;
+using GitOpsKafka.Reconciler;
+using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Hooks;
+using GitOpsKafka.Webhook;
+using GitOpsKafka.Worker;
+using static GitOpsKafka.Tests.Unit.Docs.MarkdownPage;
+
+namespace GitOpsKafka.Tests.Unit.Docs;
+
+/// <summary>Generates <c>docs/reference/configuration.md</c> from the flag tables and the options classes.</summary>
+internal static partial class ConfigurationPage
+{
+    private const string Introduction = """
+        This page lists the flags and configuration keys of the reconciler, the worker and the webhook. You can set a key
+        in these ways, from the lowest to the highest precedence:
+
+        1. In `appsettings.json`, where each colon starts a nested object.
+        2. As an environment variable, with `__` in place of each colon: `Git__PollInterval=30s`.
+        3. On the command line, with its flag or its full name: `--poll-interval 30s` or `--Git:PollInterval 30s`.
+        4. As a file in the directory that `--settings-directory` names. The file has the name of the environment
+           variable. Use this for secrets.
+
+        Durations have the form `30s`, `5m`, `1h30m` or `7d`. Sizes are numbers of bytes. Old names still work.
+        """;
+
+    /// <summary>The keys whose default depends on the machine. Their description explains the default.</summary>
+    private static readonly string[] MachineDependent = ["Git:CacheDirectory", "Webhook:Replica", "Worker:Name"];
+
+    public static string Generate(ProcessInventory inventory)
+    {
+        var page = new MarkdownPage("Configuration reference", nameof(ConfigurationPage));
+        page.Add(Introduction);
+        page.Add("## Flags");
+        foreach (var table in new[] { ReconcilerSwitches.Table, WorkerSwitches.Table, WebhookSwitches.Table })
+        {
+            page.Add($"### {table.Program}");
+            page.AddTable(["Flag", "Old name", "Key", "Description"], table.All.Select(flag => FlagRow(table, flag)));
+        }
+
+        page.Add("## Configuration keys");
+        var sections = Sections();
+        foreach (var keys in inventory.Keys.GroupBy(key => key.Key.Split(':')[0]).OrderBy(keys => keys.Key, StringComparer.Ordinal))
+        {
+            var programs = keys.Select(key => key.Program).Distinct().Order(StringComparer.Ordinal);
+            page.Add($"### {keys.Key}");
+            page.Add($"Read by {Code(programs)}.");
+            page.AddTable(
+                ["Key", "Environment variable", "Old name", "Default", "Range", "Description"],
+                KeyRows(keys.Key, sections[keys.Key])
+            );
+        }
+
+        return page.ToString();
+    }
+
+    private static Dictionary<string, object> Sections() =>
+        new(StringComparer.Ordinal)
+        {
+            ["Bus"] = new BusOptions(),
+            ["Certificates"] = new CertificateOptions(),
+            ["Git"] = new GitSourceOptions(),
+            ["HealthChecks"] = new HealthOptions(),
+            ["Hooks"] = new HookOptions(),
+            ["Kafka"] = new KafkaAdminOptions(),
+            ["Kubernetes"] = new KubernetesApiOptions(),
+            ["Pump"] = new PumpOptions(),
+            ["Reconciler"] = new ReconcilerOptions(),
+            ["Webhook"] = new WebhookOptions(),
+            ["Worker"] = new WorkerOptions(),
+        };
+
+    private static string[] FlagRow(SwitchTable table, Switch flag) =>
+        [
+            Code($"{flag.Name} {flag.ValueName}".TrimEnd()),
+            Code(Aliases.OfFlag(table.Program, flag.Name)),
+            flag.Setting.Split(':') is [var section, _, ..]
+                ? $"[`{flag.Setting}`](#{section.ToLowerInvariant()})"
+                : Code(flag.Setting),
+            FromPlainText(flag.Help),
+        ];
+
+    private static List<string[]> KeyRows(string section, object options)
+    {
+        var docs = new XmlDocs(property => $"{section}:{property}");
+        var rows = new List<string[]>();
+        foreach (var property in options.GetType().GetProperties(BindingFlags.Public | BindingFlags.Instance))
+        {
+            var key = $"{section}:{property.Name}";
+            var value = property.GetValue(options);
+            if (value is not null && property.PropertyType.Name.EndsWith("Options", StringComparison.Ordinal))
+            {
+                rows.AddRange(KeyRows(key, value));
+                continue;
+            }
+
+            var range = RangeOf(property);
+            var description = RestatedDefault().Replace(docs.Describe(options.GetType(), property.Name), "");
+            if (range.Length > 0)
+                description = RestatedRange().Replace(description, "");
+
+            var shownKey = value is IDictionary<string, string> ? $"{key}:NAME" : key;
+            rows.Add([
+                Code(shownKey),
+                Code(shownKey.Replace(":", "__", StringComparison.Ordinal)),
+                Code(Aliases.Keys.Where(alias => alias.Name == key).Select(alias => alias.Alias)),
+                MachineDependent.Contains(key) ? "" : FormatDefault(value),
+                range,
+                description.Trim(),
+            ]);
+        }
+
+        return rows;
+    }
+
+    private static string FormatDefault(object? value) =>
+        value switch
+        {
+            null or "" or IDictionary<string, string> { Count: 0 } => "",
+            string text => Code(text),
+            bool isSet => Code(isSet ? "true" : "false"),
+            TimeSpan duration => Code(GoDuration.Format(duration)),
+            IEnumerable<string> items => Code(items),
+            int or long when Convert.ToInt64(value, CultureInfo.InvariantCulture) is var size && size > 0 && size % (1 << 20) == 0 =>
+                $"`{size}` ({LimitsPage.Size(size)})",
+            IFormattable number => Code(number.ToString(null, CultureInfo.InvariantCulture)),
+            _ => throw new InvalidOperationException($"cannot format a default of type {value.GetType()}"),
+        };
+
+    private static string RangeOf(PropertyInfo property)
+    {
+        if (property.GetCustomAttribute<DurationRangeAttribute>() is { } durations)
+            return $"{durations.Shortest} to {durations.Longest}";
+        if (property.GetCustomAttribute<RangeAttribute>() is { } numbers)
+            return string.Create(CultureInfo.InvariantCulture, $"{numbers.Minimum:#,0.##} to {numbers.Maximum:#,0.##}");
+        return "";
+    }
+
+    /// <summary>Matches text such as <c>Default 10 s.</c>, which the column Default already shows.</summary>
+    [GeneratedRegex(
+        @" (The default is|Default) (`[^`]+`|true|false|\d([\d,.]*\d)?( [A-Za-z]+)?)(\.(?= |$)|[;,](?= \d))",
+        RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex RestatedDefault();
+
+    /// <summary>Matches text such as <c>1 second to 1 hour.</c>, which the column Range already shows.</summary>
+    [GeneratedRegex(@"(?<=\.) (Up|[\d.]+( \w+)?) to [\d,]+( \w+)?\.|, from \d+ \w+ to \d+ \w+", RegexOptions.ExplicitCapture)]
+    private static partial Regex RestatedRange();
+}

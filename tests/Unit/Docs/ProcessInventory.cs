@@ -1,0 +1,31 @@
+using System.Collections.Concurrent;
+using System.Diagnostics.Metrics;
+using GitOpsKafka.Tests.Unit.Compatibility;
+
+namespace GitOpsKafka.Tests.Unit.Docs;
+
+/// <summary>The configuration keys that the three processes read, and the metrics that they create.</summary>
+internal sealed record ProcessInventory(List<(string Program, string Key)> Keys, List<Instrument> Instruments)
+{
+    private static readonly Lazy<Task<ProcessInventory>> Shared = new(CollectAsync);
+
+    public static Task<ProcessInventory> GetAsync() => Shared.Value;
+
+    private static async Task<ProcessInventory> CollectAsync()
+    {
+        var instruments = new ConcurrentDictionary<string, Instrument>(StringComparer.Ordinal);
+        using var listener = new MeterListener();
+        listener.InstrumentPublished = (instrument, _) =>
+        {
+            if (instrument.Meter.Name.StartsWith("GitOpsKafka", StringComparison.Ordinal))
+                instruments.TryAdd(instrument.Name, instrument);
+        };
+        listener.Start();
+
+        var lines = (await ProcessInterface.ListAsync()).Select(line => line.Split(' '));
+        return new ProcessInventory(
+            [.. lines.Where(words => words[0] == "key").Select(words => (words[1], words[2]))],
+            [.. instruments.Values.OrderBy(instrument => instrument.Name, StringComparer.Ordinal)]
+        );
+    }
+}

@@ -1,0 +1,126 @@
+using System.Text.RegularExpressions;
+using GitOpsKafka.TestCluster;
+
+namespace GitOpsKafka.Tests.Unit.Docs;
+
+/// <summary>
+/// Finds the reasons in the source code. Every string of several CamelCase words counts as a reason unless it is listed
+/// in <see cref="NotReasons"/>. A single word counts if it is a named constant or is passed to a type that takes a reason.
+/// </summary>
+internal static partial class ReasonScanner
+{
+    private static readonly string[] Projects = ["platform", "controllers", "reconciler", "worker"];
+
+    /// <summary>The reasons that the code builds from parts, by the source text that builds them.</summary>
+    private static readonly Dictionary<string, string[]> Composed = new(StringComparer.Ordinal)
+    {
+        ["\"RefusedBy{"] = ["RefusedByKafka", "RefusedByRegistry"],
+        ["}Unreachable\""] = ["KafkaUnreachable", "RegistryUnreachable"],
+        ["Kind}NotFound\""] = ["KafkaClusterNotFound", "KafkaUserNotFound", "SchemaRegistryNotFound"],
+    };
+
+    /// <summary>Kinds, condition types, and terms of Kubernetes and Kafka.</summary>
+    private static readonly string[] NotReasons =
+    [
+        "CertificatesHealthy",
+        "ConfigMap",
+        "CrashLoopBackOff",
+        "CreateContainerConfigError",
+        "CreateContainerError",
+        "CustomResourceDefinition",
+        "DirectoryConfigProvider",
+        "DiskHealthy",
+        "DoesNotExist",
+        "EnvVarConfigProvider",
+        "ErrImageNeverPull",
+        "ErrImagePull",
+        "FieldValueInvalid",
+        "FileConfigProvider",
+        "GitOpsKafka",
+        "GitSource",
+        "HealthChecks",
+        "ImagePullBackOff",
+        "InvalidImageName",
+        "KafkaCluster",
+        "KafkaConnect",
+        "KafkaConnector",
+        "KafkaTopic",
+        "KafkaUser",
+        "LoadBalancer",
+        "LoginModule",
+        "MutatingWebhookConfiguration",
+        "NetworkPolicy",
+        "NoExecute",
+        "NoSchedule",
+        "NodePort",
+        "NotIn",
+        "NotReady",
+        "OnDelete",
+        "OnRootMismatch",
+        "PartitionsHealthy",
+        "PersistentVolumeClaim",
+        "PodDisruptionBudget",
+        "PodScheduled",
+        "PreferNoSchedule",
+        "QuorumHealthy",
+        "RangeAssignor",
+        "ReadWriteOnce",
+        "Reconciling",
+        "RestProxy",
+        "RetryPending",
+        "RollingUpdate",
+        "RuntimeDefault",
+        "ScheduleAnyway",
+        "SchemaRegistry",
+        "SecretGenerator",
+        "ServiceAccount",
+        "SimpleAssignor",
+        "StatefulSet",
+        "StorageClass",
+        "UniformAssignor",
+        "ValidatingAdmissionPolicy",
+        "ValidatingAdmissionPolicyBinding",
+        "ValidatingWebhookConfiguration",
+        "ZooKeeper",
+    ];
+
+    public static HashSet<string> FindInCode()
+    {
+        var reasons = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var file in Projects.SelectMany(SourceFiles))
+        {
+            var code = Comments().Replace(File.ReadAllText(file), "");
+            foreach (var pattern in new[] { CamelCaseStrings(), NamedConstants(), FirstArguments() })
+                reasons.UnionWith(pattern.Matches(code).Select(match => match.Groups["name"].Value));
+            foreach (var (text, names) in Composed)
+            {
+                if (code.Contains(text, StringComparison.Ordinal))
+                    reasons.UnionWith(names);
+            }
+        }
+
+        // The names of these types are published as the reasons of Kubernetes events.
+        reasons.UnionWith(CasesOf("CertificateStep"));
+        reasons.UnionWith(CasesOf("Outcome").Select(outcome => $"Change{outcome}"));
+        reasons.ExceptWith(NotReasons);
+        return reasons;
+    }
+
+    private static IEnumerable<string> CasesOf(string hierarchy) =>
+        ProductCode.Types.Where(type => type.BaseType?.Name == hierarchy).Select(type => type.Name);
+
+    private static string[] SourceFiles(string project) =>
+        Directory.GetFiles(Path.Combine(Checkout.Root, project), "*.cs", SearchOption.AllDirectories);
+
+    [GeneratedRegex("^ *//.*$", RegexOptions.Multiline)]
+    private static partial Regex Comments();
+
+    [GeneratedRegex(@"""(?<name>[A-Z][a-z]+([A-Z][a-z]+)+)""", RegexOptions.ExplicitCapture)]
+    private static partial Regex CamelCaseStrings();
+
+    [GeneratedRegex(@"const string (?<name>\w+) = nameof\(", RegexOptions.ExplicitCapture)]
+    private static partial Regex NamedConstants();
+
+    [GeneratedRegex(@"(BlockReason|NotReadyException|Failed|Health\.\w+)\(\s*(""|nameof\()(?<name>[A-Z]\w+)", RegexOptions.ExplicitCapture)]
+    private static partial Regex FirstArguments();
+}
