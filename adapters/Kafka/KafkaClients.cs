@@ -1,5 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging;
 

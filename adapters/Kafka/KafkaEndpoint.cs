@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Credentials;
 
 namespace GitOpsKafka.Adapters.Kafka;
 

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Objects;
@@ -27,7 +28,7 @@ internal sealed class OperatorCredentials(IKubernetesApi kubernetes)
                 return null;
             return
                 await kubernetes.GetAsync(secret, cancellationToken) is { } live
-                && KafkaCredentials.FromSecret(live) is { } credentials
+                && OperatorSecret.Read(live) is { } credentials
                 ? credentials
                 : throw new KafkaAdminException(
                     isRejection: false,

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -56,12 +58,7 @@ internal static class LiveStateReader
             }
         }
 
-        return observed with
-        {
-            Topics = topics.ToImmutable(),
-            Users = users.ToImmutable(),
-            Settings = settings.ToImmutable(),
-        };
+        return observed.WithViews(topics.ToImmutable()).WithViews(users.ToImmutable()).WithViews(settings.ToImmutable());
     }
 
     /// <summary>Adds the subjects of every live schema registry that responds.</summary>
@@ -79,13 +76,10 @@ internal static class LiveStateReader
         {
             try
             {
-                observed = observed with
-                {
-                    Registries = observed.Registries.SetItem(
-                        registry,
-                        await kafka.ForRegistry(registry).DescribeAsync([], cancellationToken)
-                    ),
-                };
+                observed = observed.WithView(
+                    registry,
+                    await kafka.ForRegistry(registry).DescribeAsync([], cancellationToken)
+                );
             }
             catch (KafkaAdminException failure)
             {
@@ -115,13 +109,10 @@ internal static class LiveStateReader
         {
             try
             {
-                observed = observed with
-                {
-                    Placements = observed.Placements.SetItem(
-                        cluster,
-                        await kafka.For(cluster).DescribePlacementAsync(cancellationToken)
-                    ),
-                };
+                observed = observed.WithView(
+                    cluster,
+                    await kafka.For(cluster).DescribePlacementAsync(cancellationToken)
+                );
             }
             catch (KafkaAdminException failure)
             {
@@ -152,13 +143,10 @@ internal static class LiveStateReader
         {
             try
             {
-                observed = observed with
-                {
-                    Connectors = observed.Connectors.SetItem(
-                        connect,
-                        await connects.For(connect).DescribeConnectorsAsync(cancellationToken)
-                    ),
-                };
+                observed = observed.WithView(
+                    connect,
+                    await connects.For(connect).DescribeConnectorsAsync(cancellationToken)
+                );
             }
             catch (KafkaAdminException failure)
             {

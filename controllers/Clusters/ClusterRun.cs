@@ -106,7 +106,7 @@ internal sealed class ClusterRun(
 
     private static bool IsDynamicSettingPath(string path, KafkaCluster cluster) =>
         path.StartsWith("spec.config[", StringComparison.Ordinal)
-            ? DynamicSettings.IsDynamic(cluster, path["spec.config[".Length..^1])
+            ? cluster.HasDynamicSetting(path["spec.config[".Length..^1])
             : path == "spec.config";
 
     /// <summary>Returns the outcome of a run that has reached the desired state.</summary>

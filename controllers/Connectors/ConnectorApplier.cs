@@ -97,13 +97,10 @@ internal sealed class ConnectorApplier(
         ObservedState observed,
         CancellationToken cancellationToken
     ) =>
-        observed with
-        {
-            Connectors = observed.Connectors.SetItem(
-                connector.ConnectKey,
-                await connect.DescribeConnectorsAsync(cancellationToken)
-            ),
-        };
+        observed.WithView(
+            connector.ConnectKey,
+            await connect.DescribeConnectorsAsync(cancellationToken)
+        );
 
     /// <returns>False if the effect is not a connector effect.</returns>
     private static async Task<bool> WriteAsync(IConnectApi connect, Effect effect, CancellationToken cancellationToken)

@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
 

@@ -57,13 +57,10 @@ internal sealed class RegistryObserver(IKubernetesApi kubernetes, IKafkaAdminPro
         Schema schema,
         CancellationToken cancellationToken
     ) =>
-        observed with
-        {
-            Registries = observed.Registries.SetItem(
-                schema.RegistryKey,
-                await kafka.ForRegistry(schema.RegistryKey).FindAsync(schema, cancellationToken)
-            ),
-        };
+        observed.WithView(
+            schema.RegistryKey,
+            await kafka.ForRegistry(schema.RegistryKey).FindAsync(schema, cancellationToken)
+        );
 
     /// <summary>
     /// Adds the state of a registry, or leaves it unknown if the registry does not respond, because its pods may not
@@ -77,13 +74,10 @@ internal sealed class RegistryObserver(IKubernetesApi kubernetes, IKafkaAdminPro
     {
         try
         {
-            return observed with
-            {
-                Registries = observed.Registries.SetItem(
-                    registry,
-                    await kafka.ForRegistry(registry).DescribeAsync([], cancellationToken)
-                ),
-            };
+            return observed.WithView(
+                registry,
+                await kafka.ForRegistry(registry).DescribeAsync([], cancellationToken)
+            );
         }
         catch (KafkaAdminException)
         {

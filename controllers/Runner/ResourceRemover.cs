@@ -1,5 +1,5 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
@@ -24,7 +24,7 @@ internal abstract class ResourceRemover(IKubernetesApi kubernetes, UncachedObser
             || live.Uid != cached.Uid
         )
             return true;
-        if (Teardown.IsProtected(live) && await observer.ExistsAsync(cluster, cancellationToken))
+        if (DeletionProtection.IsEnabled(live) && await observer.ExistsAsync(cluster, cancellationToken))
         {
             await ReportHealthAsync(
                 live,

@@ -93,13 +93,10 @@ internal sealed class UncachedObserver(IKubernetesApi kubernetes, IKafkaAdminPro
         string topic,
         CancellationToken cancellationToken
     ) =>
-        observed with
-        {
-            Topics = observed.Topics.SetItem(
-                cluster,
-                await kafka.For(cluster).DescribeTopicsAsync([topic], cancellationToken)
-            ),
-        };
+        observed.WithView(
+            cluster,
+            await kafka.For(cluster).DescribeTopicsAsync([topic], cancellationToken)
+        );
 
     /// <summary>Adds the state of one user in Kafka.</summary>
     /// <exception cref="KafkaAdminException">The request to Kafka failed.</exception>
@@ -109,13 +106,10 @@ internal sealed class UncachedObserver(IKubernetesApi kubernetes, IKafkaAdminPro
         string user,
         CancellationToken cancellationToken
     ) =>
-        observed with
-        {
-            Users = observed.Users.SetItem(
-                cluster,
-                await kafka.For(cluster).DescribeUsersAsync(user, cancellationToken)
-            ),
-        };
+        observed.WithView(
+            cluster,
+            await kafka.For(cluster).DescribeUsersAsync(user, cancellationToken)
+        );
 
     /// <summary>Queries Kafka for the health of the quorum and of all partitions, including internal ones.</summary>
     public async Task<Observed<KafkaHealthView>> ObserveHealthAsync(
@@ -149,10 +143,7 @@ internal sealed class UncachedObserver(IKubernetesApi kubernetes, IKafkaAdminPro
         try
         {
             var view = await kafka.For(cluster).DescribePlacementAsync(cancellationToken);
-            return observed with
-            {
-                Placements = observed.Placements.SetItem(cluster, view with { WriteRates = rates ?? view.WriteRates }),
-            };
+            return observed.WithView(cluster, view with { WriteRates = rates ?? view.WriteRates });
         }
         catch (KafkaAdminException)
         {
@@ -167,13 +158,10 @@ internal sealed class UncachedObserver(IKubernetesApi kubernetes, IKafkaAdminPro
         ResourceKey cluster,
         CancellationToken cancellationToken
     ) =>
-        observed with
-        {
-            Settings = observed.Settings.SetItem(
-                cluster,
-                await kafka.For(cluster).DescribeBrokerConfigsAsync(cancellationToken)
-            ),
-        };
+        observed.WithView(
+            cluster,
+            await kafka.For(cluster).DescribeBrokerConfigsAsync(cancellationToken)
+        );
 
     /// <summary>
     /// Adds the StorageClasses of the PVCs that need a larger storage request, if they exist and are readable.

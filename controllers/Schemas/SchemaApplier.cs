@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;

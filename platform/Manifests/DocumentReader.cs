@@ -1,11 +1,11 @@
 using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Topics.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
 using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Manifests;
@@ -52,9 +52,11 @@ internal sealed class DocumentReader(
             return new ManifestDocument(line, NameOf(source));
         }
 
-        if (SchemaFiles.Inline(source, limits.SchemaFiles, errors) is not { } inlined)
-            return new ManifestDocument(line, NameOf(source));
         var kind = ResourceKinds.Find(source.TextOf("kind") ?? "");
+        var inlined =
+            kind is not null && limits.SchemaFiles is { } resolve ? kind.InlineFiles(source, resolve, errors) : source;
+        if (inlined is null)
+            return new ManifestDocument(line, NameOf(source));
         var schema = kind is not null ? KindSchema.Of(kind).Manifest : KindSchema.UnknownKind;
         var root = WithDefaultNamespace(_normalizer.Normalize(schema, ServerFields.Remove(inlined)));
         var json = ToJson(root);

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Connectors;
 
 namespace GitOpsKafka.Platform.Observation;
 

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -14,10 +11,10 @@ public static class Dependencies
     /// Returns whether the kind is applied through the API of its parent, as a topic is through Kafka's.
     /// </summary>
     public static bool IsAppliedInParent(string kind) =>
-        kind is KafkaTopic.KindName or KafkaUser.KindName or Schema.KindName or KafkaConnector.KindName;
+        ResourceKinds.Find(kind)?.Category == KindCategory.ServerObject;
 
     /// <summary>
-    /// Returns the parent of a topic, user, schema or connector. Other resources depend on themselves.
+    /// Returns the parent of an object in a server. Other resources depend on themselves.
     /// </summary>
     /// <param name="resource">A manifest or a live resource.</param>
     public static ResourceKey Of(KubeObject resource) =>

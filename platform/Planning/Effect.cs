@@ -1,11 +1,5 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
@@ -24,7 +18,11 @@ public abstract record Effect
     /// <summary>Returns a one-line description.</summary>
     public abstract string Describe();
 
-    public virtual RiskClass Risk => RiskClass.Safe;
+    /// <summary>What the effect can disrupt or destroy. It has no default, so that each effect must state it.</summary>
+    public abstract RiskClass Risk { get; }
+
+    /// <summary>Returns the number of Kafka nodes that the effect restarts. Default 0.</summary>
+    public virtual int CountRestarts() => 0;
 
     /// <summary>Applies one object with server-side apply.</summary>
     /// <param name="Deltas">The differing fields; empty if the object is created.</param>
@@ -42,6 +40,8 @@ public abstract record Effect
             Exists
                 ? $"update {Desired.Key}: {string.Join(", ", Deltas.Select(delta => delta.Path))}"
                 : $"create {Desired.Key}";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     public sealed record DeleteObject(ObjectKey Key, string Uid) : Effect
@@ -49,10 +49,9 @@ public abstract record Effect
         public override string Describe() => $"delete {Key}";
 
         /// <summary>
-        /// Topics and clusters contain data. Any other object can be recreated when it is needed again.
+        /// The risk that the kind declares. A generated object can be recreated when it is needed again.
         /// </summary>
-        public override RiskClass Risk =>
-            Key.Type.Kind is KafkaCluster.KindName or KafkaTopic.KindName ? RiskClass.DataLoss : RiskClass.Safe;
+        public override RiskClass Risk => ResourceKinds.Find(Key.Type.Kind)?.Deletion.Risk ?? RiskClass.Safe;
     }
 
     /// <summary>
@@ -64,5 +63,7 @@ public abstract record Effect
         public override string Describe() =>
             $"replace {Desired.Key} without restarting its pods: "
             + $"{string.Join(", ", Deltas.Select(delta => delta.Path))}";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 }

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
 
@@ -74,11 +73,11 @@ internal sealed record ExternalDifferences(
     }
 
     /// <summary>
-    /// Adds a voter change to the versions. The voters are not a field that any manager owns, but each voter change is
-    /// a separate occurrence.
+    /// Adds an effect to the versions, if there is one. This suits a difference that is not a field, such as the voters
+    /// of a quorum, so that each such change is a separate occurrence.
     /// </summary>
-    public ExternalDifferences With(ClusterEffect.ChangeVoters? voters) =>
-        voters is null ? this : this with { Versions = Versions.Add(voters.Describe()) };
+    public ExternalDifferences With(Effect? effect) =>
+        effect is null ? this : this with { Versions = Versions.Add(effect.Describe()) };
 
     /// <summary>
     /// Identifies the version of an object. The generation is used if the object has one, so that a status update does

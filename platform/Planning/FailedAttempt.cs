@@ -1,6 +1,7 @@
 using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
@@ -20,7 +21,7 @@ public sealed record FailedAttempt(string Reason, bool IsRetryPending, DateTimeO
     public static FailedAttempt? Of(KubeObject live)
     {
         // The reconciler itself retries the repository of a GitSource.
-        if (live.IsTerminating || live.Key.Type.Kind == GitSource.KindName)
+        if (live.IsTerminating || ResourceKinds.Get(live.Key.Type.Kind).Category == KindCategory.Source)
             return null;
         if (ReconcileProgress.FindTrueCondition(live, ConditionType) is { } pending)
             return new FailedAttempt(ReasonOf(pending), IsRetryPending: true, live.ConditionSince(ConditionType));

@@ -2,8 +2,6 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -26,24 +24,22 @@ public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResou
         ConcurrentDictionary<string, Resource[]>
     > NamespaceCache = [];
 
-    public IEnumerable<KafkaCluster> Clusters =>
-        observed.OfType(ResourceKinds.Clusters).Values.Select(Read).OfType<KafkaCluster>();
+    public Resource? Find(ResourceKey key) => observed.Find(ResourceKinds.ObjectOf(key)) is { } live ? Read(live) : null;
 
-    public KafkaCluster? FindCluster(ResourceKey key) =>
-        observed.Find(ResourceKinds.ObjectOf(key)) is { } live ? Read(live) as KafkaCluster : null;
-
-    public IEnumerable<KafkaTopic> TopicsOf(ResourceKey cluster) =>
-        OfKind<KafkaTopic>(cluster.Namespace).Where(topic => topic.Spec.ClusterRef.Name == cluster.Name);
+    public IEnumerable<T> InAllNamespaces<T>()
+        where T : Resource => SnapshotOf(typeof(T).Name).Values.Select(Read).OfType<T>();
 
     public IEnumerable<T> OfKind<T>(string @namespace)
-        where T : Resource
+        where T : Resource => OfKind(typeof(T).Name, @namespace).Cast<T>();
+
+    public IEnumerable<Resource> OfKind(string kind, string @namespace)
     {
-        var snapshot = SnapshotOf<T>();
-        return NamespaceCache.GetOrCreateValue(snapshot).GetOrAdd(@namespace, ListOf, snapshot).OfType<T>();
+        var snapshot = SnapshotOf(kind);
+        return NamespaceCache.GetOrCreateValue(snapshot).GetOrAdd(@namespace, ListOf, snapshot);
     }
 
     public IEnumerable<T> FindByIndex<T>(ResourceIndex<T> index, string @namespace, string key)
-        where T : Resource => LiveIndexes.Find(SnapshotOf<T>(), index, @namespace, key).Cast<T>();
+        where T : Resource => LiveIndexes.Find(SnapshotOf(typeof(T).Name), index, @namespace, key).Cast<T>();
 
     public bool? AllowsVolumeExpansion(string storageClass) =>
         observed.Objects.TryGetValue(ResourceType.StorageClasses, out var classes)
@@ -71,8 +67,8 @@ public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResou
             ? size
             : null;
 
-    private ImmutableDictionary<ObjectKey, KubeObject> SnapshotOf<T>() =>
-        observed.OfType(ResourceKinds.All.First(kind => kind.ClrType == typeof(T)).Type);
+    private ImmutableDictionary<ObjectKey, KubeObject> SnapshotOf(string kind) =>
+        observed.OfType(ResourceKinds.Get(kind).Type);
 
     private static Resource[] ListOf(string @namespace, ImmutableDictionary<ObjectKey, KubeObject> snapshot) =>
         [.. snapshot.Values.Where(live => live.Key.Namespace == @namespace).Select(Read).OfType<Resource>()];

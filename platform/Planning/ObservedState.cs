@@ -5,62 +5,19 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
-/// <summary>An immutable snapshot of what Kubernetes and Kafka report.</summary>
+/// <summary>An immutable snapshot of what Kubernetes and the other servers report.</summary>
 /// <param name="Objects">
 /// All objects of the watched types. A missing type is unknown, which is not the same as empty.
 /// </param>
-/// <param name="Topics">
-/// The topics of each cluster that responded. A missing cluster is unknown, so no changes are planned for its topics in
-/// Kafka.
-/// </param>
 public sealed record ObservedState(
-    ImmutableDictionary<ResourceType, ImmutableDictionary<ObjectKey, KubeObject>> Objects,
-    ImmutableDictionary<ResourceKey, ImmutableSortedDictionary<string, TopicView>> Topics
+    ImmutableDictionary<ResourceType, ImmutableDictionary<ObjectKey, KubeObject>> Objects
 )
 {
     public static ObservedState Unknown { get; } =
-        new(
-            ImmutableDictionary<ResourceType, ImmutableDictionary<ObjectKey, KubeObject>>.Empty,
-            ImmutableDictionary<ResourceKey, ImmutableSortedDictionary<string, TopicView>>.Empty
-        );
+        new(ImmutableDictionary<ResourceType, ImmutableDictionary<ObjectKey, KubeObject>>.Empty);
 
-    /// <summary>
-    /// The users of each cluster that responded, by name. A missing cluster is unknown, so only its KafkaUser resources
-    /// are planned.
-    /// </summary>
-    public ImmutableDictionary<ResourceKey, ImmutableSortedDictionary<string, UserView>> Users { get; init; } =
-        ImmutableDictionary<ResourceKey, ImmutableSortedDictionary<string, UserView>>.Empty;
-
-    /// <summary>
-    /// The state of each schema registry that responded. A missing registry is unknown, so only its Schema resources
-    /// are planned.
-    /// </summary>
-    public ImmutableDictionary<ResourceKey, RegistryView> Registries { get; init; } =
-        ImmutableDictionary<ResourceKey, RegistryView>.Empty;
-
-    /// <summary>
-    /// The broker configuration of each cluster that responded. A missing cluster is unknown, so its brokers are not
-    /// reconfigured.
-    /// </summary>
-    public ImmutableDictionary<ResourceKey, ClusterSettingsView> Settings { get; init; } =
-        ImmutableDictionary<ResourceKey, ClusterSettingsView>.Empty;
-
-    /// <summary>
-    /// The replica placement of each cluster that was queried. Only clusters whose brokers are being scaled are
-    /// queried. A missing cluster is unknown.
-    /// </summary>
-    public ImmutableDictionary<ResourceKey, KafkaPlacementView> Placements { get; init; } =
-        ImmutableDictionary<ResourceKey, KafkaPlacementView>.Empty;
-
-    /// <summary>
-    /// The connectors of each KafkaConnect whose workers responded, by name. A missing KafkaConnect is unknown, so only
-    /// its KafkaConnector resources are planned.
-    /// </summary>
-    public ImmutableDictionary<
-        ResourceKey,
-        ImmutableSortedDictionary<string, ConnectorView>
-    > Connectors { get; init; } =
-        ImmutableDictionary<ResourceKey, ImmutableSortedDictionary<string, ConnectorView>>.Empty;
+    /// <summary>For each view type, the result of <see cref="ViewsOf"/>. No entry is empty.</summary>
+    private ImmutableDictionary<Type, object> Views { get; init; } = ImmutableDictionary<Type, object>.Empty;
 
     /// <summary>
     /// The resources and generated objects whose deletion was observed and that have not been recreated. An absent
@@ -86,16 +43,35 @@ public sealed record ObservedState(
             : throw new InvalidOperationException($"{type} was not observed");
 
     /// <summary>
+    /// Returns the views of one type, by the key of the resource whose server reported them. A missing server is
+    /// unknown, which is not the same as empty.
+    /// </summary>
+    public ImmutableDictionary<ResourceKey, TView> ViewsOf<TView>() =>
+        Views.TryGetValue(typeof(TView), out var views)
+            ? (ImmutableDictionary<ResourceKey, TView>)views
+            : ImmutableDictionary<ResourceKey, TView>.Empty;
+
+    /// <summary>
+    /// Returns a copy in which these are all views of their type. Pass the same instance while the views are unchanged,
+    /// so that <see cref="IsSameSnapshot"/> recognizes them.
+    /// </summary>
+    public ObservedState WithViews<TView>(ImmutableDictionary<ResourceKey, TView> views) =>
+        this with
+        {
+            Views = views.IsEmpty ? Views.Remove(typeof(TView)) : Views.SetItem(typeof(TView), views),
+        };
+
+    /// <summary>Returns a copy with the view of one server added or replaced.</summary>
+    public ObservedState WithView<TView>(ResourceKey server, TView view) =>
+        WithViews(ViewsOf<TView>().SetItem(server, view));
+
+    /// <summary>
     /// Returns whether both states consist of the same snapshot instances, and are therefore equal. False does not
     /// imply that they differ. No objects are compared.
     /// </summary>
     public bool IsSameSnapshot(ObservedState other) =>
-        ReferenceEquals(Topics, other.Topics)
-        && ReferenceEquals(Users, other.Users)
-        && ReferenceEquals(Registries, other.Registries)
-        && ReferenceEquals(Settings, other.Settings)
-        && ReferenceEquals(Placements, other.Placements)
-        && ReferenceEquals(Connectors, other.Connectors)
+        Views.Count == other.Views.Count
+        && Views.All(type => ReferenceEquals(other.Views.GetValueOrDefault(type.Key), type.Value))
         && ReferenceEquals(Deleted, other.Deleted)
         && ReferenceEquals(Others, other.Others)
         && Objects.Count == other.Objects.Count

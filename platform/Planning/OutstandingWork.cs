@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -32,7 +33,7 @@ public sealed record OutstandingWork(
     {
         var byKey = changes.ToLookup(change => change.Key);
         var outstanding = ImmutableArray.CreateBuilder<OutstandingWork>();
-        foreach (var kind in ResourceKinds.All.Where(kind => kind.Type != ResourceKinds.Sources))
+        foreach (var kind in ResourceKinds.All.Where(kind => kind.Category != KindCategory.Source))
         {
             foreach (var live in observed.OfType(kind.Type).Values.OrderBy(live => live.Key))
             {

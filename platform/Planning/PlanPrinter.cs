@@ -1,5 +1,5 @@
 using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Planning;
 
@@ -77,10 +77,7 @@ public static class PlanPrinter
             .Select(part => $"{part.Count} to {part.Word}")
             .ToList();
         var blocked = plan.Changes.Length - allowed.Count;
-        var restarts = allowed
-            .SelectMany(change => change.Effects)
-            .OfType<ClusterEffect.RestartNodes>()
-            .Sum(restart => restart.Pods.Length);
+        var restarts = allowed.SelectMany(change => change.Effects).Sum(effect => effect.CountRestarts());
         return string.Join(", ", parts.Concat(blocked > 0 ? [$"{blocked} blocked"] : []))
             + (restarts > 0 ? $"; {Rules.Print.Count(restarts, "node")} to restart" : "");
     }

@@ -1,16 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Karapace;
-using GitOpsKafka.Platform.Kinds.Registries;
-using GitOpsKafka.Platform.Kinds.RestProxies;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -54,7 +44,7 @@ public static class Planner
             .Concat(ownedElsewhere)
             .Concat(UnmanagedPlanning.Plan(revision, observed, policy, includeInProgress))
             .Concat(Pruning.Plan(revision, observed, policy))
-            .Select(change => UpgradeWaves.Apply(change, observed))
+            .Select(change => ResourceKinds.Get(change.Key.Kind).CheckInFullPlan(change, observed))
             .Select(change => PolicyGate.Apply(change, policy))
             .Select(change => IsBlockUnreported(change, observed) ? change with { IsBlockUnreported = true } : change)
             .Select(change => includeInProgress ? WithRetryState(change, observed) : change)
@@ -113,8 +103,8 @@ public static class Planner
             .OfType<Change>();
 
     /// <summary>
-    /// Plans a resource whose status reports work in progress. A topic, user, schema or connector has a change even if
-    /// its server was not observed, because only a worker can settle its status.
+    /// Plans a resource whose status reports work in progress. An object in a server has a change even if its
+    /// server was not observed, because only a worker can settle its status.
     /// </summary>
     private static Change? PlanInProgress(ResourceDifference difference, ObservedState observed)
     {
@@ -146,30 +136,22 @@ public static class Planner
         };
     }
 
-    private static Change? PlanOne(ResourceDifference difference, ObservedState observed) =>
-        difference.Desired.Value switch
-        {
-            _ when difference
-                    is { Desired.IsUnmanaged: true, Live: null or { IsTerminating: true } }
-                        or { IsOwnedByOtherSource: true } => null,
-            _ when difference.Live is { IsTerminating: true } terminating => TerminatingResources.Plan(
-                difference,
-                terminating
-            ),
-            KafkaCluster cluster => ClusterPlanning.Plan(difference, cluster, observed),
-            KafkaTopic topic when TerminatingResources.IsBeingDeleted(topic.ClusterKey, observed) => null,
-            KafkaTopic topic => TopicPlanning.Plan(difference, topic, observed),
-            KafkaUser user when TerminatingResources.IsBeingDeleted(user.ClusterKey, observed) => null,
-            KafkaUser user => UserPlanning.Plan(difference, user, observed),
-            GitSource => difference.MustApply ? difference.ToChange([], ExternalDifferences.None, null) : null,
-            SchemaRegistry or RestProxy => KarapacePlanning.Plan(difference, observed),
-            Schema schema when TerminatingResources.IsBeingDeleted(schema.RegistryKey, observed) => null,
-            Schema schema => SchemaPlanning.Plan(difference, schema, observed),
-            KafkaConnect connect => ConnectPlanning.Plan(difference, connect, observed),
-            KafkaConnector connector when TerminatingResources.IsBeingDeleted(connector.ConnectKey, observed) => null,
-            KafkaConnector connector => ConnectorPlanning.Plan(difference, connector, observed),
-            _ => throw new System.Diagnostics.UnreachableException($"no planner exists for {difference.Desired.Key}"),
-        };
+    private static Change? PlanOne(ResourceDifference difference, ObservedState observed)
+    {
+        var desired = difference.Desired;
+        if (difference.IsOwnedByOtherSource)
+            return null;
+        if (desired.IsUnmanaged && difference.Live is null or { IsTerminating: true })
+            return null;
+        if (difference.Live is { IsTerminating: true } terminating)
+            return TerminatingResources.Plan(difference, terminating);
+        var kind = ResourceKinds.Get(desired.Key.Kind);
+        var isServerBeingDeleted =
+            kind.Category == KindCategory.ServerObject
+            && kind.ParentOf(desired.Value) is { } parent
+            && TerminatingResources.IsBeingDeleted(parent, observed);
+        return isServerBeingDeleted ? null : kind.Plan(difference, observed);
+    }
 
     /// <summary>
     /// Returns whether the status must still report the block. A resource that does not exist or is being deleted has

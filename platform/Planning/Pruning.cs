@@ -1,11 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Registries;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -74,35 +68,9 @@ internal static class Pruning
             null,
             ToManifest(live),
             [],
-            [.. PlanEffects(live, observed)],
+            [.. ResourceKinds.Get(key.Kind).PlanDeletion(live, observed), new Effect.DeleteObject(live.Key, live.Uid)],
             CheckDeletionProtection(live) ?? CheckReadable(live)
         );
-    }
-
-    private static IEnumerable<Effect> PlanEffects(KubeObject live, ObservedState observed)
-    {
-        if (
-            live.Key.Type.Kind == KafkaTopic.KindName
-            && ResourceJson.TryRead<KafkaTopic>(live.Json) is { } topic
-            && (!observed.Topics.TryGetValue(topic.ClusterKey, out var topics) || topics.ContainsKey(topic.TopicName))
-        )
-        {
-            yield return new TopicEffect.DeleteTopic(topic.TopicName);
-        }
-
-        if (
-            live.Key.Type.Kind == Schema.KindName
-            && ResourceJson.TryRead<Schema>(live.Json) is { } schema
-            && (
-                !observed.Registries.TryGetValue(schema.RegistryKey, out var registry)
-                || registry.Subjects.ContainsKey(schema.SubjectName)
-            )
-        )
-        {
-            yield return new SchemaEffect.DeleteSubject(schema.SubjectName);
-        }
-
-        yield return new Effect.DeleteObject(live.Key, live.Uid);
     }
 
     /// <summary>
@@ -117,7 +85,7 @@ internal static class Pruning
     }
 
     private static BlockReason? CheckDeletionProtection(KubeObject live) =>
-        Teardown.IsProtected(live)
+        DeletionProtection.IsEnabled(live)
             ? new BlockReason(
                 "DeletionProtected",
                 "spec.deletionProtection is true; set it to false in a separate commit, then delete the resource"
@@ -125,17 +93,12 @@ internal static class Pruning
             : null;
 
     /// <summary>
-    /// Blocks the deletion of a resource that cannot be parsed, because its topic or subject would be orphaned.
+    /// Blocks the deletion of a resource that cannot be parsed, because its object in the server would be orphaned.
     /// </summary>
     private static BlockReason? CheckReadable(KubeObject live)
     {
-        var orphan = live.Key.Type.Kind switch
-        {
-            KafkaTopic.KindName when ResourceJson.TryRead<KafkaTopic>(live.Json) is null => "topic in Kafka",
-            Schema.KindName when ResourceJson.TryRead<Schema>(live.Json) is null => "subject in the registry",
-            _ => null,
-        };
-        return orphan is null
+        var kind = ResourceKinds.Get(live.Key.Type.Kind);
+        return kind.Deletion.ServerObject is not { } orphan || kind.CanRead(live)
             ? null
             : new BlockReason(
                 "Unreadable",
@@ -179,12 +142,12 @@ internal static class Pruning
     /// <param name="deleting">The resources that the same plan deletes.</param>
     private static BlockReason? CheckInUse(ResourceKey key, ObservedState observed, HashSet<ResourceKey> deleting)
     {
-        if (key.Kind is not (KafkaCluster.KindName or SchemaRegistry.KindName or KafkaConnect.KindName))
+        if (!ResourceKinds.All.Any(kind => kind.Parent?.Kind == key.Kind))
             return null;
         var dependents = ResourceKinds
             .All.SelectMany(kind => observed.OfType(kind.Type).Values)
             .Where(live =>
-                (!live.IsTerminating || Teardown.IsProtected(live))
+                (!live.IsTerminating || DeletionProtection.IsEnabled(live))
                 && ResourceKinds.ParentOf(live) == key
                 && !deleting.Contains(ResourceKinds.ResourceOf(live.Key))
             )
@@ -195,7 +158,7 @@ internal static class Pruning
             ? null
             : new BlockReason(
                 "InUse",
-                $"this {(key.Kind == KafkaCluster.KindName ? "cluster" : key.Kind)} is still referenced by "
+                $"this {ResourceKinds.Get(key.Kind).Noun} is still referenced by "
                     + $"{string.Join(" and ", dependents)}; delete the dependents first or in the same commit"
             );
     }

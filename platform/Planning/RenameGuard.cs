@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -36,12 +33,9 @@ internal static class RenameGuard
     /// <returns>
     /// The parent of the resource and its name in that parent; null for a resource that exists only in Kubernetes.
     /// </returns>
-    private static (ResourceKey Parent, string Name)? TargetOf(Resource resource) =>
-        resource switch
-        {
-            KafkaTopic topic => (topic.ClusterKey, topic.TopicName),
-            KafkaUser user => (user.ClusterKey, user.UserName),
-            Schema schema => (schema.RegistryKey, schema.SubjectName),
-            _ => null,
-        };
+    private static (ResourceKey? Parent, string Name)? TargetOf(Resource resource)
+    {
+        var kind = ResourceKinds.Of(resource);
+        return kind.GuardedNameOf(resource) is { } name ? (kind.ParentOf(resource), name) : null;
+    }
 }

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -18,7 +18,7 @@ public sealed record ReportedBlock(ResourceKey Key, BlockReason Reason, DateTime
     /// problem of the resource itself, and the reconciler owns the status of a GitSource.
     /// </summary>
     public static bool BelongsInStatus(ResourceKey key, BlockReason reason) =>
-        key.Kind != GitSource.KindName && reason.Code != SourceOwnership.Code;
+        ResourceKinds.Get(key.Kind).Category != KindCategory.Source && reason.Code != SourceOwnership.Code;
 
     /// <returns>Null if the status reports no block.</returns>
     public static ReportedBlock? Of(KubeObject live) =>

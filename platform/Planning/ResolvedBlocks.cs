@@ -1,12 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Registries;
-using GitOpsKafka.Platform.Kinds.RestProxies;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -65,27 +57,11 @@ internal static class ResolvedBlocks
         );
 
     /// <summary>Returns whether the block may still apply even though the current plan does not contain it.</summary>
-    private static bool MayStillApply(ReportedBlock reported, KubeObject live, ObservedState observed) =>
-        reported.Reason.Code switch
-        {
-            PolicyGate.Paused or PolicyGate.DriftReportOnly or TopicPlanning.PartitionsCannotDecrease =>
-                !IsServerObserved(live, observed),
-            FinalizePlanning.NotApproved => FinalizePlanning.IsAwaitingApproval(live),
-            _ => false,
-        };
-
-    private static bool IsServerObserved(KubeObject live, ObservedState observed) =>
-        live.Key.Type.Kind switch
-        {
-            KafkaTopic.KindName => ResourceJson.TryRead<KafkaTopic>(live.Json) is { } topic
-                && observed.Topics.ContainsKey(topic.ClusterKey),
-            SchemaRegistry.KindName or RestProxy.KindName or KafkaConnect.KindName => true,
-            Schema.KindName => ResourceKinds.ParentOf(live) is { } registry
-                && observed.Registries.ContainsKey(registry),
-            KafkaUser.KindName => ResourceJson.TryRead<KafkaUser>(live.Json) is { } user
-                && observed.Users.ContainsKey(user.ClusterKey),
-            KafkaConnector.KindName => ResourceKinds.ParentOf(live) is { } connect
-                && observed.Connectors.ContainsKey(connect),
-            _ => observed.Settings.ContainsKey(ResourceKinds.ResourceOf(live.Key)),
-        };
+    private static bool MayStillApply(ReportedBlock reported, KubeObject live, ObservedState observed)
+    {
+        var kind = ResourceKinds.Get(reported.Key.Kind);
+        return reported.Reason.Code is PolicyGate.Paused or PolicyGate.DriftReportOnly
+            ? !kind.IsServerObserved(live, observed)
+            : kind.MayStillBeBlocked(reported.Reason, live, observed);
+    }
 }

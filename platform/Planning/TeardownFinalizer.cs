@@ -1,15 +1,13 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>
-/// The finalizer that delays the deletion of a KafkaCluster until it has shut down in order, of a KafkaUser until its
-/// access is revoked, and of a KafkaConnector until it has stopped. Source:
+/// The finalizer that delays a deletion until a worker has cleaned up, for example by stopping the nodes of a cluster
+/// in order. See <see cref="DeletionPolicy.NeedsTeardown"/>. Source:
 /// https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/.
 /// </summary>
 public static class TeardownFinalizer
@@ -18,10 +16,7 @@ public static class TeardownFinalizer
 
     internal static KubeObject AddTo(KubeObject manifest)
     {
-        if (
-            manifest.Key.Type.Kind is not (KafkaCluster.KindName or KafkaUser.KindName or KafkaConnector.KindName)
-            || IsSetOn(manifest)
-        )
+        if (!ResourceKinds.Get(manifest.Key.Type.Kind).Deletion.NeedsTeardown || IsSetOn(manifest))
             return manifest;
         var json = manifest.ToNode();
         var metadata = json["metadata"]!.AsObject();

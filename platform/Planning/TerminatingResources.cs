@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -40,6 +39,6 @@ public static class TerminatingResources
         var key = ResourceKinds.ObjectOf(parent);
         return observed.Objects.TryGetValue(key.Type, out var resources)
             && resources.GetValueOrDefault(key) is { IsTerminating: true } terminating
-            && !Teardown.IsProtected(terminating);
+            && !DeletionProtection.IsEnabled(terminating);
     }
 }

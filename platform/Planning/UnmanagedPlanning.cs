@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -48,7 +46,7 @@ internal static class UnmanagedPlanning
     {
         var desired = UnmanagedResources.DesiredOf(live)!;
         var violations = UnmanagedResources.IsAdopted(live) ? null : CheckRules(desired.Value, observed);
-        if (desired.Value is KafkaCluster && violations is not null)
+        if (violations is not null && !ResourceKinds.Get(desired.Key.Kind).CanPlanInvalid)
             return
             [
                 ResourceDifference.Of(desired, commit, observed).ToChange([], ExternalDifferences.None, violations),
@@ -76,29 +74,16 @@ internal static class UnmanagedPlanning
             .OrderBy(live => ResourceKinds.Rank(live.Key.Type.Kind))
             .ThenBy(live => ResourceKinds.ResourceOf(live.Key))
             .ToLookup(live => live.IsTerminating);
-        return (byTermination[true].Where(live => live.Key.Type.Kind == KafkaCluster.KindName), byTermination[false]);
+        var terminating = byTermination[true]
+            .Where(live => ResourceKinds.Get(live.Key.Type.Kind).Deletion.PlansUnmanagedDeletion);
+        return (terminating, byTermination[false]);
     }
 
     private static bool IsInGit(ResourceKey key, Revision revision, ObservedState observed) =>
         revision.Resources.ContainsKey(key) || observed.Others.Contain(key);
 
-    /// <summary>
-    /// Returns why a live cluster cannot be adopted, or null if it can. Topics in Kafka count only as far as they were
-    /// observed.
-    /// </summary>
-    public static BlockReason? CheckCluster(KubeObject live, ObservedState observed)
-    {
-        if (UnmanagedResources.DesiredOf(live)?.Value is not KafkaCluster cluster)
-            return null;
-        var previous = UnmanagedResources.LastApplied(live) is { } lastApplied
-            ? ResourceJson.Read<KafkaCluster>(lastApplied.Json)
-            : null;
-        return CheckRules(cluster, observed)
-            ?? ClusterGuards.Check(cluster, ClusterObjects.Of(cluster, live.Uid, observed), observed, previous);
-    }
-
     /// <summary>Returns the rule violations that deny the resource, or null if there are none.</summary>
-    private static BlockReason? CheckRules(Resource resource, ObservedState observed)
+    public static BlockReason? CheckRules(Resource resource, ObservedState observed)
     {
         var denials = LiveRatchet
             .Validate(new RuleInput(null, resource, new LiveRelatedResources(observed)), observed)

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
@@ -20,11 +19,7 @@ public static class UnmanagedResources
     private static readonly ConditionalWeakTable<KubeObject, CacheEntry> Cache = [];
 
     /// <summary>The user annotations that are part of the desired state, like fields of the spec.</summary>
-    private static readonly string[] SpecAnnotations =
-    [
-        ClusterCertificates.ClusterSecretAnnotation,
-        ClusterCertificates.ClientsSecretAnnotation,
-    ];
+    private static readonly string[] SpecAnnotations = [.. ResourceKinds.All.SelectMany(kind => kind.SpecAnnotations)];
 
     /// <summary>
     /// The maximum length of the recorded spec in characters of JSON, far below the limit of 256 KiB for all

@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Ports;

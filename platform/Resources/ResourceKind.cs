@@ -1,15 +1,35 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>Describes a kind: its API resource type, its C# type and how kubectl displays it. Immutable.</summary>
-public sealed record ResourceKind(ResourceType Type, Type ClrType, string Singular, ImmutableArray<string> ShortNames)
+/// <summary>
+/// The API of a kind: its resource type, its C# type and how kubectl displays it. <see cref="KindDefinition"/> adds the
+/// behavior. Immutable.
+/// </summary>
+public abstract class ResourceKind(ResourceType type, Type clrType)
 {
-    public ImmutableArray<PrinterColumn> Columns { get; init; } = [];
+    public ResourceType Type { get; } = type;
+
+    public Type ClrType { get; } = clrType;
+
+    /// <summary>The value of <c>kind</c> in a manifest.</summary>
+    public string Name => Type.Kind;
+
+    /// <summary>The lowercase singular name in the Kubernetes API.</summary>
+    public string Singular { get; } = type.Kind.ToLowerInvariant();
+
+    /// <summary>The abbreviations that kubectl accepts. There is at least one.</summary>
+    public abstract ImmutableArray<string> ShortNames { get; }
+
+    /// <summary>The columns of <c>kubectl get</c>. They end with <see cref="PrinterColumn.Common"/>.</summary>
+    public abstract ImmutableArray<PrinterColumn> Columns { get; }
 
     /// <summary>The paths of the scale subresource, or null if the kind has no scale subresource.</summary>
-    public ScalePaths? Scale { get; init; }
+    public abstract ScalePaths? Scale { get; }
+
+    public override string ToString() => Name;
 }
 
 /// <summary>A column in the output of <c>kubectl get</c>.</summary>

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules;
@@ -16,20 +14,22 @@ public interface IRelatedResources
     /// </summary>
     bool IsComplete => true;
 
-    /// <summary>The known clusters in all namespaces. The list may be incomplete. Default none.</summary>
-    IEnumerable<KafkaCluster> Clusters => [];
+    /// <summary>Returns the resource, or null if it is unknown. Default null.</summary>
+    Resource? Find(ResourceKey key) => null;
 
-    KafkaCluster? FindCluster(ResourceKey key);
-
-    /// <summary>Returns the known topics of a cluster. The list may be incomplete.</summary>
-    IEnumerable<KafkaTopic> TopicsOf(ResourceKey cluster);
+    /// <summary>Returns the known resources of a kind. The list may be incomplete. Default none.</summary>
+    IEnumerable<T> InAllNamespaces<T>()
+        where T : Resource => [];
 
     /// <summary>
     /// Returns the known resources of a kind in a namespace, without duplicates. The list may be incomplete. Default
     /// none.
     /// </summary>
     IEnumerable<T> OfKind<T>(string @namespace)
-        where T : Resource => [];
+        where T : Resource => OfKind(typeof(T).Name, @namespace).Cast<T>();
+
+    /// <inheritdoc cref="OfKind{T}(string)"/>
+    IEnumerable<Resource> OfKind(string kind, string @namespace) => [];
 
     /// <summary>
     /// Returns the resources in a namespace that have a key in an index. The default scans all resources of the kind,

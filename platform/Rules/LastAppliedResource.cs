@@ -1,6 +1,5 @@
 using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules;
@@ -19,12 +18,9 @@ internal static class LastAppliedResource
             || live.Metadata.Annotations.GetValueOrDefault(MetadataKeys.AppliedSpec) is not { } spec
         )
             return null;
-        return (live, ParseSpec(live, spec)) switch
-        {
-            (KafkaCluster cluster, KafkaCluster applied) => cluster with { Spec = applied.Spec },
-            (KafkaTopic topic, KafkaTopic applied) => topic with { Spec = applied.Spec },
-            _ => null,
-        };
+        return ResourceKinds.Of(live) is IRevertibleKind kind && ParseSpec(live, spec) is { } applied
+            ? kind.WithSpecOf(live, applied)
+            : null;
     }
 
     private static Resource? ParseSpec(Resource live, string spec)

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules;
@@ -10,8 +8,4 @@ public sealed class NoRelatedResources : IRelatedResources
     public static NoRelatedResources Instance { get; } = new();
 
     public bool IsComplete => false;
-
-    public KafkaCluster? FindCluster(ResourceKey key) => null;
-
-    public IEnumerable<KafkaTopic> TopicsOf(ResourceKey cluster) => [];
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules;
@@ -71,6 +72,10 @@ internal sealed class Rule
     /// <summary>Returns a copy of a rule whose check accepts any resource, restricted to these kinds.</summary>
     public Rule For(params ImmutableArray<string> kinds) =>
         new(Info with { Kinds = kinds }, input => kinds.Contains(input.Subject.GetType().Name) ? _check(input) : []);
+
+    /// <summary>Returns a copy of a rule whose check accepts any resource, restricted to the matching kinds.</summary>
+    public Rule For(Func<KindDefinition, bool> predicate) =>
+        For([.. ResourceKinds.All.Where(predicate).Select(kind => kind.Name)]);
 
     /// <summary>
     /// Returns a copy of the rule that the CRD schema also enforces. No constraints are needed if the type of the field

@@ -1,15 +1,5 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Rules;
-using GitOpsKafka.Platform.Kinds.Connect.Rules;
-using GitOpsKafka.Platform.Kinds.Connectors.Rules;
-using GitOpsKafka.Platform.Kinds.Karapace.Rules;
-using GitOpsKafka.Platform.Kinds.Registries.Rules;
-using GitOpsKafka.Platform.Kinds.RestProxies.Rules;
-using GitOpsKafka.Platform.Kinds.Schemas.Rules;
-using GitOpsKafka.Platform.Kinds.Sources.Rules;
-using GitOpsKafka.Platform.Kinds.Topics.Rules;
-using GitOpsKafka.Platform.Kinds.Users.Rules;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.General;
 
@@ -23,7 +13,8 @@ namespace GitOpsKafka.Platform.Rules;
 /// </summary>
 public static class RuleSet
 {
-    private static readonly ImmutableArray<Rule> Rules =
+    /// <summary>The rules that apply to several kinds. Each selects its kinds by their definitions.</summary>
+    private static readonly ImmutableArray<Rule> GeneralRules =
     [
         .. NamingRules.All,
         .. ReferenceRules.All,
@@ -31,80 +22,22 @@ public static class RuleSet
         .. PodSecurityRules.All,
         .. DeletionRules.All,
         .. LabelAndAnnotationRules.All,
-        .. ExceptionRules.All,
-        .. DeprecationRules.All,
-        .. SourceRules.All,
-        .. HelmRules.All,
-        .. QuorumRules.All,
-        .. ScaleRules.All,
-        .. ReplicationRules.All,
-        .. VersionRules.All,
-        .. ImageRules.All,
-        .. MinimumSizeRules.All,
-        .. VolumeRules.All,
-        .. StorageRules.All,
-        .. MetadataVolumeRules.All,
-        .. SettingRules.All,
-        .. RiskRules.All,
-        .. MemoryRules.All,
-        .. ListenerRules.All,
-        .. NetworkPolicyPeerRules.All,
-        .. ExternalAccessRules.All,
-        .. ExternalServiceRules.All,
-        .. AddressRules.All,
-        .. RackRules.All,
-        .. AuthorizationRules.All,
-        .. NodeTemplateRules.All,
-        .. ZooKeeperRules.All,
-        .. RollingRestartRules.All,
-        .. UpgradeWaveRules.All,
-        .. TopicNameRules.All,
-        .. PartitionRules.All,
-        .. TopicReplicationRules.All,
-        .. TopicSettingRules.All,
-        .. CleanupRules.All,
-        .. RetentionRules.All,
-        .. MessageSizeRules.All,
-        .. TieredStorageRules.All,
-        .. UserNameRules.All,
-        .. CredentialRules.All,
-        .. AclRules.All,
-        .. GrantRules.All,
-        .. QuotaRules.All,
-        .. IneffectiveAclRules.All,
-        .. SecretReferenceRules.All,
         .. EnvironmentSecretRules.All,
-        .. ConnectGroupRules.All,
-        .. ConnectAccessRules.All,
-        .. WorkerSettingRules.All,
-        .. ConnectPluginRules.All,
-        .. ConnectVersionRules.All,
-        .. ConnectorFieldRules.All,
-        .. ConnectorSecretRules.All,
-        .. SinkTopicRules.All,
-        .. ConnectorPluginRules.All,
-        .. TransformRules.All,
-        .. ConnectorLoopRules.All,
-        .. RegistryRules.All,
-        .. CompatibilityRules.All,
-        .. SchemaTextRules.All,
-        .. SchemaReferenceRules.All,
-        .. SubjectRules.All,
-        .. SchemaSourceRules.All,
-        .. HttpServerRules.All,
-        .. ProxyAccessRules.All,
-        .. ProxyClientRules.All,
-        .. ProxyFormatRules.All,
-        .. KarapaceRules.All,
-        .. KarapaceConfigRules.All,
         .. PodTemplateRules.All,
         .. DriftDetectionRules.All,
     ];
 
+    /// <summary>All rules. Modules that share a rule list the same instance.</summary>
+    private static readonly ImmutableArray<Rule> Rules =
+    [
+        .. GeneralRules,
+        .. ResourceKinds.All.SelectMany(kind => kind.Rules).Distinct(),
+    ];
+
     private static readonly FrozenDictionary<string, ImmutableArray<Rule>> ByKind =
         ResourceKinds.All.ToFrozenDictionary(
-            kind => kind.Type.Kind,
-            kind => Rules.Where(rule => rule.Info.Kinds.Contains(kind.Type.Kind)).ToImmutableArray(),
+            kind => kind.Name,
+            kind => Rules.Where(rule => rule.Info.Kinds.Contains(kind.Name)).ToImmutableArray(),
             StringComparer.Ordinal
         );
 

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules;
@@ -74,12 +73,7 @@ internal static class SeverityPolicy
     /// <summary>Returns the exceptions with their indexes in <c>spec.exceptions</c>.</summary>
     public static IEnumerable<(int Index, RuleException Exception)> ExceptionsOf(Resource resource)
     {
-        var exceptions = resource switch
-        {
-            KafkaCluster cluster => cluster.Spec.Exceptions,
-            KafkaTopic topic => topic.Spec.Exceptions,
-            _ => [],
-        };
+        var exceptions = (ResourceKinds.Of(resource) as IProfiledKind)?.ExceptionsOf(resource);
         return (exceptions ?? []).Index().Where(entry => entry.Item is not null);
     }
 
@@ -99,12 +93,6 @@ internal static class SeverityPolicy
     private static bool MayPredateExpiry(RuleInput input) =>
         input.Old is null && (input.IsFromGit || input.Subject.Metadata.Labels.ContainsKey(MetadataKeys.Source));
 
-    /// <summary>Returns the profile of the cluster, or null for a topic whose cluster is unknown.</summary>
     private static ClusterProfile? ProfileOf(RuleInput input) =>
-        input.Subject switch
-        {
-            KafkaCluster cluster => cluster.Spec.Profile,
-            KafkaTopic topic => input.Related.ClusterOf(topic)?.Spec.Profile,
-            _ => null,
-        };
+        (ResourceKinds.Of(input.Subject) as IProfiledKind)?.ProfileOf(input.Subject, input.Related);
 }

@@ -1,11 +1,13 @@
 using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Schemas;
 
@@ -108,7 +110,7 @@ internal static class AdmissionPolicies
             "!(request.operation == 'UPDATE' && has(request.options.fieldManager) && "
                 + $"request.options.fieldManager == '{MetadataKeys.FieldManager}' && {SameManifest})"
         );
-        if (type == ResourceKinds.Clusters && moment == RuleMoment.Transition)
+        if (ResourceKinds.Get(type.Kind) is IRevertibleKind && moment == RuleMoment.Transition)
             yield return Condition("nothing-to-undo", NothingToUndo);
     }
 

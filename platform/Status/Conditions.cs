@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -31,10 +30,12 @@ public static class Conditions
     /// <param name="results">
     /// The results, or null if no check has run since the process started. Null keeps the previous conditions.
     /// </param>
+    /// <param name="checkTypes">The condition types of all checks.</param>
     /// <inheritdoc cref="Next(IReadOnlyList{Condition}, Health, long, DateTimeOffset)"/>
     public static IEnumerable<Condition> Next(
         IReadOnlyList<Condition> previous,
         ImmutableArray<CheckResult>? results,
+        IEnumerable<string> checkTypes,
         long generation,
         DateTimeOffset now
     ) =>
@@ -42,7 +43,7 @@ public static class Conditions
             ? found.Select(result =>
                 Next(previous, result.Type, result.Status, result.Reason, result.Message, generation, now)
             )
-            : previous.Where(condition => ClusterChecks.Types.Contains(condition.Type));
+            : previous.Where(condition => checkTypes.Contains(condition.Type));
 
     /// <summary>
     /// Returns the condition that reports a blocked change. Ready does not depend on it, because the resource is still

@@ -1,5 +1,11 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -27,15 +33,12 @@ internal sealed class CachedObserver(
     private OtherSources _otherSources = OtherSources.None;
 
     public ObservedState Observe() =>
-        new(caches.Observe(), kafka.Topics(caches.Of(ResourceKinds.Topics).Snapshot))
-        {
-            Users = kafka.Users(caches.Of(ResourceKinds.Users).Snapshot),
-            Settings = kafka.Settings(caches.Of(ResourceKinds.Clusters).Snapshot),
-            Registries = kafka.Registries.GetCurrent(caches.Of(ResourceKinds.Schemas).Snapshot),
-            Connectors = connects.Connectors(caches.Of(ResourceKinds.Connectors).Snapshot),
-            Deleted = caches.ObserveDeleted(),
-            Others = ObserveOtherSources(),
-        };
+        new ObservedState(caches.Observe()) { Deleted = caches.ObserveDeleted(), Others = ObserveOtherSources() }
+            .WithViews(kafka.Topics(caches.Of(ResourceKinds.Topics).Snapshot))
+            .WithViews(kafka.Users(caches.Of(ResourceKinds.Users).Snapshot))
+            .WithViews(kafka.Settings(caches.Of(ResourceKinds.Clusters).Snapshot))
+            .WithViews(kafka.Registries.GetCurrent(caches.Of(ResourceKinds.Schemas).Snapshot))
+            .WithViews(connects.Connectors(caches.Of(ResourceKinds.Connectors).Snapshot));
 
     /// <inheritdoc cref="ClusterReportCache{T}.Invalidate"/>
     public void Invalidate(IReadOnlyCollection<ResourceKey> clusters)

@@ -106,6 +106,7 @@ public sealed class ReferenceTests
         [
             "Kinds",
             "Certificates",
+            "Kinds",
             "Planning",
             "Rendering",
             "Rules",
@@ -123,4 +124,33 @@ public sealed class ReferenceTests
 
         rule.Check(LoadedArchitecture);
     }
+
+    [Fact]
+    public void Generic_platform_code_does_not_depend_on_a_module()
+    {
+        // These types are specific to a module, but are not in its folder. Do not add to this list.
+        string[] exceptions =
+        [
+            "GitOpsKafka.Platform.Observation.AclBinding",
+            "GitOpsKafka.Platform.Ports.ISchemaRegistry",
+            "GitOpsKafka.Platform.Rendering.JmxExporter",
+            "GitOpsKafka.Platform.Rendering.PropertiesTemplate",
+            "GitOpsKafka.Platform.Scaling.ScalingText",
+        ];
+
+        var dependents = LoadedArchitecture
+            .Types.Where(type => type.FullName.StartsWith("GitOpsKafka.Platform.", StringComparison.Ordinal))
+            .Where(type => !IsInModule(type) && type.FullName != "GitOpsKafka.Platform.Kinds.BuiltInKinds")
+            .Where(type => type.Dependencies.Any(dependency => IsInModule(dependency.Target)))
+            .Select(type => type.FullName)
+            .ToList();
+
+        Assert.True(
+            dependents.ToHashSet().SetEquals(exceptions),
+            $"These types depend on a module: {string.Join(", ", dependents)}"
+        );
+    }
+
+    private static bool IsInModule(IType type) =>
+        type.Namespace?.FullName.StartsWith("GitOpsKafka.Platform.Kinds.", StringComparison.Ordinal) == true;
 }

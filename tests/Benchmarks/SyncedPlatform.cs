@@ -27,7 +27,7 @@ internal sealed class SyncedPlatform(KubernetesHttpApi api, WatchCaches caches, 
     public ImmutableDictionary<ResourceKey, ImmutableSortedDictionary<string, TopicView>> Topics { get; } =
         Workload.ExpectedTopics(revision);
 
-    public ObservedState Observe() => new(caches.Observe(), Topics);
+    public ObservedState Observe() => new ObservedState(caches.Observe()).WithViews(Topics);
 
     /// <summary>Applies effects and writes statuses until nothing is left to do.</summary>
     /// <exception cref="TimeoutException">The state did not converge within 3 minutes.</exception>

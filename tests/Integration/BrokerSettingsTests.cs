@@ -174,16 +174,13 @@ public sealed class BrokerSettingsTests
         private async Task<ObservedState> ObserveAsync(KafkaCluster cluster)
         {
             var view = await Eventually.GetAsync(DescribeAsync, "both brokers to respond");
-            return ObservedState.Unknown with
-            {
-                Settings = ImmutableDictionary<ResourceKey, ClusterSettingsView>.Empty.Add(
-                    cluster.Key,
-                    view with
-                    {
-                        ClusterId = ClusterRenderer.ClusterId(cluster, "uid")!,
-                    }
-                ),
-            };
+            return ObservedState.Unknown.WithView(
+                cluster.Key,
+                view with
+                {
+                    ClusterId = ClusterRenderer.ClusterId(cluster, "uid")!,
+                }
+            );
         }
 
         /// <summary>Returns null while a starting broker is not yet registered or not yet responding.</summary>

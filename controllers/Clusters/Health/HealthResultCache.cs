@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Clusters.Health;
 

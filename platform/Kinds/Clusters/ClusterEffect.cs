@@ -3,9 +3,6 @@ using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -31,6 +28,8 @@ public abstract record ClusterEffect : Effect
         public override string Describe() => $"expand volumes: {string.Join(", ", Pvcs.Where(pvc => !pvc.IsExpanded))}";
 
         public string DescribeProgress() => VolumeExpansion.Describe(Pvcs);
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     /// <summary>Changes the number of nodes of one role.</summary>
@@ -68,6 +67,8 @@ public abstract record ClusterEffect : Effect
         public bool CannotDrain { get; init; }
 
         public override string Describe() => ScalingText.Of(this);
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     /// <summary>Removes brokers, but only after they are drained.</summary>
@@ -76,6 +77,8 @@ public abstract record ClusterEffect : Effect
     {
         public override string Describe() =>
             $"remove {ScalingText.DescribeBrokers(Brokers)} once {(Brokers.Count == 1 ? "it is" : "they are")} drained";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     /// <summary>Adds or removes KRaft voters, one at a time. The description is part of the change id.</summary>
@@ -93,6 +96,8 @@ public abstract record ClusterEffect : Effect
                         + $"{string.Join(", ", part.Item2)}"
                     )
             );
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     public sealed record UpgradeVersion(string From, string To) : ClusterEffect
@@ -135,11 +140,15 @@ public abstract record ClusterEffect : Effect
             $"restart {string.Join(", ", Pods)} because of {string.Join(", ", Reasons)}";
 
         public override RiskClass Risk => RiskClass.Restart;
+
+        public override int CountRestarts() => Pods.Length;
     }
 
     /// <summary>Changes the configuration of running brokers without a restart.</summary>
     public sealed record Reconfigure(ImmutableArray<SettingChange> Changes) : ClusterEffect
     {
         public override string Describe() => $"reconfigure without restart: {string.Join(", ", Changes)}";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 }

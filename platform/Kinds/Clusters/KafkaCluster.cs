@@ -1,6 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
 
@@ -159,30 +161,6 @@ public sealed record Volume
 
     [Description("Label selector for existing PersistentVolumes to bind to, as in a PersistentVolumeClaim. Immutable.")]
     public LabelSelector? Selector { get; init; }
-}
-
-public sealed record ComputeResources
-{
-    [Description("Minimum CPU and memory that are reserved for each pod.")]
-    public ResourceAmounts? Requests { get; init; }
-
-    [Description("Maximum CPU and memory that each pod can use.")]
-    public ResourceAmounts? Limits { get; init; }
-}
-
-public sealed record ResourceAmounts
-{
-    [MaxLength(32), Description("CPU cores as a Kubernetes quantity, for example 500m.")]
-    public Quantity? Cpu { get; init; }
-
-    [MaxLength(32), Description("Memory as a Kubernetes quantity, for example 4Gi.")]
-    public Quantity? Memory { get; init; }
-}
-
-public sealed record JvmOptions
-{
-    [MaxLength(32), Description("Heap size (Xms and Xmx) as a Kubernetes quantity, for example 2Gi.")]
-    public Quantity? Heap { get; init; }
 }
 
 public sealed record RollingPolicy

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Connect;
@@ -93,16 +93,4 @@ public sealed record KafkaConnectStatus : StatelessPodsStatus
 {
     [Description("Plugins that are installed on the workers.")]
     public IReadOnlyList<ConnectorPlugin> ConnectorPlugins { get; init; } = [];
-}
-
-public sealed record ConnectorPlugin
-{
-    [Required, Description("Java class of the plugin.")]
-    public string Class { get; init; } = "";
-
-    [Description("Plugin type, such as source, sink, converter or transformation.")]
-    public string Type { get; init; } = "";
-
-    [Description("Version of the plugin, if the plugin reports one.")]
-    public string? Version { get; init; }
 }

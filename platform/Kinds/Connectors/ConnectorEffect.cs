@@ -1,11 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -33,6 +28,8 @@ public abstract record ConnectorEffect : Effect
     ) : ConnectorEffect
     {
         public override string Describe() => $"create connector {Connector}, {Print.EnumValue(State)}";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     /// <summary>Changes the configuration of a connector. Its tasks restart and resume from their offsets.</summary>
@@ -47,11 +44,15 @@ public abstract record ConnectorEffect : Effect
     ) : ConnectorEffect
     {
         public override string Describe() => $"configure connector {Connector}: {string.Join(", ", Changed)}";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     public sealed record SetConnectorState(string Connector, ConnectorState State) : ConnectorEffect
     {
         public override string Describe() => $"set connector {Connector} to {Print.EnumValue(State)}";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     /// <summary>
@@ -60,5 +61,7 @@ public abstract record ConnectorEffect : Effect
     public sealed record RestartConnector(string Connector) : ConnectorEffect
     {
         public override string Describe() => $"restart the failed instance and tasks of connector {Connector}";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 }

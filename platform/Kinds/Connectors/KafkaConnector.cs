@@ -2,6 +2,8 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors;
@@ -62,18 +64,6 @@ public sealed record KafkaConnectorSpec
     public bool DeletionProtection { get; init; }
 }
 
-public enum ConnectorState
-{
-    [JsonStringEnumMemberName("running")]
-    Running,
-
-    [JsonStringEnumMemberName("paused")]
-    Paused,
-
-    [JsonStringEnumMemberName("stopped")]
-    Stopped,
-}
-
 public sealed record AutoRestart
 {
     [Range(1, 10_000), Description("Maximum number of consecutive automatic restarts. Unlimited by default.")]
@@ -95,19 +85,4 @@ public sealed record KafkaConnectorStatus : ResourceStatus
 
     [Description("Last handled value of the gitopskafka.io/restart-for annotation.")]
     public string? RestartedFor { get; init; }
-}
-
-public sealed record ConnectorTask
-{
-    [ListKey, Required, Description("Task ID, starting at 0.")]
-    public int Id { get; init; }
-
-    [Description("Task state that Kafka Connect reports, such as RUNNING or FAILED.")]
-    public string State { get; init; } = "";
-
-    [Description("Address of the worker that runs the task.")]
-    public string? Worker { get; init; }
-
-    [Description("Error message and cause of the task failure.")]
-    public string? Error { get; init; }
 }

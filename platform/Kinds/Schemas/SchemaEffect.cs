@@ -1,11 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -27,6 +22,8 @@ public abstract record SchemaEffect : Effect
     public sealed record RegisterSchema(string Subject, SchemaType Type) : SchemaEffect
     {
         public override string Describe() => $"register the {Print.EnumValue(Type)} schema of subject {Subject}";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     /// <summary>Sets a compatibility level in a schema registry.</summary>
@@ -39,11 +36,15 @@ public abstract record SchemaEffect : Effect
         public override string Describe() =>
             $"set compatibility of {(Subject is null ? "the registry" : $"subject {Subject}")}: "
             + $"{(Level is { } level ? Print.EnumValue(level) : "<default>")}";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     /// <summary>Soft-deletes a subject. Its schemas can still be retrieved by id.</summary>
     public sealed record DeleteSubject(string Subject) : SchemaEffect
     {
         public override string Describe() => $"delete subject {Subject}; its schemas remain available by id";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 }

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Topics;
@@ -53,18 +54,6 @@ public sealed record KafkaTopicSpec
 
     [MaxLength(16), Description("Temporary exceptions from validation rules for this topic.")]
     public IReadOnlyList<RuleException> Exceptions { get; init; } = [];
-}
-
-public sealed record ClusterRef
-{
-    [
-        Required,
-        MinLength(1),
-        MaxLength(NamePatterns.MaxSubdomainLength),
-        RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
-    ]
-    [Description("Name of the KafkaCluster.")]
-    public string Name { get; init; } = "";
 }
 
 public sealed record KafkaTopicStatus : ResourceStatus

@@ -1,10 +1,5 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -44,6 +39,8 @@ public abstract record TopicEffect : Effect
                 : $"replication factor {ReplicationFactor}";
             return $"create topic {Topic} with {partitions}, {factor}";
         }
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     /// <summary>Changes the configuration of a topic.</summary>
@@ -54,11 +51,15 @@ public abstract record TopicEffect : Effect
         public override string Describe() =>
             $"set on topic {Topic}: "
             + $"{string.Join(", ", Changes.Select(change => $"{change.Key}={change.Value ?? "<default>"}"))}";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     public sealed record AddPartitions(string Topic, int From, int To) : TopicEffect
     {
         public override string Describe() => $"add partitions to topic {Topic}: {From} → {To}";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     /// <summary>Changes the replication factor of a topic.</summary>
@@ -67,6 +68,8 @@ public abstract record TopicEffect : Effect
     public sealed record ChangeReplication(string Topic, int From, int To, MovePlan? Plan) : TopicEffect
     {
         public override string Describe() => ScalingText.Of(this);
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     public sealed record DeleteTopic(string Topic) : TopicEffect

@@ -1,11 +1,5 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -32,12 +26,16 @@ public abstract record UserEffect : Effect
     {
         public override string Describe() =>
             $"issue a {(Type == ListenerAuthenticationType.Mtls ? "certificate" : "password")} for user {User}";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     /// <summary>Deletes the password of a user, so that it can no longer be used to authenticate.</summary>
     public sealed record TakePassword(string User) : UserEffect
     {
         public override string Describe() => $"revoke the password of user {User}";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     /// <summary>Adds and removes ACLs of a user.</summary>
@@ -54,6 +52,8 @@ public abstract record UserEffect : Effect
             return $"ACLs of user {User}: "
                 + $"{string.Join("; ", all.Take(MaxListedAcls))}{(all.Length > MaxListedAcls ? $"; and {all.Length - MaxListedAcls} more" : "")}";
         }
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     /// <summary>Sets the quotas of a user.</summary>
@@ -64,5 +64,7 @@ public abstract record UserEffect : Effect
     {
         public override string Describe() =>
             $"set quotas of user {User}: {(Limits == QuotaLimits.None ? "<default>" : Limits.ToString())}";
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 }

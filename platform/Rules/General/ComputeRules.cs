@@ -37,7 +37,7 @@ internal static class ComputeRules
                 yield return Finding.Invalid(
                     path.Field("resources").Field("limits").Field("memory"),
                     Print.Value($"{limit}"),
-                    $"must be at least {MinMemory}; {MinimumSizeRules.SuffixHint}"
+                    $"must be at least {MinMemory}; {SizeChecks.SuffixHint}"
                 );
         }
     }

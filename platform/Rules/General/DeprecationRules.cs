@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Rules.General;
@@ -11,27 +10,18 @@ internal static class DeprecationRules
     private const string Why =
         "The key fails validation once the cluster uses that version, so remove it before you upgrade.";
 
-    public static IEnumerable<Rule> All { get; } =
-    [
-        Rule.State<KafkaCluster>("GEN-10", Severity.Warn, Title, Why, (cluster, _) =>
-            CheckUpcomingRemovals(cluster, SettingScope.Broker, cluster.Spec.Config.Keys)
-        ),
-        Rule.State<KafkaTopic>("GEN-10", Severity.Warn, Title, Why, (topic, input) =>
-            CheckUpcomingRemovals(input.Related.ClusterOf(topic), SettingScope.Topic, topic.Spec.Config.Keys)
-        ),
-    ];
-
-    /// <summary>
-    /// Clusters with ZooKeeper are skipped, because they cannot upgrade to a version that removes the keys.
-    /// </summary>
-    private static IEnumerable<Finding> CheckUpcomingRemovals(
-        KafkaCluster? cluster,
+    /// <summary>Returns the rule for a kind that has Kafka configuration in <c>spec.config</c>.</summary>
+    /// <param name="versionOf">Returns the current version, or null if the resource is not checked.</param>
+    /// <param name="keysOf">Returns the configuration keys.</param>
+    public static Rule For<T>(
         SettingScope scope,
-        IEnumerable<string> names
-    ) =>
-        cluster is { Spec.Zookeeper: null } && KafkaVersions.Find(cluster.Spec.Version) is { } version
-            ? CheckUpcomingRemovals(version, scope, names)
-            : [];
+        Func<T, RuleInput, KafkaVersion?> versionOf,
+        Func<T, IEnumerable<string>> keysOf
+    )
+        where T : Resource =>
+        Rule.State<T>("GEN-10", Severity.Warn, Title, Why, (resource, input) =>
+            versionOf(resource, input) is { } version ? CheckUpcomingRemovals(version, scope, keysOf(resource)) : []
+        );
 
     private static IEnumerable<Finding> CheckUpcomingRemovals(
         KafkaVersion version,

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Registries;
-using GitOpsKafka.Platform.Kinds.RestProxies;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
@@ -30,14 +27,7 @@ internal static class DriftDetectionRules
 
     private static IEnumerable<Finding> Check(Resource resource)
     {
-        var detection = resource switch
-        {
-            KafkaCluster cluster => cluster.Spec.DriftDetection,
-            KafkaConnect connect => connect.Spec.DriftDetection,
-            SchemaRegistry registry => registry.Spec.DriftDetection,
-            RestProxy proxy => proxy.Spec.DriftDetection,
-            _ => null,
-        };
+        var detection = ((IWorkloadKind)ResourceKinds.Of(resource)).DriftDetectionOf(resource);
         return detection is null ? [] : Check(detection);
     }
 

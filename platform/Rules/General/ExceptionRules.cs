@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules.General;
@@ -15,11 +14,9 @@ internal static class ExceptionRules
         "An invalid exception waives nothing. "
         + "A valid exception always causes a warning, so that it is not kept longer than it is needed.";
 
-    public static IEnumerable<Rule> All { get; } =
-    [
-        Rule.State<KafkaCluster>("GEN-11", Severity.Deny, Title, Why, Check),
-        Rule.State<KafkaTopic>("GEN-11", Severity.Deny, Title, Why, Check),
-    ];
+    /// <summary>Returns the rule for a kind whose definition implements <see cref="IProfiledKind"/>.</summary>
+    public static Rule For<T>()
+        where T : Resource => Rule.State<T>("GEN-11", Severity.Deny, Title, Why, Check);
 
     private static IEnumerable<Finding> Check(Resource resource, RuleInput input) =>
         SeverityPolicy

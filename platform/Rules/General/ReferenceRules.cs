@@ -1,11 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Registries;
-using GitOpsKafka.Platform.Kinds.RestProxies;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules.General;
@@ -19,15 +12,10 @@ internal static class ReferenceRules
 
     public static IEnumerable<Rule> All { get; } =
     [
-        ImmutableReference(
-            "clusterRef",
-            KafkaTopic.KindName,
-            KafkaUser.KindName,
-            KafkaConnect.KindName,
-            SchemaRegistry.KindName,
-            RestProxy.KindName
-        ),
-        ImmutableReference("schemaRegistryRef", Schema.KindName),
+        .. ResourceKinds
+            .All.Where(kind => kind.Parent is { HasOwnImmutabilityRule: false })
+            .GroupBy(kind => kind.Parent!.Field, kind => kind.Name)
+            .Select(kinds => ImmutableReference(kinds.Key, [.. kinds])),
         Rule.State<Resource>(
                 "GEN-03",
                 Severity.Warn,
@@ -36,15 +24,7 @@ internal static class ReferenceRules
                     + "With a misspelled name, it waits indefinitely.",
                 CheckExists
             )
-            .For(
-                KafkaTopic.KindName,
-                KafkaUser.KindName,
-                KafkaConnect.KindName,
-                KafkaConnector.KindName,
-                SchemaRegistry.KindName,
-                Schema.KindName,
-                RestProxy.KindName
-            ),
+            .For(kind => kind.References.Any()),
     ];
 
     private static Rule ImmutableReference(string field, params ImmutableArray<string> kinds) =>

@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using System.Globalization;
-using GitOpsKafka.Platform.Kinds.Clusters;
 
 namespace GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -47,9 +46,6 @@ public static class DynamicSettings
         "remote.log.manager.expiration.thread.pool.size",
         "remote.log.manager.follower.thread.pool.size",
     }.ToFrozenSet(StringComparer.Ordinal);
-
-    /// <summary>Returns whether the brokers of the cluster apply the setting without a restart.</summary>
-    public static bool IsDynamic(KafkaCluster cluster, string name) => IsDynamic(cluster.VersionOrNewest(), name);
 
     /// <summary>Returns the dynamic settings of a version, sorted by name.</summary>
     public static ImmutableArray<SettingDefinition> Of(KafkaVersion version) => ByMinor[version.Minor];

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules.KafkaSettings;
 

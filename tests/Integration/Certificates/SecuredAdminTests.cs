@@ -5,7 +5,7 @@ using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;

@@ -3,6 +3,7 @@ using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -60,7 +61,7 @@ internal sealed class SecuredBrokerEnvironment : IAsyncDisposable
         );
 
     public async Task<KafkaCredentials> GetOperatorCredentialsAsync() =>
-        KafkaCredentials.FromSecret(await _cluster.GetSecretAsync("orders-operator-certs"))!;
+        OperatorSecret.Read(await _cluster.GetSecretAsync("orders-operator-certs"))!;
 
     /// <summary>Deletes the operator's certificate and lets the worker issue a new one.</summary>
     public Task RenewOperatorCertificateAsync() => RenewAsync("orders-operator-certs");

@@ -143,7 +143,7 @@ internal sealed class ConvergenceChecker(SimulationEnvironment environment)
             }
         }
 
-        return new ObservedState(objects, topics) { Settings = settings };
+        return new ObservedState(objects).WithViews(topics).WithViews(settings);
     }
 
     /// <summary>

@@ -79,20 +79,12 @@ internal static class OutageConvergence
                 type => environment.Kubernetes.Store.List(type, null).Items.ToImmutableDictionary(live => live.Key)
             );
         var kafka = environment.Kafka.For(Cluster);
-        var unknown = ObservedState.Unknown;
-        return new ObservedState(objects, unknown.Topics.Add(Cluster, await kafka.DescribeTopicsAsync(null, default)))
-        {
-            Users = unknown.Users.Add(Cluster, await kafka.DescribeUsersAsync(null, default)),
-            Settings = unknown.Settings.Add(Cluster, await kafka.DescribeBrokerConfigsAsync(default)),
-            Registries = unknown.Registries.Add(
-                Registry,
-                await environment.Kafka.ForRegistry(Registry).DescribeAsync([], default)
-            ),
-            Connectors = unknown.Connectors.Add(
-                Connect,
-                await environment.Connects.For(Connect).DescribeConnectorsAsync(default)
-            ),
-        };
+        return new ObservedState(objects)
+            .WithView(Cluster, await kafka.DescribeTopicsAsync(null, default))
+            .WithView(Cluster, await kafka.DescribeUsersAsync(null, default))
+            .WithView(Cluster, await kafka.DescribeBrokerConfigsAsync(default))
+            .WithView(Registry, await environment.Kafka.ForRegistry(Registry).DescribeAsync([], default))
+            .WithView(Connect, await environment.Connects.For(Connect).DescribeConnectorsAsync(default));
     }
 
     private static ResourceKey Key(string kind, string name) => ResourceKey.Of(kind, PlatformManifests.Namespace, name);

@@ -1,6 +1,10 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -29,13 +33,11 @@ internal sealed record KafkaState(
     public static KafkaState Read(string file) => JsonSerializer.Deserialize<KafkaState>(File.ReadAllText(file), Json)!;
 
     public ObservedState AddTo(ObservedState observed) =>
-        observed with
-        {
-            Topics = ByKey(Topics),
-            Users = ByKey(Users),
-            Registries = ByKey(Registries),
-            Connectors = ByKey(Connectors),
-        };
+        observed
+            .WithViews(ByKey(Topics))
+            .WithViews(ByKey(Users))
+            .WithViews(ByKey(Registries))
+            .WithViews(ByKey(Connectors));
 
     public string ToJson() => JsonSerializer.Serialize(this, Json) + "\n";
 

@@ -37,7 +37,7 @@ public static class RestartReasons
         path == FinalizePlanning.Path
             ? cluster.Spec.Zookeeper is not null
             : path.StartsWith($"{ConfigPath}[", StringComparison.Ordinal)
-                && !DynamicSettings.IsDynamic(cluster, path[(ConfigPath.Length + 1)..^1]);
+                && !cluster.HasDynamicSetting(path[(ConfigPath.Length + 1)..^1]);
 
     private static string Describe(FieldDelta delta)
     {

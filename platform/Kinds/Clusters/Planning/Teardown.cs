@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -62,7 +61,7 @@ public sealed record Teardown(
     /// <param name="live">The live KafkaCluster, which is being deleted.</param>
     public static Teardown Of(KubeObject live, ObservedState observed)
     {
-        if (IsProtected(live) && HasRemainingObjects(live, observed))
+        if (DeletionProtection.IsEnabled(live) && HasRemainingObjects(live, observed))
             return new Teardown(TeardownStage.Held, 0, 0, [], []);
         if (live.HasFinalizer(OrphanFinalizer))
             return new Teardown(TeardownStage.Leaving, 0, 0, [], []);
@@ -75,9 +74,6 @@ public sealed record Teardown(
             ?? parts.PlanPvcDeletion()
             ?? new Teardown(TeardownStage.Done, 0, 0, [], []);
     }
-
-    public static bool IsProtected(KubeObject live) =>
-        live.At("spec", "deletionProtection") is { ValueKind: JsonValueKind.True };
 
     /// <summary>
     /// Returns whether the cluster still has nodes or PVCs. If the namespace is being deleted, Kubernetes deletes them

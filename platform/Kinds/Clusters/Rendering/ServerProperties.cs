@@ -43,7 +43,7 @@ internal static class ServerProperties
             ManagedSettings(role)
                 .Where(setting => setting.Key != BootstrapServers)
                 .Concat(
-                    UserSettings(role).Where(setting => !DynamicSettings.IsDynamic(role.Identity.Cluster, setting.Key))
+                    UserSettings(role).Where(setting => !role.Identity.Cluster.HasDynamicSetting(setting.Key))
                 )
         );
 

@@ -54,7 +54,7 @@ public static class ClusterStatus
                     live.Generation,
                     now
                 ),
-                .. Conditions.Next(previous, checks, live.Generation, now),
+                .. Conditions.Next(previous, checks, ClusterChecks.Types, live.Generation, now),
             ],
             ReadyBrokers = brokers.Ready,
             ReadyControllers = identity.UsesZooKeeper ? 0 : nodes.Roles[0].Ready,
@@ -103,7 +103,7 @@ public static class ClusterStatus
             Conditions =
             [
                 .. Conditions.Next(previous.Conditions, health, live.Generation, now),
-                .. Conditions.Next(previous.Conditions, results: null, live.Generation, now),
+                .. Conditions.Next(previous.Conditions, results: null, ClusterChecks.Types, live.Generation, now),
             ],
         };
     }

@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Status;
@@ -16,10 +17,25 @@ public static class UnmanagedClusterWork
     {
         if (!UnmanagedResources.IsUnmanaged(live) || UnmanagedResources.IsAdopted(live))
             return null;
-        return UnmanagedPlanning.CheckCluster(live, observed) is { } blocked ? new Work(blocked.Explanation, blocked)
+        return CheckAdoption(live, observed) is { } blocked ? new Work(blocked.Explanation, blocked)
             // Only the reconciler observes the other clusters. Until then, the nodes keep running the last adopted
             // spec.
             : ReportedBlock.Of(live)?.Reason.Code == UpgradeWaves.UpgradeWaits ? null
             : new Work("waiting for the reconciler to process the spec");
+    }
+
+    /// <summary>
+    /// Returns why a live cluster cannot be adopted, or null if it can. Topics in Kafka count only as far as they were
+    /// observed.
+    /// </summary>
+    private static BlockReason? CheckAdoption(KubeObject live, ObservedState observed)
+    {
+        if (UnmanagedResources.DesiredOf(live)?.Value is not KafkaCluster cluster)
+            return null;
+        var previous = UnmanagedResources.LastApplied(live) is { } lastApplied
+            ? ResourceJson.Read<KafkaCluster>(lastApplied.Json)
+            : null;
+        return UnmanagedPlanning.CheckRules(cluster, observed)
+            ?? ClusterGuards.Check(cluster, ClusterObjects.Of(cluster, live.Uid, observed), observed, previous);
     }
 }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
 using GitOpsKafka.Platform.Rules.KafkaSettings;

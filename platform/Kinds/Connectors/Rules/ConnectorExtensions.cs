@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 

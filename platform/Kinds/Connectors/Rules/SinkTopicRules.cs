@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Connect.Rules;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;

@@ -44,7 +44,7 @@ internal static class QuotaRules
                 Finding.Invalid(
                     QuotaPath(name),
                     Print.Value($"{rate}"),
-                    $"must be a whole number of bytes; {MinimumSizeRules.SuffixHint}"
+                    $"must be a whole number of bytes; {SizeChecks.SuffixHint}"
                 ),
             ]
             : CheckPositive(name, (double?)rate?.Value, cluster);

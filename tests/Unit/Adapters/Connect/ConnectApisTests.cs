@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Connect;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Adapters.Kubernetes;

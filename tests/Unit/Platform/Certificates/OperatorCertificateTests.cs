@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
@@ -17,7 +18,7 @@ public sealed class OperatorCertificateTests
             Operator = new CertificateGroup("orders-operator", [new NodeNames("gitopskafka-operator", [])]),
         };
 
-    private KafkaCredentials Credentials => KafkaCredentials.FromSecret(_harness.FindSecret("orders-operator-certs")!)!;
+    private KafkaCredentials Credentials => OperatorSecret.Read(_harness.FindSecret("orders-operator-certs")!)!;
 
     [Fact]
     public async Task Certificate_is_issued_by_the_cluster_CA_for_client_authentication_only()
@@ -75,7 +76,7 @@ public sealed class OperatorCertificateTests
     {
         _harness.ApplyAllSteps();
         _harness.EditFile("orders-operator-certs", "gitopskafka-operator.pem", "hello");
-        Assert.Null(KafkaCredentials.FromSecret(_harness.FindSecret("orders-operator-certs")!));
+        Assert.Null(OperatorSecret.Read(_harness.FindSecret("orders-operator-certs")!));
 
         Assert.Equal(["IssueLeaves"], _harness.ApplyAllSteps());
 

@@ -1,4 +1,5 @@
 using System.Text;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;

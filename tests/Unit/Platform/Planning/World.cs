@@ -51,28 +51,25 @@ internal sealed partial class World
 
     public Revision Revision => new(Commit, _desired.ToImmutableSortedDictionary(), [], []);
 
-    public ObservedState Observed =>
-        new(
-            Types.ToImmutableDictionary(
+    public ObservedState Observed
+    {
+        get
+        {
+            var objects = Types.ToImmutableDictionary(
                 type => type,
                 type => _objects.Values.Where(live => live.Key.Type == type).ToImmutableDictionary(live => live.Key)
-            ),
-            _topics.ToImmutableDictionary()
-        )
-        {
-            Users = _users.ToImmutableDictionary(),
-            Registries = _registry is null
-                ? ImmutableDictionary<ResourceKey, RegistryView>.Empty
-                : ImmutableDictionary<ResourceKey, RegistryView>.Empty.Add(Registry().Key, _registry),
-            Connectors = _connectors.ToImmutableDictionary(),
-            Deleted = _deleted.ToImmutableDictionary(),
-            Placements = _placement is null
-                ? ImmutableDictionary<ResourceKey, KafkaPlacementView>.Empty
-                : ImmutableDictionary<ResourceKey, KafkaPlacementView>.Empty.Add(OrdersCluster, _placement),
-            Settings = _settings is null
-                ? ImmutableDictionary<ResourceKey, ClusterSettingsView>.Empty
-                : ImmutableDictionary<ResourceKey, ClusterSettingsView>.Empty.Add(OrdersCluster, _settings),
-        };
+            );
+            var observed = new ObservedState(objects) { Deleted = _deleted.ToImmutableDictionary() }
+                .WithViews(_topics.ToImmutableDictionary())
+                .WithViews(_users.ToImmutableDictionary())
+                .WithViews(_connectors.ToImmutableDictionary());
+            if (_registry is not null)
+                observed = observed.WithView(Registry().Key, _registry);
+            if (_placement is not null)
+                observed = observed.WithView(OrdersCluster, _placement);
+            return _settings is null ? observed : observed.WithView(OrdersCluster, _settings);
+        }
+    }
 
     public Plan Plan(PlanPolicy? policy = null) => Planner.Plan(Revision, Observed, policy ?? PlanPolicy.Default);
 

@@ -1096,10 +1096,6 @@ internal static class ClusterCases
     {
         public bool IsComplete => false;
 
-        public KafkaCluster? FindCluster(ResourceKey key) => null;
-
-        public IEnumerable<KafkaTopic> TopicsOf(ResourceKey cluster) => [];
-
         public bool? AllowsVolumeExpansion(string storageClass) => storageClass == "local" ? false : null;
     }
 }

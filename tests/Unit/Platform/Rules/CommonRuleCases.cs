@@ -1,6 +1,6 @@
 using GitOpsKafka.Platform.Kinds.RestProxies;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.ConnectorSamples;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.ConnectSamples;

@@ -1,5 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
 

@@ -1,7 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.ConnectorSamples;
@@ -230,10 +229,6 @@ public sealed class FalsePositiveTests
     private sealed class PendingVolumeExpansion : IRelatedResources
     {
         public bool IsComplete => false;
-
-        public KafkaCluster? FindCluster(ResourceKey key) => null;
-
-        public IEnumerable<KafkaTopic> TopicsOf(ResourceKey cluster) => [];
 
         public Quantity? ClaimTemplateSize(string @namespace, string statefulSet, string template) =>
             (@namespace, statefulSet, template) == ("streaming", "prod-brokers", "data-0")

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -34,7 +35,7 @@ public sealed class PlanCacheTests
 
         Assert.Same(
             first,
-            _plans.GetPlan(Revision, new ObservedState(ImmutableDictionary.CreateRange(_empty.Objects), _empty.Topics))
+            _plans.GetPlan(Revision, new ObservedState(ImmutableDictionary.CreateRange(_empty.Objects)))
         );
     }
 
@@ -62,10 +63,7 @@ public sealed class PlanCacheTests
     public void New_Kafka_view_invalidates_the_plan()
     {
         var first = _plans.GetPlan(Revision, _empty);
-        var withKafkaView = _empty with
-        {
-            Topics = _empty.Topics.Add(World.OrdersCluster, ImmutableSortedDictionary<string, TopicView>.Empty),
-        };
+        var withKafkaView = _empty.WithView(World.OrdersCluster, ImmutableSortedDictionary<string, TopicView>.Empty);
 
         Assert.NotSame(first, _plans.GetPlan(Revision, withKafkaView));
     }

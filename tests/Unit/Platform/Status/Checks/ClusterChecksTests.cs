@@ -259,13 +259,13 @@ public sealed class ClusterChecksTests
     public void Condition_keeps_its_transition_time_until_its_status_changes()
     {
         var first = Conditions
-            .Next([], [CheckResult.Unhealthy("DiskHealthy", "DiskNearlyFull", "81 %")], 1, Now)
+            .Next([], [CheckResult.Unhealthy("DiskHealthy", "DiskNearlyFull", "81 %")], ClusterChecks.Types, 1, Now)
             .ToList();
         var second = Conditions
-            .Next(first, [CheckResult.Unhealthy("DiskHealthy", "LogDirOffline", "0")], 2, Now.AddMinutes(1))
+            .Next(first, [CheckResult.Unhealthy("DiskHealthy", "LogDirOffline", "0")], ClusterChecks.Types, 2, Now.AddMinutes(1))
             .ToList();
         var third = Conditions
-            .Next(second, [CheckResult.Healthy("DiskHealthy", "DiskSpaceLeft", "")], 2, Now.AddMinutes(2))
+            .Next(second, [CheckResult.Healthy("DiskHealthy", "DiskSpaceLeft", "")], ClusterChecks.Types, 2, Now.AddMinutes(2))
             .ToList();
 
         Assert.Equal(
@@ -291,6 +291,7 @@ public sealed class ClusterChecksTests
                     .. third,
                 ],
                 (ImmutableArray<CheckResult>?)null,
+                ClusterChecks.Types,
                 3,
                 Now.AddMinutes(3)
             )
@@ -306,7 +307,7 @@ public sealed class ClusterChecksTests
             CheckResult.Unknown("QuorumHealthy", "QuorumSilent", ""),
             CheckResult.Healthy("PartitionsHealthy", "AllInSync", ""),
         ];
-        IReadOnlyList<Condition> before = [.. Conditions.Next([], results, 1, Now)];
+        IReadOnlyList<Condition> before = [.. Conditions.Next([], results, ClusterChecks.Types, 1, Now)];
 
         Assert.Equal(["DiskHealthy"], CheckTransitions.Between([], results).Select(transition => transition.Type));
         Assert.Empty(

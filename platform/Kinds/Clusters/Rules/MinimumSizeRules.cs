@@ -1,25 +1,19 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
-using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
 
-namespace GitOpsKafka.Platform.Rules.General;
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 
-/// <summary>KC-026 and CN-13: the minimum sizes of volumes, heaps and throttles.</summary>
+/// <summary>KC-026: the minimum sizes of volumes, heaps and throttles.</summary>
 internal static class MinimumSizeRules
 {
-    /// <summary>
-    /// In Java's <c>-Xmx512m</c>, the suffix means mebibytes, so users easily write a quantity that means half a byte.
-    /// </summary>
-    internal const string SuffixHint = "the suffix m means thousandths, and M means millions";
-
     private static readonly Quantity MinVolume = Quantity.Parse("1Gi");
-    private static readonly Quantity MinHeap = Quantity.Parse("32Mi");
     private static readonly Quantity MinThrottle = Quantity.Parse("1Ki");
 
     private static readonly string VolumeDetail = $"must be at least {MinVolume}";
-    private static readonly string HeapDetail = $"must be at least {MinHeap}; {SuffixHint}";
-    private static readonly string ThrottleDetail = $"must be 0 for no limit, or at least {MinThrottle}; {SuffixHint}";
+    private static readonly string ThrottleDetail = $"must be 0 for no limit, or at least {MinThrottle}; {SizeChecks.SuffixHint}";
 
     public static IEnumerable<Rule> All { get; } =
     [
@@ -35,21 +29,12 @@ internal static class MinimumSizeRules
                     CheckVolumeSizes(cluster)
                         .Concat(
                             NodeGroup
-                                .Of(cluster, role => IsTooSmall(role.Jvm))
-                                .SelectMany(nodes => CheckHeap(nodes.Path, nodes.Role.Jvm))
+                                .Of(cluster, role => SizeChecks.IsTooSmall(role.Jvm))
+                                .SelectMany(nodes => SizeChecks.CheckHeap(nodes.Path, nodes.Role.Jvm))
                         )
                         .Concat(CheckThrottle(cluster.Spec.Rebalance.ThrottleBytesPerSecond))
             )
             .InSchema([.. NodeGroup.RolePaths.SelectMany(role => NodeConstraints(role.Path)), ThrottleConstraint]),
-        Rule.State<KafkaConnect>(
-                "CN-13",
-                Severity.Deny,
-                "The heap is at least 32Mi",
-                "A Connect worker cannot start with a smaller heap. "
-                    + "A quantity such as 512m means half a byte, not 512Mi.",
-                (connect, _) => CheckHeap(FieldPath.Spec, connect.Spec.Jvm)
-            )
-            .InSchema(HeapConstraint("spec")),
     ];
 
     private static IEnumerable<Finding> CheckVolumeSizes(KafkaCluster cluster)
@@ -71,13 +56,6 @@ internal static class MinimumSizeRules
     private static FieldPath SizePath(NodeGroup group, int volumeIndex) =>
         group.VolumesPath.Index(volumeIndex).Field("size");
 
-    private static IEnumerable<Finding> CheckHeap(FieldPath podsPath, JvmOptions? jvm) =>
-        IsTooSmall(jvm)
-            ? [Finding.Invalid(podsPath.Field("jvm").Field("heap"), Print.Value($"{jvm!.Heap}"), HeapDetail)]
-            : [];
-
-    private static bool IsTooSmall(JvmOptions? jvm) => jvm?.Heap is { } heap && heap < MinHeap;
-
     private static IEnumerable<Finding> CheckThrottle(Quantity throttle) =>
         throttle == Quantity.Zero || throttle >= MinThrottle
             ? []
@@ -91,23 +69,7 @@ internal static class MinimumSizeRules
             ];
 
     private static IEnumerable<CelConstraint> NodeConstraints(string rolePath) =>
-        [MinimumConstraint($"{rolePath}.storage.volumes[].size", MinVolume, VolumeDetail), HeapConstraint(rolePath)];
-
-    private static CelConstraint HeapConstraint(string podsPath) =>
-        MinimumConstraint($"{podsPath}.jvm.heap", MinHeap, HeapDetail);
-
-    /// <summary>
-    /// A quantity is a string or an integer, so the expression handles both. It avoids <c>string(self)</c>, because
-    /// Kubernetes cannot estimate its cost. Before 1.34, Kubernetes assumed that every such value has 3 MB, regardless
-    /// of its <c>maxLength</c>: https://github.com/kubernetes/kubernetes/pull/132837.
-    /// </summary>
-    private static CelConstraint MinimumConstraint(string field, Quantity minimum, string detail) =>
-        new(
-            field,
-            $"type(self) == int ? self >= {(long)minimum.Value} : quantity(self).compareTo(quantity('{minimum}')) >= 0",
-            FieldErrorType.Invalid,
-            detail
-        );
+        [SizeChecks.MinimumConstraint($"{rolePath}.storage.volumes[].size", MinVolume, VolumeDetail), SizeChecks.HeapConstraint(rolePath)];
 
     private static CelConstraint ThrottleConstraint =>
         new(

@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 using GitOpsKafka.Platform.Schemas;
 
-namespace GitOpsKafka.Platform.Kinds.Topics.Rules;
+namespace GitOpsKafka.Platform.Rules.KafkaSettings;
 
 /// <summary>
 /// Applies KT-27 to raw JSON, because a resource with an array, an object or null as a configuration value cannot be

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Platform.Resources;
 
 /// <summary>The Kafka release information that the brokers of one image report. Immutable.</summary>
 public sealed record ObservedRelease

@@ -1,9 +1,9 @@
-namespace GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+namespace GitOpsKafka.Platform.Status;
 
 /// <summary>
 /// The result of a health check. It becomes a status condition that is independent of <c>Ready</c>. Immutable.
 /// </summary>
-/// <param name="Type">One of <see cref="ClusterChecks.Types"/>.</param>
+/// <param name="Type">The type of the condition.</param>
 /// <param name="Status">
 /// <c>True</c> if healthy, <c>False</c> if unhealthy, or <c>Unknown</c> if the state could not be observed.
 /// </param>

@@ -1,17 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Kinds.Schemas.Rules;
+using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Rules;
 
-namespace GitOpsKafka.Platform.Manifests;
-
-/// <summary>Loads the file that <c>spec.schemaFile</c> names in the document that starts at a line.</summary>
-public delegate SchemaFileContent SchemaFileResolver(int line, string path);
-
-/// <summary>The text of a schema file, or the reason why there is none. Immutable.</summary>
-public sealed record SchemaFileContent(string? Text, string? Problem)
-{
-    public static SchemaFileContent Failed(string problem) => new(null, problem);
-}
+namespace GitOpsKafka.Platform.Kinds.Schemas;
 
 /// <summary>
 /// Replaces <c>spec.schemaFile</c> of a Schema with <c>spec.schema</c>. The planner, the audit log and the cluster see
@@ -22,10 +13,8 @@ internal static class SchemaFiles
     private const string FileField = "schemaFile";
 
     /// <returns>The manifest to read, or null after reporting that the file cannot be used.</returns>
-    public static ManifestNode.Map? Inline(ManifestNode.Map root, SchemaFileResolver? resolve, ManifestErrorList errors)
+    public static ManifestNode.Map? Inline(ManifestNode.Map root, SchemaFileResolver resolve, ManifestErrorList errors)
     {
-        if (resolve is null || root.TextOf("kind") != Schema.KindName)
-            return root;
         if (root.Find("spec")?.Value is not ManifestNode.Map spec || spec.TextOf(FileField) is not { Length: > 0 } path)
             return root;
         // A rule reports a Schema that has both fields.

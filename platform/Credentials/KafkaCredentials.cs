@@ -1,8 +1,6 @@
 using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+namespace GitOpsKafka.Platform.Credentials;
 
 /// <summary>
 /// The truststore and client certificate with which the worker and the reconciler connect to a cluster that uses
@@ -12,20 +10,6 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 /// <param name="TrustPem">The CAs that issue the node certificates.</param>
 public sealed record KafkaCredentials(string TrustPem, IssuedCertificate Certificate)
 {
-    /// <summary>
-    /// Reads the credentials from the Secret that <see cref="CertificateSecrets.OperatorSecretName"/> names.
-    /// </summary>
-    /// <returns>Null if the Secret lacks the truststore or the certificate.</returns>
-    public static KafkaCredentials? FromSecret(KubeObject secret)
-    {
-        var live = LiveLeafCertificates.FromSecret(secret);
-        return
-            live.ClusterTrust is { Length: > 0 } trust
-            && live.Pods.TryGetValue(Principals.Operator, out var certificate)
-            ? new KafkaCredentials(trust, certificate)
-            : null;
-    }
-
     public bool Equals(KafkaCredentials? other) =>
         other is not null && TrustPem == other.TrustPem && Certificate.Certificate == other.Certificate.Certificate;
 

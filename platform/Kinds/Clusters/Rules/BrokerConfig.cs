@@ -1,7 +1,9 @@
 using System.Globalization;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 
 /// <summary>
 /// The configuration that a cluster's nodes start with: the value in <c>spec.config</c>, or else Kafka's default.

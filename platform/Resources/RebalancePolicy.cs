@@ -2,7 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Platform.Resources;
 
 /// <summary>Configures how partitions are reassigned when brokers are added or removed. Immutable.</summary>
 public sealed record RebalancePolicy

@@ -1,27 +1,36 @@
 using System.Globalization;
 using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Platform.Kinds.Clusters;
 
 /// <summary>Resolves the effective settings of a cluster: the configured value, or else Kafka's default.</summary>
-internal static class ClusterSettings
+public static class ClusterSettings
 {
-    public static Settings Settings(this KafkaCluster cluster) => new(cluster.Spec.Config);
+    internal static Settings Settings(this KafkaCluster cluster) => new(cluster.Spec.Config);
 
-    public static Settings Settings(this KafkaTopic topic) => new(topic.Spec.Config);
-
-    public static KafkaVersion VersionOrNewest(this KafkaCluster cluster) =>
+    internal static KafkaVersion VersionOrNewest(this KafkaCluster cluster) =>
         KafkaVersions.Find(cluster.Spec.Version) ?? KafkaVersions.Newest;
 
-    public static long? EffectiveNumber(this KafkaCluster cluster, string name) =>
+    /// <summary>Returns whether the brokers of the cluster apply the setting without a restart.</summary>
+    public static bool HasDynamicSetting(this KafkaCluster cluster, string name) =>
+        DynamicSettings.IsDynamic(cluster.VersionOrNewest(), name);
+
+    /// <summary>
+    /// Returns the version of a cluster that can upgrade to later versions. Returns null if the version is invalid or
+    /// the cluster uses ZooKeeper, which later versions do not support.
+    /// </summary>
+    internal static KafkaVersion? UpgradableVersion(this KafkaCluster cluster) =>
+        cluster.Spec.Zookeeper is null ? KafkaVersions.Find(cluster.Spec.Version) : null;
+
+    internal static long? EffectiveNumber(this KafkaCluster cluster, string name) =>
         cluster.Settings().Number(name) ?? Default(cluster, name);
 
     /// <summary>
     /// Returns the retention of topics that do not override it, or -1 for unlimited retention. As with Kafka's
     /// <c>log.retention.ms</c>, the finest unit that is set takes precedence.
     /// </summary>
-    public static long RetentionMs(this KafkaCluster? cluster)
+    internal static long RetentionMs(this KafkaCluster? cluster)
     {
         if (cluster is null)
             return 604_800_000;
@@ -33,7 +42,7 @@ internal static class ClusterSettings
     }
 
     /// <summary>Returns the time after which topics that do not override it roll a new segment.</summary>
-    public static long SegmentMs(this KafkaCluster? cluster) =>
+    internal static long SegmentMs(this KafkaCluster? cluster) =>
         cluster?.Settings().Number("log.roll.ms")
         ?? ToMilliseconds(cluster?.EffectiveNumber("log.roll.hours"), 3_600_000)
         ?? 604_800_000;

@@ -1,0 +1,30 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.RestProxies;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
+
+namespace GitOpsKafka.Platform.Kinds;
+
+/// <summary>The registration of the kinds. No other generic code in this project refers to a module.</summary>
+internal static class BuiltInKinds
+{
+    /// <summary>The kinds in apply order, in which a kind precedes the kinds that reference it.</summary>
+    public static ImmutableArray<KindDefinition> All { get; } =
+    [
+        SourceKind.Instance,
+        ClusterKind.Instance,
+        TopicKind.Instance,
+        UserKind.Instance,
+        RegistryKind.Instance,
+        SchemaKind.Instance,
+        ConnectKind.Instance,
+        ConnectorKind.Instance,
+        RestProxyKind.Instance,
+    ];
+}

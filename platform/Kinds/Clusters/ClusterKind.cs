@@ -1,0 +1,152 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Platform.Kinds.Clusters.Rules;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>The definition of <see cref="KafkaCluster"/>, the brokers and controllers of one Kafka cluster.</summary>
+public sealed class ClusterKind : KindDefinition<KafkaCluster>, IWorkloadKind, IProfiledKind, IRevertibleKind
+{
+    private ClusterKind()
+        : base("kafkaclusters") { }
+
+    public static ClusterKind Instance { get; } = new();
+
+    public override ImmutableArray<string> ShortNames { get; } = ["gkc"];
+
+    public override ImmutableArray<PrinterColumn> Columns { get; } =
+    [
+        new("Version", "string", ".spec.version"),
+        new("Brokers", "integer", ".spec.brokers.replicas"),
+        new("Ready brokers", "integer", ".status.readyBrokers"),
+        .. PrinterColumn.Common,
+    ];
+
+    public override ReferenceField? Parent => null;
+
+    public override ImmutableArray<ReferenceField> OtherReferences => [];
+
+    public override ScalePaths? Scale { get; } = new(".spec.brokers.replicas", ".status.replicas", ".status.selector");
+
+    public override KindCategory Category => KindCategory.Workload;
+
+    public override DeletionPolicy Deletion { get; } =
+        new(RiskClass.DataLoss, ProtectionRule.General, NeedsTeardown: true) { PlansUnmanagedDeletion = true };
+
+    public override ImmutableArray<ResourceType> GeneratedTypes => ClusterRenderer.Types;
+
+    public override ImmutableArray<ResourceType> WatchedTypes => ClusterRenderer.ObservedTypes;
+
+    /// <summary>The annotations that record the scaling progress, request an operation or name a CA.</summary>
+    public override ImmutableArray<string> AllowedAnnotations { get; } =
+    [
+        MetadataKeys.Scaling,
+        MetadataKeys.Rebalance,
+        RotationRequests.Annotation,
+        MetadataKeys.Finalize,
+        ClusterCertificates.ClusterSecretAnnotation,
+        ClusterCertificates.ClientsSecretAnnotation,
+        RollingRestartPause.Annotation,
+        RollingRestartHold.Annotation,
+    ];
+
+    public override ImmutableArray<string> SpecAnnotations { get; } =
+    [ClusterCertificates.ClusterSecretAnnotation, ClusterCertificates.ClientsSecretAnnotation];
+
+    public override string Noun => "cluster";
+
+    internal override IEnumerable<Rule> Rules =>
+        [
+            .. ClusterAnnotationRules.All,
+            ExceptionRules.For<KafkaCluster>(),
+            DeprecationRules.For<KafkaCluster>(SettingScope.Broker, (cluster, _) => cluster.UpgradableVersion(), cluster => cluster.Spec.Config.Keys),
+            .. QuorumRules.All,
+            .. ScaleRules.All,
+            .. ReplicationRules.All,
+            .. VersionRules.All,
+            .. ImageRules.All,
+            .. MinimumSizeRules.All,
+            .. VolumeRules.All,
+            .. StorageRules.All,
+            .. MetadataVolumeRules.All,
+            .. SettingRules.All,
+            .. RiskRules.All,
+            .. MemoryRules.All,
+            .. ListenerRules.All,
+            .. NetworkPolicyPeerRules.All,
+            .. ExternalAccessRules.All,
+            .. ExternalServiceRules.All,
+            .. AddressRules.All,
+            .. RackRules.All,
+            .. AuthorizationRules.All,
+            .. NodeTemplateRules.All,
+            .. ZooKeeperRules.All,
+            .. RollingRestartRules.All,
+            .. UpgradeWaveRules.All,
+        ];
+
+    /// <summary>False, because a cluster that violates the rules may not be renderable.</summary>
+    internal override bool CanPlanInvalid => false;
+
+    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Rollout;
+
+    public PodGroup[] PodGroupsOf(Resource resource) =>
+        Array.ConvertAll(
+            NodeGroup.Of((KafkaCluster)resource),
+            nodes => new PodGroup(nodes.Path, nodes.Role.Resources, nodes.Role.Template)
+        );
+
+    public DriftDetection? DriftDetectionOf(Resource resource) => ((KafkaCluster)resource).Spec.DriftDetection;
+
+    /// <summary>Returns false if the brokers are also voters, because such brokers cannot be scaled.</summary>
+    public bool IsExternallyScalable(Resource resource) =>
+        ((KafkaCluster)resource).Spec is not { Controllers: null, Zookeeper: null };
+
+    public Resource WithReplicas(Resource resource, int replicas)
+    {
+        var cluster = (KafkaCluster)resource;
+        return cluster with { Spec = cluster.Spec with { Brokers = cluster.Spec.Brokers with { Replicas = replicas } } };
+    }
+
+    public ClusterProfile? ProfileOf(Resource resource, IRelatedResources related) =>
+        ((KafkaCluster)resource).Spec.Profile;
+
+    public IReadOnlyList<RuleException>? ExceptionsOf(Resource resource) => ((KafkaCluster)resource).Spec.Exceptions;
+
+    public Resource WithSpecOf(Resource live, Resource other) =>
+        (KafkaCluster)live with
+        {
+            Spec = ((KafkaCluster)other).Spec,
+        };
+
+    internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
+        observed.Settings.ContainsKey(ResourceKinds.ResourceOf(live.Key));
+
+    internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
+        reason.Code == FinalizePlanning.NotApproved && FinalizePlanning.IsAwaitingApproval(live);
+
+    internal override Change CheckInFullPlan(Change change, ObservedState observed) =>
+        UpgradeWaves.Apply(change, observed);
+
+    protected override bool IsDeletionProtected(KafkaCluster resource) => resource.Spec.DeletionProtection;
+
+    private protected override Change? Plan(
+        ResourceDifference difference,
+        KafkaCluster resource,
+        ObservedState observed
+    ) => ClusterPlanning.Plan(difference, resource, observed);
+
+    /// <summary>Returns no effects, because the <see cref="Teardown"/> stops the nodes.</summary>
+    protected override IEnumerable<Effect> PlanDeletion(KafkaCluster resource, ObservedState observed) => [];
+
+    protected override string? GuardedNameOf(KafkaCluster resource) => null;
+}

@@ -1,0 +1,112 @@
+using System.Globalization;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+
+/// <summary>GEN-09 and KC-139: the annotations that request an operation on a cluster.</summary>
+internal static class ClusterAnnotationRules
+{
+    /// <summary>The suffixes that follow the cluster name in the names of its StatefulSets.</summary>
+    private static readonly string[] StatefulSetSuffixes = ["brokers", "controllers", "zookeeper"];
+
+    /// <summary>
+    /// The annotations that request an operation on a cluster, each with a test for its value and an error message.
+    /// </summary>
+    private static readonly (
+        string Annotation,
+        Func<string, KafkaCluster, bool> IsValid,
+        string Hint
+    )[] RequestAnnotations =
+    [
+        (RollingRestartPause.Annotation, (value, _) => value is "true" or "false", "must be \"true\" or \"false\""),
+        (
+            RollingRestartHold.Annotation,
+            (value, cluster) =>
+                value
+                    .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+                    .All(pod => IsNodeName(pod, cluster)),
+            "must be a comma-separated list of this cluster's pods, such as orders-brokers-1"
+        ),
+        (DeletionRules.CascadeAnnotation, (value, _) => value is "true" or "false", "must be \"true\" or \"false\""),
+        (
+            MetadataKeys.Finalize,
+            (value, _) => System.Version.TryParse(value, out var version) && version is { Build: >= 0, Revision: < 0 },
+            "must be a version such as 4.3.1"
+        ),
+        (
+            RotationRequests.Annotation,
+            (value, _) =>
+                value
+                    .Split(',', StringSplitOptions.RemoveEmptyEntries)
+                    .All(word => !RotationRequests.Parse(word).IsEmpty),
+            "must be cluster, clients, or both separated by a comma"
+        ),
+    ];
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaCluster>(
+            "GEN-09",
+            Severity.Deny,
+            "Annotations that request an operation have valid values",
+            "A misspelled value would be silently ignored, and the requested operation would never run.",
+            CheckRequestValues
+        ),
+        Rule.State<KafkaCluster>(
+            "KC-139",
+            Severity.Deny,
+            "The rebalance annotation is valid and is set only on an existing cluster",
+            "The worker removes the annotation when the rebalance completes. "
+                + "If the annotation were in Git, it would be restored and start the rebalance again.",
+            CheckRebalance
+        ),
+    ];
+
+    private static IEnumerable<Finding> CheckRequestValues(KafkaCluster cluster, RuleInput input)
+    {
+        foreach (var (annotation, isValid, hint) in RequestAnnotations)
+        {
+            if (
+                cluster.Metadata.Annotations.GetValueOrDefault(annotation) is { Length: > 0 } request
+                && !isValid(request, cluster)
+            )
+                yield return Finding.Invalid(
+                    FieldPath.Metadata.Field("annotations").Key(annotation),
+                    Print.Value(request),
+                    hint
+                );
+        }
+    }
+
+    /// <summary>Returns whether a node of the cluster can have this name. The pod does not have to exist yet.</summary>
+    private static bool IsNodeName(string pod, KafkaCluster cluster) =>
+        pod.LastIndexOf('-') is > 0 and var dash
+        && int.TryParse(pod.AsSpan(dash + 1), NumberStyles.None, CultureInfo.InvariantCulture, out _)
+        && Array.Exists(StatefulSetSuffixes, suffix => pod[..dash] == $"{cluster.Metadata.Name}-{suffix}");
+
+    /// <summary>An empty annotation requests nothing, because a worker is about to remove it.</summary>
+    private static IEnumerable<Finding> CheckRebalance(KafkaCluster cluster, RuleInput input)
+    {
+        if (cluster.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rebalance) is not { Length: > 0 } request)
+            yield break;
+        var path = FieldPath.Metadata.Field("annotations").Key(MetadataKeys.Rebalance);
+        if (BalanceRequest.Parse(request) is null)
+            yield return Finding.Invalid(
+                path,
+                Print.Value(request),
+                "must be all, or name brokers, such as drain=3 or fill=4,5"
+            );
+        if (input.Old is null)
+            yield return Finding.Forbidden(
+                path,
+                "requests a one-time operation on an existing cluster; "
+                    + "remove it, and run gitopskafka rebalance apply instead"
+            );
+    }
+}

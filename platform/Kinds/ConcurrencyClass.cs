@@ -1,0 +1,16 @@
+namespace GitOpsKafka.Platform.Kinds;
+
+/// <summary>
+/// How long a change may take. Each class has its own concurrency limit, so long changes never delay short ones.
+/// </summary>
+public enum ConcurrencyClass
+{
+    /// <summary>A few requests to a server. The limit applies to each parent.</summary>
+    Short,
+
+    /// <summary>A rolling restart, which may take hours and be paused for days.</summary>
+    Rollout,
+
+    /// <summary>A change that copies replicas between brokers, which may take hours.</summary>
+    DataMove,
+}

@@ -1,0 +1,67 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Kinds.Connect.Rules;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Connect;
+
+/// <summary>The definition of <see cref="KafkaConnect"/>, a group of Kafka Connect workers.</summary>
+public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>
+{
+    private ConnectKind()
+        : base("kafkaconnects") { }
+
+    public static ConnectKind Instance { get; } = new();
+
+    public override ImmutableArray<string> ShortNames { get; } = ["gkco"];
+
+    public override ImmutableArray<PrinterColumn> Columns { get; } =
+    [
+        new("Cluster", "string", ".spec.clusterRef.name"),
+        .. PrinterColumn.ForStatelessPods,
+        .. PrinterColumn.Common,
+    ];
+
+    public override ReferenceField? Parent { get; } =
+        ReferenceField.Of<KafkaConnect>("clusterRef", KafkaCluster.KindName, connect => connect.Spec.ClusterRef?.Name);
+
+    public override ImmutableArray<ReferenceField> OtherReferences { get; } =
+    [
+        ReferenceField.Of<KafkaConnect>("userRef", KafkaUser.KindName, connect => connect.Spec.UserRef?.Name),
+        ReferenceField.Of<KafkaConnect>("schemaRegistryRef", SchemaRegistry.KindName, connect => connect.Spec.SchemaRegistryRef?.Name),
+    ];
+
+    public override ImmutableArray<ResourceType> GeneratedTypes => ConnectRenderer.Types;
+
+    internal override IEnumerable<Rule> Rules =>
+        [
+            .. WorkerHeapRules.All,
+            .. ConnectGroupRules.All,
+            .. ConnectAccessRules.All,
+            .. WorkerSettingRules.All,
+            .. ConnectPluginRules.All,
+            .. ConnectVersionRules.All,
+        ];
+
+    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Rollout;
+
+    private protected override Change? Plan(
+        ResourceDifference difference,
+        KafkaConnect resource,
+        ObservedState observed
+    ) => ConnectPlanning.Plan(difference, resource, observed);
+
+    protected override StatelessPods PodsOf(KafkaConnect resource) => resource.Spec;
+
+    protected override KafkaConnect WithPodCount(KafkaConnect resource, int replicas) =>
+        resource with
+        {
+            Spec = resource.Spec with { Replicas = replicas },
+        };
+}

@@ -1,0 +1,82 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connectors.Rules;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Connectors;
+
+/// <summary>The definition of <see cref="KafkaConnector"/>, a connector in Kafka Connect.</summary>
+public sealed class ConnectorKind : KindDefinition<KafkaConnector>
+{
+    private ConnectorKind()
+        : base("kafkaconnectors") { }
+
+    public static ConnectorKind Instance { get; } = new();
+
+    public override ImmutableArray<string> ShortNames { get; } = ["gkcr"];
+
+    public override ImmutableArray<PrinterColumn> Columns { get; } =
+    [
+        new("Connect", "string", ".spec.connectRef.name"),
+        new("Class", "string", ".spec.class"),
+        new("Tasks", "integer", ".spec.tasksMax"),
+        new("State", "string", ".status.state"),
+        .. PrinterColumn.Common,
+    ];
+
+    public override ReferenceField? Parent { get; } =
+        ReferenceField.Of<KafkaConnector>("connectRef", KafkaConnect.KindName, connector => connector.Spec.ConnectRef?.Name) with
+        {
+            HasOwnImmutabilityRule = true,
+        };
+
+    public override ImmutableArray<ReferenceField> OtherReferences => [];
+
+    public override ScalePaths? Scale => null;
+
+    public override KindCategory Category => KindCategory.ServerObject;
+
+    public override DeletionPolicy Deletion { get; } =
+        new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: true);
+
+    public override ImmutableArray<ResourceType> GeneratedTypes => [];
+
+    public override ImmutableArray<ResourceType> WatchedTypes => [];
+
+    public override ImmutableArray<string> AllowedAnnotations { get; } =
+    [NodeAnnotations.RestartReason];
+
+    internal override IEnumerable<Rule> Rules =>
+        [
+            .. SecretReferenceRules.All,
+            .. ConnectorFieldRules.All,
+            .. ConnectorSecretRules.All,
+            .. SinkTopicRules.All,
+            .. ConnectorPluginRules.All,
+            .. TransformRules.All,
+            .. ConnectorLoopRules.All,
+        ];
+
+    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
+
+    internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
+        ParentOf(live) is { } parent && observed.Connectors.ContainsKey(parent);
+
+    protected override bool IsDeletionProtected(KafkaConnector resource) => resource.Spec.DeletionProtection;
+
+    private protected override Change? Plan(
+        ResourceDifference difference,
+        KafkaConnector resource,
+        ObservedState observed
+    ) => ConnectorPlanning.Plan(difference, resource, observed);
+
+    /// <summary>Returns no effects, because a worker stops the connector during the teardown.</summary>
+    protected override IEnumerable<Effect> PlanDeletion(KafkaConnector resource, ObservedState observed) => [];
+
+    /// <summary>Returns null, because Connect keeps the offsets of a deleted connector.</summary>
+    protected override string? GuardedNameOf(KafkaConnector resource) => null;
+}

@@ -1,0 +1,36 @@
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds;
+
+/// <summary>Describes the deletion of a resource of one kind. Immutable.</summary>
+/// <param name="Risk">The risk of deleting the resource.</param>
+/// <param name="Protection">The rule that enforces <c>spec.deletionProtection</c>.</param>
+/// <param name="NeedsTeardown">
+/// Whether the resource gets the <see cref="TeardownFinalizer"/>, which a worker removes after it has cleaned up.
+/// </param>
+public sealed record DeletionPolicy(RiskClass Risk, ProtectionRule Protection, bool NeedsTeardown)
+{
+    /// <summary>
+    /// Describes the object that the effects of the deletion remove from a server, such as <c>topic in Kafka</c>. If
+    /// this is set, a resource that cannot be parsed is not deleted, because that object would be orphaned.
+    /// </summary>
+    public string? ServerObject { get; init; }
+
+    /// <summary>
+    /// Whether a deletion with kubectl is planned as a change, so that the audit log records it. Default false.
+    /// </summary>
+    public bool PlansUnmanagedDeletion { get; init; }
+}
+
+/// <summary>The rule that denies the deletion of a protected resource.</summary>
+public enum ProtectionRule
+{
+    /// <summary>The kind has no <c>spec.deletionProtection</c>.</summary>
+    None,
+
+    /// <summary>The general rule GEN-07.</summary>
+    General,
+
+    /// <summary>A rule of the kind's module, which has a more specific message.</summary>
+    Own,
+}

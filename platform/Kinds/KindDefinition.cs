@@ -1,0 +1,120 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds;
+
+/// <summary>
+/// Answers every question that generic code has about one kind. Derive from <see cref="KindDefinition{TResource}"/>:
+/// a new kind does not compile until it implements each abstract member. The virtual members are optional features.
+/// Definitions are pure, immutable and thread-safe.
+/// </summary>
+public abstract class KindDefinition(ResourceType type, Type clrType) : ResourceKind(type, clrType)
+{
+    /// <summary>How resources of this kind are reconciled.</summary>
+    public abstract KindCategory Category { get; }
+
+    /// <summary>The reference to the resource that this kind belongs to; null if it has no parent.</summary>
+    public abstract ReferenceField? Parent { get; }
+
+    /// <summary>The references to resources other than the parent. May be empty.</summary>
+    public abstract ImmutableArray<ReferenceField> OtherReferences { get; }
+
+    /// <summary>What the deletion of a resource of this kind means.</summary>
+    public abstract DeletionPolicy Deletion { get; }
+
+    /// <summary>The types of the Kubernetes objects that a plan renders for a resource. May be empty.</summary>
+    public abstract ImmutableArray<ResourceType> GeneratedTypes { get; }
+
+    /// <summary>
+    /// The types that make up the live state of a resource: the generated types, and the types that Kubernetes creates
+    /// from them. Only objects with the label <see cref="MetadataKeys.Cluster"/> are watched.
+    /// </summary>
+    public abstract ImmutableArray<ResourceType> WatchedTypes { get; }
+
+    /// <summary>The annotations with the reserved prefix that only this kind allows. May be empty.</summary>
+    public abstract ImmutableArray<string> AllowedAnnotations { get; }
+
+    /// <summary>The annotations that are part of the desired state, like fields of the spec. Default none.</summary>
+    public virtual ImmutableArray<string> SpecAnnotations => [];
+
+    /// <summary>The word for a resource of this kind in messages. Defaults to the name of the kind.</summary>
+    public virtual string Noun => Name;
+
+    /// <summary>All reference fields, starting with the parent.</summary>
+    public IEnumerable<ReferenceField> References =>
+        Parent is { } parent ? OtherReferences.Prepend(parent) : OtherReferences;
+
+    /// <summary>
+    /// The rules of this module. <see cref="RuleSet"/> adds the general rules. A module may also contribute a rule for
+    /// a kind that it references.
+    /// </summary>
+    internal abstract IEnumerable<Rule> Rules { get; }
+
+    /// <summary>Whether a resource that violates the rules can be planned to show its effects. Default true.</summary>
+    internal virtual bool CanPlanInvalid => true;
+
+    /// <summary>Returns which concurrency limit applies to a change with these deltas.</summary>
+    public abstract ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas);
+
+    /// <summary>Returns whether <c>spec.deletionProtection</c> is true.</summary>
+    public abstract bool IsDeletionProtected(Resource resource);
+
+    /// <summary>Returns the parent of a resource, or null if it references none.</summary>
+    public ResourceKey? ParentOf(Resource resource) =>
+        Parent is { } parent && parent.NameIn(resource) is { } name
+            ? ResourceKey.TryOf(parent.Kind, resource.Metadata.Namespace, name)
+            : null;
+
+    /// <summary>Returns the parent of a live resource or a manifest, or null if it references none.</summary>
+    public ResourceKey? ParentOf(KubeObject resource) => ParentOf(resource.Key.Namespace, resource.Json);
+
+    /// <summary>Returns the parent of a manifest that may be malformed, or null if it references none.</summary>
+    public ResourceKey? ParentOf(string @namespace, JsonElement manifest) =>
+        Parent is { } parent && parent.NameIn(manifest) is { } name
+            ? ResourceKey.TryOf(parent.Kind, @namespace, name)
+            : null;
+
+    /// <summary>Returns whether the values of a live resource match the types of the typed resource.</summary>
+    internal abstract bool CanRead(KubeObject live);
+
+    /// <summary>Returns the change for a resource that is not being deleted, or null if it needs none.</summary>
+    internal abstract Change? Plan(ResourceDifference difference, ObservedState observed);
+
+    /// <summary>Returns the effects that precede the deletion of the Kubernetes object.</summary>
+    internal abstract IEnumerable<Effect> PlanDeletion(KubeObject live, ObservedState observed);
+
+    /// <summary>
+    /// Returns the name, in its parent, of the object that pruning must keep while another resource manages it. Null
+    /// if the object can be recreated without loss. See <see cref="RenameGuard"/>.
+    /// </summary>
+    internal abstract string? GuardedNameOf(Resource resource);
+
+    /// <summary>Returns whether the state contains every view of a server that the plan of the resource uses.</summary>
+    internal abstract bool IsServerObserved(KubeObject live, ObservedState observed);
+
+    /// <summary>
+    /// Returns whether a block that this kind planned may still apply, although the current plan does not contain it.
+    /// Default false.
+    /// </summary>
+    internal virtual bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) => false;
+
+    /// <summary>
+    /// Applies the checks that need other resources, which only a full plan observes. By default there are none.
+    /// </summary>
+    internal virtual Change CheckInFullPlan(Change change, ObservedState observed) => change;
+
+    /// <summary>
+    /// Replaces references to files in a manifest with their content. By default, the manifest is unchanged.
+    /// </summary>
+    /// <returns>Null after reporting that a file cannot be used.</returns>
+    internal virtual ManifestNode.Map? InlineFiles(
+        ManifestNode.Map manifest,
+        SchemaFileResolver resolve,
+        ManifestErrorList errors
+    ) => manifest;
+}

@@ -1,0 +1,66 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Karapace;
+using GitOpsKafka.Platform.Kinds.Karapace.Rules;
+using GitOpsKafka.Platform.Kinds.Registries.Rules;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Registries;
+
+/// <summary>The definition of <see cref="SchemaRegistry"/>, a schema registry that runs Karapace.</summary>
+public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>
+{
+    private RegistryKind()
+        : base("schemaregistries") { }
+
+    public static RegistryKind Instance { get; } = new();
+
+    public override ImmutableArray<string> ShortNames { get; } = ["gksr"];
+
+    public override ImmutableArray<PrinterColumn> Columns { get; } =
+    [
+        new("Cluster", "string", ".spec.clusterRef.name"),
+        .. PrinterColumn.ForStatelessPods,
+        new("Compatibility", "string", ".spec.compatibility"),
+        .. PrinterColumn.Common,
+    ];
+
+    public override ReferenceField? Parent { get; } =
+        ReferenceField.Of<SchemaRegistry>("clusterRef", KafkaCluster.KindName, registry => registry.Spec.ClusterRef?.Name);
+
+    public override ImmutableArray<ReferenceField> OtherReferences { get; } =
+    [
+        ReferenceField.Of<SchemaRegistry>("userRef", KafkaUser.KindName, registry => registry.Spec.UserRef?.Name),
+    ];
+
+    public override ImmutableArray<ResourceType> GeneratedTypes => ClusterRenderer.Types;
+
+    internal override IEnumerable<Rule> Rules =>
+        [
+            .. RegistryRules.All,
+            .. HttpServerRules.All,
+            .. KarapaceRules.All,
+            .. KarapaceConfigRules.All,
+        ];
+
+    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
+
+    private protected override Change? Plan(
+        ResourceDifference difference,
+        SchemaRegistry resource,
+        ObservedState observed
+    ) => KarapacePlanning.Plan(difference, observed);
+
+    protected override StatelessPods PodsOf(SchemaRegistry resource) => resource.Spec;
+
+    protected override SchemaRegistry WithPodCount(SchemaRegistry resource, int replicas) =>
+        resource with
+        {
+            Spec = resource.Spec with { Replicas = replicas },
+        };
+}

@@ -1,0 +1,14 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Schemas;
+
+/// <summary>Adds the members of this module to the generic types.</summary>
+public static class SchemaExtensions
+{
+    extension(ResourceKinds)
+    {
+        /// <summary>The resource type of Schema.</summary>
+        public static ResourceType Schemas => SchemaKind.Instance.Type;
+    }
+}

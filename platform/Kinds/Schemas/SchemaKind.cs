@@ -1,0 +1,86 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Schemas.Rules;
+using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Schemas;
+
+/// <summary>The definition of <see cref="Schema"/>, a subject in a schema registry.</summary>
+public sealed class SchemaKind : KindDefinition<Schema>
+{
+    private SchemaKind()
+        : base("schemas") { }
+
+    public static SchemaKind Instance { get; } = new();
+
+    public override ImmutableArray<string> ShortNames { get; } = ["gks"];
+
+    public override ImmutableArray<PrinterColumn> Columns { get; } =
+    [
+        new("Registry", "string", ".spec.schemaRegistryRef.name"),
+        new("Type", "string", ".spec.type"),
+        new("Version", "integer", ".status.version"),
+        new("Id", "integer", ".status.id"),
+        .. PrinterColumn.Common,
+    ];
+
+    public override ReferenceField? Parent { get; } =
+        ReferenceField.Of<Schema>("schemaRegistryRef", SchemaRegistry.KindName, schema => schema.Spec.SchemaRegistryRef?.Name);
+
+    public override ImmutableArray<ReferenceField> OtherReferences => [];
+
+    public override ScalePaths? Scale => null;
+
+    public override KindCategory Category => KindCategory.ServerObject;
+
+    public override DeletionPolicy Deletion { get; } =
+        new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: false) { ServerObject = "subject in the registry" };
+
+    public override ImmutableArray<ResourceType> GeneratedTypes => [];
+
+    public override ImmutableArray<ResourceType> WatchedTypes => [];
+
+    public override ImmutableArray<string> AllowedAnnotations => [];
+
+    internal override IEnumerable<Rule> Rules =>
+        [
+            .. CompatibilityRules.All,
+            .. SchemaTextRules.All,
+            .. SchemaReferenceRules.All,
+            .. SubjectRules.All,
+            .. SchemaSourceRules.All,
+        ];
+
+    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
+
+    internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
+        ParentOf(live) is { } parent && observed.Registries.ContainsKey(parent);
+
+    internal override ManifestNode.Map? InlineFiles(
+        ManifestNode.Map manifest,
+        SchemaFileResolver resolve,
+        ManifestErrorList errors
+    ) => SchemaFiles.Inline(manifest, resolve, errors);
+
+    protected override bool IsDeletionProtected(Schema resource) => resource.Spec.DeletionProtection;
+
+    private protected override Change? Plan(
+        ResourceDifference difference,
+        Schema resource,
+        ObservedState observed
+    ) => SchemaPlanning.Plan(difference, resource, observed);
+
+    /// <summary>Deletes the subject, unless the registry reports that it does not exist.</summary>
+    protected override IEnumerable<Effect> PlanDeletion(Schema resource, ObservedState observed)
+    {
+        var registry = observed.Registries.GetValueOrDefault(resource.RegistryKey);
+        if (registry is null || registry.Subjects.ContainsKey(resource.SubjectName))
+            yield return new SchemaEffect.DeleteSubject(resource.SubjectName);
+    }
+
+    protected override string? GuardedNameOf(Schema resource) => resource.SubjectName;
+}

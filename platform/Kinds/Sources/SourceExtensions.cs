@@ -1,0 +1,14 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Sources;
+
+/// <summary>Adds the members of this module to the generic types.</summary>
+public static class SourceExtensions
+{
+    extension(ResourceKinds)
+    {
+        /// <summary>The resource type of GitSource.</summary>
+        public static ResourceType Sources => SourceKind.Instance.Type;
+    }
+}

@@ -1,0 +1,56 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
+
+namespace GitOpsKafka.Platform.Kinds;
+
+/// <summary>The base class of the definition of a kind that runs <see cref="StatelessPods"/>.</summary>
+/// <inheritdoc cref="KindDefinition{TResource}"/>
+public abstract class StatelessKindDefinition<TResource>(string plural)
+    : KindDefinition<TResource>(plural),
+        IWorkloadKind
+    where TResource : Resource
+{
+    public sealed override ScalePaths? Scale => ScalePaths.ForStatelessPods;
+
+    public sealed override KindCategory Category => KindCategory.Workload;
+
+    /// <summary>The pods keep their state in Kafka, so the resource can be recreated without loss.</summary>
+    public override DeletionPolicy Deletion { get; } =
+        new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: false);
+
+    public override ImmutableArray<ResourceType> WatchedTypes => GeneratedTypes.Add(ResourceType.Pods);
+
+    public override ImmutableArray<string> AllowedAnnotations => [];
+
+    public PodGroup[] PodGroupsOf(Resource resource)
+    {
+        var pods = PodsOf((TResource)resource);
+        return [new PodGroup(FieldPath.Spec, pods.Resources, pods.Template)];
+    }
+
+    public DriftDetection? DriftDetectionOf(Resource resource) => PodsOf((TResource)resource).DriftDetection;
+
+    public bool IsExternallyScalable(Resource resource) => true;
+
+    public Resource WithReplicas(Resource resource, int replicas) => WithPodCount((TResource)resource, replicas);
+
+    /// <summary>Returns true, because the Kubernetes objects alone determine whether a change is blocked.</summary>
+    internal override bool IsServerObserved(KubeObject live, ObservedState observed) => true;
+
+    protected sealed override bool IsDeletionProtected(TResource resource) => PodsOf(resource).DeletionProtection;
+
+    /// <summary>Returns no effects, because Kubernetes deletes the generated objects with their owner.</summary>
+    protected override IEnumerable<Effect> PlanDeletion(TResource resource, ObservedState observed) => [];
+
+    protected override string? GuardedNameOf(TResource resource) => null;
+
+    /// <summary>Returns the spec of the resource.</summary>
+    protected abstract StatelessPods PodsOf(TResource resource);
+
+    /// <summary>Returns a copy of the resource with another <c>spec.replicas</c>.</summary>
+    protected abstract TResource WithPodCount(TResource resource, int replicas);
+}

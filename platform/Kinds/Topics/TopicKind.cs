@@ -1,0 +1,103 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics.Rules;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Topics;
+
+/// <summary>The definition of <see cref="KafkaTopic"/>, a topic in a Kafka cluster.</summary>
+public sealed class TopicKind : KindDefinition<KafkaTopic>, IProfiledKind, IRevertibleKind
+{
+    private TopicKind()
+        : base("kafkatopics") { }
+
+    public static TopicKind Instance { get; } = new();
+
+    public override ImmutableArray<string> ShortNames { get; } = ["gkt"];
+
+    public override ImmutableArray<PrinterColumn> Columns { get; } =
+    [
+        new("Cluster", "string", ".spec.clusterRef.name"),
+        new("Partitions", "integer", ".spec.partitions"),
+        new("Replication", "integer", ".spec.replicationFactor"),
+        .. PrinterColumn.Common,
+    ];
+
+    public override ReferenceField? Parent { get; } =
+        ReferenceField.Of<KafkaTopic>("clusterRef", KafkaCluster.KindName, topic => topic.Spec.ClusterRef?.Name);
+
+    public override ImmutableArray<ReferenceField> OtherReferences => [];
+
+    public override ScalePaths? Scale => null;
+
+    public override KindCategory Category => KindCategory.ServerObject;
+
+    public override DeletionPolicy Deletion { get; } =
+        new(RiskClass.DataLoss, ProtectionRule.Own, NeedsTeardown: false) { ServerObject = "topic in Kafka" };
+
+    public override ImmutableArray<ResourceType> GeneratedTypes => [];
+
+    public override ImmutableArray<ResourceType> WatchedTypes => [];
+
+    public override ImmutableArray<string> AllowedAnnotations => [];
+
+    internal override IEnumerable<Rule> Rules =>
+        [
+            .. TopicDeletionRules.All,
+            ExceptionRules.For<KafkaTopic>(),
+            DeprecationRules.For<KafkaTopic>(SettingScope.Topic, (topic, input) => input.Related.ClusterOf(topic)?.UpgradableVersion(), topic => topic.Spec.Config.Keys),
+            .. TopicNameRules.All,
+            .. PartitionRules.All,
+            .. TopicReplicationRules.All,
+            .. TopicSettingRules.All,
+            .. CleanupRules.All,
+            .. RetentionRules.All,
+            .. MessageSizeRules.All,
+            .. TieredStorageRules.All,
+        ];
+
+    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) =>
+        deltas.Any(delta => delta.Path.EndsWith(".replicationFactor", StringComparison.Ordinal))
+            ? ConcurrencyClass.DataMove
+            : ConcurrencyClass.Short;
+
+    /// <summary>Returns the profile of the topic's cluster.</summary>
+    public ClusterProfile? ProfileOf(Resource resource, IRelatedResources related) =>
+        related.ClusterOf((KafkaTopic)resource)?.Spec.Profile;
+
+    public IReadOnlyList<RuleException>? ExceptionsOf(Resource resource) => ((KafkaTopic)resource).Spec.Exceptions;
+
+    public Resource WithSpecOf(Resource live, Resource other) =>
+        (KafkaTopic)live with
+        {
+            Spec = ((KafkaTopic)other).Spec,
+        };
+
+    internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
+        ResourceJson.TryRead<KafkaTopic>(live.Json) is { } topic && observed.Topics.ContainsKey(topic.ClusterKey);
+
+    internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
+        reason.Code == TopicPlanning.PartitionsCannotDecrease && !IsServerObserved(live, observed);
+
+    protected override bool IsDeletionProtected(KafkaTopic resource) => resource.Spec.DeletionProtection;
+
+    private protected override Change? Plan(
+        ResourceDifference difference,
+        KafkaTopic resource,
+        ObservedState observed
+    ) => TopicPlanning.Plan(difference, resource, observed);
+
+    /// <summary>Deletes the topic, unless Kafka reports that it does not exist.</summary>
+    protected override IEnumerable<Effect> PlanDeletion(KafkaTopic resource, ObservedState observed)
+    {
+        if (!observed.Topics.TryGetValue(resource.ClusterKey, out var topics) || topics.ContainsKey(resource.TopicName))
+            yield return new TopicEffect.DeleteTopic(resource.TopicName);
+    }
+
+    protected override string? GuardedNameOf(KafkaTopic resource) => resource.TopicName;
+}

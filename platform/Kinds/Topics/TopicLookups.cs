@@ -1,0 +1,43 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Topics;
+
+/// <summary>Looks up the cluster of a topic and the topics of a cluster among the related resources.</summary>
+public static class TopicLookups
+{
+    private static readonly ResourceIndex<KafkaTopic> ByCluster = new(topic => topic.Spec.ClusterRef.Name);
+    private static readonly ResourceIndex<KafkaTopic> ByMetricName = new(topic => MetricName(topic.TopicName));
+
+    public static ResourceKey? TryClusterKey(this KafkaTopic topic) => topic.TryClusterKey(topic.Spec.ClusterRef.Name);
+
+    public static KafkaCluster? ClusterOf(this IRelatedResources related, KafkaTopic topic) =>
+        related.FindSiblingCluster(topic, topic.Spec.ClusterRef.Name);
+
+    /// <summary>Returns the known topics of a cluster. The list may be incomplete.</summary>
+    public static IEnumerable<KafkaTopic> TopicsOf(this IRelatedResources related, ResourceKey cluster) =>
+        related.FindByIndex(ByCluster, cluster.Namespace, cluster.Name);
+
+    /// <summary>
+    /// Returns the topics of a cluster whose names equal the given name if dots and underscores are treated alike.
+    /// </summary>
+    public static IEnumerable<KafkaTopic> TopicsCollidingWith(
+        this IRelatedResources related,
+        ResourceKey cluster,
+        string name
+    ) =>
+        related
+            .FindByIndex(ByMetricName, cluster.Namespace, MetricName(name))
+            .Where(topic => topic.Spec.ClusterRef.Name == cluster.Name);
+
+    /// <summary>Returns the topics that reference the cluster and are not being deleted.</summary>
+    public static IEnumerable<KafkaTopic> ActiveTopicsOf(this IRelatedResources related, ResourceKey? cluster) =>
+        cluster is null ? [] : related.TopicsOf(cluster).Where(topic => topic.Metadata.DeletionTimestamp is null);
+
+    internal static Settings Settings(this KafkaTopic topic) => new(topic.Spec.Config);
+
+    /// <summary>Returns the name as it appears in Kafka's metrics.</summary>
+    private static string MetricName(string topicName) => topicName.Replace('.', '_');
+}

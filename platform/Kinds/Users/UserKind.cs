@@ -1,0 +1,74 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Users.Rules;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Users;
+
+/// <summary>The definition of <see cref="KafkaUser"/>, a principal with its credentials, ACLs and quotas.</summary>
+public sealed class UserKind : KindDefinition<KafkaUser>
+{
+    private UserKind()
+        : base("kafkausers") { }
+
+    public static UserKind Instance { get; } = new();
+
+    public override ImmutableArray<string> ShortNames { get; } = ["gku"];
+
+    public override ImmutableArray<PrinterColumn> Columns { get; } =
+    [
+        new("Cluster", "string", ".spec.clusterRef.name"),
+        new("Authentication", "string", ".spec.authentication.type"),
+        .. PrinterColumn.Common,
+    ];
+
+    public override ReferenceField? Parent { get; } =
+        ReferenceField.Of<KafkaUser>("clusterRef", KafkaCluster.KindName, user => user.Spec.ClusterRef?.Name);
+
+    public override ImmutableArray<ReferenceField> OtherReferences => [];
+
+    public override ScalePaths? Scale => null;
+
+    public override KindCategory Category => KindCategory.ServerObject;
+
+    public override DeletionPolicy Deletion { get; } =
+        new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: true);
+
+    public override ImmutableArray<ResourceType> GeneratedTypes => [];
+
+    public override ImmutableArray<ResourceType> WatchedTypes => [];
+
+    public override ImmutableArray<string> AllowedAnnotations { get; } =
+    [CredentialRules.AllowChangeAnnotation, MetadataKeys.Rotate];
+
+    internal override IEnumerable<Rule> Rules =>
+        [
+            .. UserNameRules.All,
+            .. CredentialRules.All,
+            .. AclRules.All,
+            .. GrantRules.All,
+            .. QuotaRules.All,
+            .. IneffectiveAclRules.All,
+        ];
+
+    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
+
+    internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
+        ResourceJson.TryRead<KafkaUser>(live.Json) is { } user && observed.Users.ContainsKey(user.ClusterKey);
+
+    protected override bool IsDeletionProtected(KafkaUser resource) => resource.Spec.DeletionProtection;
+
+    private protected override Change? Plan(
+        ResourceDifference difference,
+        KafkaUser resource,
+        ObservedState observed
+    ) => UserPlanning.Plan(difference, resource, observed);
+
+    /// <summary>Returns no effects, because a worker revokes the access during the teardown.</summary>
+    protected override IEnumerable<Effect> PlanDeletion(KafkaUser resource, ObservedState observed) => [];
+
+    protected override string? GuardedNameOf(KafkaUser resource) => resource.UserName;
+}

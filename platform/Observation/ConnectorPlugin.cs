@@ -1,0 +1,16 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+
+namespace GitOpsKafka.Platform.Observation;
+
+public sealed record ConnectorPlugin
+{
+    [Required, Description("Java class of the plugin.")]
+    public string Class { get; init; } = "";
+
+    [Description("Plugin type, such as source, sink, converter or transformation.")]
+    public string Type { get; init; } = "";
+
+    [Description("Version of the plugin, if the plugin reports one.")]
+    public string? Version { get; init; }
+}
