@@ -54,7 +54,9 @@ internal static class CommandRunner
             ? UsageErrors.Of(parsed)
             : [];
 
-    /// <summary>Parses the arguments, and also returns the global options that the commands accept but ignore.</summary>
+    /// <summary>
+    /// Parses the arguments, and also returns the global options that the commands accept but ignore.
+    /// </summary>
     public static (ParseResult Parsed, List<Option> UnusedOptions) Parse(RootCommand root, string[] args)
     {
         // Shell completion must not offer the hidden spellings.

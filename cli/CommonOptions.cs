@@ -41,8 +41,7 @@ internal static class CommonOptions
         };
 
     /// <summary>Creates the option that a process also has, with the same name and help text.</summary>
-    public static Option<string?> Text(Switch shared) =>
-        Text(shared.Name, shared.Help, shared.ValueName ?? "");
+    public static Option<string?> Text(Switch shared) => Text(shared.Name, shared.Help, shared.ValueName ?? "");
 
     public static Option<string?> Namespace(string description) => Text("--namespace", description, "NAMESPACE", "-n");
 

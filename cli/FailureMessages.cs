@@ -23,9 +23,8 @@ internal static class FailureMessages
                     + "check KUBECONFIG, --kubeconfig and --context",
             DesiredSourceException => FirstLine(exception),
             KafkaAdminException => $"Kafka: {FirstLine(exception)}",
-            KafkaException kafka =>
-                $"failed to read the event topic: {kafka.Error.Reason}; "
-                    + "check --bootstrap-servers, --topic and --kafka-config",
+            KafkaException kafka => $"failed to read the event topic: {kafka.Error.Reason}; "
+                + "check --bootstrap-servers, --topic and --kafka-config",
             IOException or UnauthorizedAccessException => FirstLine(exception),
             _ => $"unexpected failure: {FirstLine(exception)}; run the command again with --verbose and report "
                 + "the output as a bug",

@@ -112,7 +112,13 @@ internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRe
             while (true)
             {
                 await foreach (
-                    var change in api.WatchAsync(kind.Type, request.Namespace, request.Selector, resourceVersion, cancellationToken)
+                    var change in api.WatchAsync(
+                        kind.Type,
+                        request.Namespace,
+                        request.Selector,
+                        resourceVersion,
+                        cancellationToken
+                    )
                 )
                 {
                     resourceVersion = change.ResourceVersion;

@@ -37,7 +37,10 @@ internal static class HelpCommand
         var command = new DocumentedCommand("help", "Show the help of a command.", Help) { words };
         command.SetAction(parsed =>
         {
-            HelpPage.Write(Find(parsed.RootCommandResult.Command, parsed.GetValue(words) ?? []), services.Console.Output);
+            HelpPage.Write(
+                Find(parsed.RootCommandResult.Command, parsed.GetValue(words) ?? []),
+                services.Console.Output
+            );
             return ExitCode.Success;
         });
         return command;
@@ -47,8 +50,7 @@ internal static class HelpCommand
     {
         foreach (var word in words)
         {
-            command =
-                CommandPath.FindSubcommand(command, word)
+            command = CommandPath.FindSubcommand(command, word)
                 ?? throw new CliException($"unknown command {word}{UsageErrors.Suggestion(word, command)}");
         }
 

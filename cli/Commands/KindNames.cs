@@ -21,9 +21,7 @@ internal static class KindNames
     /// <param name="names">Null or <c>all</c> for all kinds.</param>
     /// <exception cref="CliException">A kind is unknown.</exception>
     public static ImmutableArray<ResourceKind> Parse(string? names) =>
-        names is null or AllKinds
-            ? [.. ResourceKinds.All]
-            : [.. names.Trim(',').Split(',').Select(Get).Distinct()];
+        names is null or AllKinds ? [.. ResourceKinds.All] : [.. names.Trim(',').Split(',').Select(Get).Distinct()];
 
     /// <exception cref="CliException">The kind is unknown.</exception>
     public static ResourceKind Get(string name)

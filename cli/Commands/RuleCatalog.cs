@@ -162,7 +162,11 @@ internal static class RuleCatalog
             Error("GIT-01", "Manifests are not symbolic links", "A link can point outside the repository."),
             Error("GIT-02", "Each file is within the size limit", $"Files are read into memory. {SeeLimits}"),
             Error("GIT-03", "The source is within the file limit", $"Each file takes memory and time. {SeeLimits}"),
-            Error("GIT-04", "All files together are within the size limit", $"Parsed files stay in memory. {SeeLimits}"),
+            Error(
+                "GIT-04",
+                "All files together are within the size limit",
+                $"Parsed files stay in memory. {SeeLimits}"
+            ),
             Warning(
                 "GIT-05",
                 "Manifests are not in submodules",

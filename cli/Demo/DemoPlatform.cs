@@ -91,7 +91,9 @@ internal abstract class DemoPlatform : IAsyncDisposable
         return _host.StartAsync(cancellationToken);
     }
 
-    /// <summary>Commits the working tree and triggers the reconciler, as the push webhook of a Git server does.</summary>
+    /// <summary>
+    /// Commits the working tree and triggers the reconciler, as the push webhook of a Git server does.
+    /// </summary>
     public void Push(string message)
     {
         Git.Commit(message);

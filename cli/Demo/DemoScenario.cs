@@ -92,7 +92,8 @@ internal sealed class DemoScenario(
             timeline.Expect(unavailable == 0, "no partition ever fell below min.insync.replicas");
         timeline.Expect(
             pods.Count == restartsBeforeFinalizing,
-            "the metadata version was raised after the last restart; until then, a Git revert could roll back the upgrade"
+            "the metadata version was raised after the last restart; "
+                + "until then, a Git revert could roll back the upgrade"
         );
     }
 

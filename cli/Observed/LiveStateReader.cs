@@ -58,7 +58,10 @@ internal static class LiveStateReader
             }
         }
 
-        return observed.WithViews(topics.ToImmutable()).WithViews(users.ToImmutable()).WithViews(settings.ToImmutable());
+        return observed
+            .WithViews(topics.ToImmutable())
+            .WithViews(users.ToImmutable())
+            .WithViews(settings.ToImmutable());
     }
 
     /// <summary>Adds the subjects of every live schema registry that responds.</summary>

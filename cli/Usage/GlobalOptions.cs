@@ -39,7 +39,9 @@ internal static class GlobalOptions
         return unused;
     }
 
-    /// <summary>Moves the global options that precede a command to just behind it, where the parser finds them.</summary>
+    /// <summary>
+    /// Moves the global options that precede a command to just behind it, where the parser finds them.
+    /// </summary>
     public static string[] MoveBehindCommand(Command root, string[] args)
     {
         var command = root;

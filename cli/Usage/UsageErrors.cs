@@ -46,7 +46,9 @@ internal static class UsageErrors
 
         foreach (var name in command.Subcommands.SelectMany(subcommand => subcommand.Aliases.Prepend(subcommand.Name)))
             names.TryAdd(name, name);
-        return WordSuggestion.FindClosest(argument, names.Keys) is { } closest ? $"; did you mean {names[closest]}?" : "";
+        return WordSuggestion.FindClosest(argument, names.Keys) is { } closest
+            ? $"; did you mean {names[closest]}?"
+            : "";
     }
 
     /// <summary>

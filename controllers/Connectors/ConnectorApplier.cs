@@ -96,11 +96,7 @@ internal sealed class ConnectorApplier(
         KafkaConnector connector,
         ObservedState observed,
         CancellationToken cancellationToken
-    ) =>
-        observed.WithView(
-            connector.ConnectKey,
-            await connect.DescribeConnectorsAsync(cancellationToken)
-        );
+    ) => observed.WithView(connector.ConnectKey, await connect.DescribeConnectorsAsync(cancellationToken));
 
     /// <returns>False if the effect is not a connector effect.</returns>
     private static async Task<bool> WriteAsync(IConnectApi connect, Effect effect, CancellationToken cancellationToken)

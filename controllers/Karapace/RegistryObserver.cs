@@ -74,10 +74,7 @@ internal sealed class RegistryObserver(IKubernetesApi kubernetes, IKafkaAdminPro
     {
         try
         {
-            return observed.WithView(
-                registry,
-                await kafka.ForRegistry(registry).DescribeAsync([], cancellationToken)
-            );
+            return observed.WithView(registry, await kafka.ForRegistry(registry).DescribeAsync([], cancellationToken));
         }
         catch (KafkaAdminException)
         {

@@ -92,11 +92,7 @@ internal sealed class UncachedObserver(IKubernetesApi kubernetes, IKafkaAdminPro
         ResourceKey cluster,
         string topic,
         CancellationToken cancellationToken
-    ) =>
-        observed.WithView(
-            cluster,
-            await kafka.For(cluster).DescribeTopicsAsync([topic], cancellationToken)
-        );
+    ) => observed.WithView(cluster, await kafka.For(cluster).DescribeTopicsAsync([topic], cancellationToken));
 
     /// <summary>Adds the state of one user in Kafka.</summary>
     /// <exception cref="KafkaAdminException">The request to Kafka failed.</exception>
@@ -105,11 +101,7 @@ internal sealed class UncachedObserver(IKubernetesApi kubernetes, IKafkaAdminPro
         ResourceKey cluster,
         string user,
         CancellationToken cancellationToken
-    ) =>
-        observed.WithView(
-            cluster,
-            await kafka.For(cluster).DescribeUsersAsync(user, cancellationToken)
-        );
+    ) => observed.WithView(cluster, await kafka.For(cluster).DescribeUsersAsync(user, cancellationToken));
 
     /// <summary>Queries Kafka for the health of the quorum and of all partitions, including internal ones.</summary>
     public async Task<Observed<KafkaHealthView>> ObserveHealthAsync(
@@ -157,11 +149,7 @@ internal sealed class UncachedObserver(IKubernetesApi kubernetes, IKafkaAdminPro
         ObservedState observed,
         ResourceKey cluster,
         CancellationToken cancellationToken
-    ) =>
-        observed.WithView(
-            cluster,
-            await kafka.For(cluster).DescribeBrokerConfigsAsync(cancellationToken)
-        );
+    ) => observed.WithView(cluster, await kafka.For(cluster).DescribeBrokerConfigsAsync(cancellationToken));
 
     /// <summary>
     /// Adds the StorageClasses of the PVCs that need a larger storage request, if they exist and are readable.

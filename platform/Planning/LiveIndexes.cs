@@ -18,7 +18,8 @@ namespace GitOpsKafka.Platform.Planning;
 /// </summary>
 public static class LiveIndexes
 {
-    private static readonly ConditionalWeakTable<Snapshot, ConcurrentDictionary<ResourceIndex, Lazy<Table>>> Tables = [];
+    private static readonly ConditionalWeakTable<Snapshot, ConcurrentDictionary<ResourceIndex, Lazy<Table>>> Tables =
+    [];
 
     /// <summary>
     /// Derives the tables of a snapshot from those of its predecessor. This only saves time: without it, the tables
@@ -34,7 +35,9 @@ public static class LiveIndexes
         foreach (var (index, table) in tables)
         {
             // This waits for a table that is still being built. Otherwise frequent events would discard every table.
-            var updated = table.Value.Without(previous.GetValueOrDefault(changed)).With(next.GetValueOrDefault(changed));
+            var updated = table
+                .Value.Without(previous.GetValueOrDefault(changed))
+                .With(next.GetValueOrDefault(changed));
             nextTables.TryAdd(index, new Lazy<Table>(updated));
         }
     }
@@ -47,14 +50,16 @@ public static class LiveIndexes
     }
 
     private static Lazy<Table> BuildLazily(ResourceIndex index, Snapshot snapshot) =>
-        new(() => new Table(
-            index,
-            snapshot
-                .Values.Select(LiveRelatedResources.Read)
-                .OfType<Resource>()
-                .GroupBy(resource => (resource.Metadata.Namespace, index.KeyOf(resource)))
-                .ToImmutableDictionary(group => group.Key, group => group.ToImmutableList())
-        ));
+        new(() =>
+            new Table(
+                index,
+                snapshot
+                    .Values.Select(LiveRelatedResources.Read)
+                    .OfType<Resource>()
+                    .GroupBy(resource => (resource.Metadata.Namespace, index.KeyOf(resource)))
+                    .ToImmutableDictionary(group => group.Key, group => group.ToImmutableList())
+            )
+        );
 
     private sealed record Table(
         ResourceIndex Index,

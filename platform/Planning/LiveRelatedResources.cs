@@ -24,7 +24,8 @@ public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResou
         ConcurrentDictionary<string, Resource[]>
     > NamespaceCache = [];
 
-    public Resource? Find(ResourceKey key) => observed.Find(ResourceKinds.ObjectOf(key)) is { } live ? Read(live) : null;
+    public Resource? Find(ResourceKey key) =>
+        observed.Find(ResourceKinds.ObjectOf(key)) is { } live ? Read(live) : null;
 
     public IEnumerable<T> InAllNamespaces<T>()
         where T : Resource => SnapshotOf(typeof(T).Name).Values.Select(Read).OfType<T>();

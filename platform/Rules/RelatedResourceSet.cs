@@ -38,9 +38,8 @@ public sealed class RelatedResourceSet : IRelatedResources
     public IEnumerable<T> FindByIndex<T>(ResourceIndex<T> index, string @namespace, string key)
         where T : Resource
     {
-        var table = _indexes.GetOrAdd(
-            (index, @namespace),
-            _ => _byKind[(typeof(T).Name, @namespace)].ToLookup(index.KeyOf, StringComparer.Ordinal)
+        var table = _indexes.GetOrAdd((index, @namespace), _ =>
+            _byKind[(typeof(T).Name, @namespace)].ToLookup(index.KeyOf, StringComparer.Ordinal)
         );
         return table[key].Cast<T>();
     }

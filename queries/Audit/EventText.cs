@@ -100,6 +100,8 @@ public static class EventText
     /// </summary>
     private static IEnumerable<string> DriftedFields(PlatformEvent.DriftDetected drift) =>
         drift
-            .Deltas.Select(delta => drift.Commit is null ? delta : new FieldDelta(delta.Path, delta.After, delta.Before))
+            .Deltas.Select(delta =>
+                drift.Commit is null ? delta : new FieldDelta(delta.Path, delta.After, delta.Before)
+            )
             .Select(PlanPrinter.Print);
 }

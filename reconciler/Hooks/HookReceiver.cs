@@ -20,7 +20,11 @@ internal sealed class HookReceiver(
     private const string WrongSecret =
         "the signature or token is invalid: check that both sides have the same secret and the correct time";
 
-    private readonly DeliveryCache _deliveries = new(options.Value.DeduplicationWindow, options.Value.MaxDeliveryIds, time);
+    private readonly DeliveryCache _deliveries = new(
+        options.Value.DeduplicationWindow,
+        options.Value.MaxDeliveryIds,
+        time
+    );
 
     public async Task<IResult> ReceiveAsync(HttpContext context)
     {

@@ -66,7 +66,9 @@ public sealed class DemoTests(ITestOutputHelper output)
     private static void AssertReadable(string[] lines)
     {
         Assert.All(lines, line => Assert.True(line.Length <= 120, line));
-        Assert.DoesNotContain(lines, line => Regex.IsMatch(line, @"\b1 (change|error|node|producer|resource)s\b|\(s\)"));
+        Assert.DoesNotContain(lines, line =>
+            Regex.IsMatch(line, @"\b1 (change|error|node|producer|resource)s\b|\(s\)")
+        );
         Assert.Contains(lines, line => line.EndsWith("[retention.ms]: 604800000 → 60000", StringComparison.Ordinal));
         Assert.Contains(lines, line => line.EndsWith("In another terminal, try:", StringComparison.Ordinal));
     }

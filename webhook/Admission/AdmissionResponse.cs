@@ -20,7 +20,13 @@ internal sealed record AdmissionResponse(string Uid, bool Allowed)
     public RuleAnnotations? AuditAnnotations { get; init; }
 
     /// <summary>A Kubernetes <c>Status</c> object that explains a denial.</summary>
-    internal sealed record FailureStatus(string Status, string Message, string Reason, StatusDetails? Details, int Code);
+    internal sealed record FailureStatus(
+        string Status,
+        string Message,
+        string Reason,
+        StatusDetails? Details,
+        int Code
+    );
 
     internal sealed record StatusDetails(string Name, string Group, string Kind, IReadOnlyList<StatusCause> Causes);
 

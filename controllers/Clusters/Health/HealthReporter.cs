@@ -56,6 +56,15 @@ internal sealed class HealthReporter(
     private IReadOnlyList<Condition> PreviousConditions(KubeObject live)
     {
         var liveConditions = ResourceJson.Read<KafkaCluster>(live.Json).Status?.Conditions ?? [];
-        return [.. Conditions.Next(liveConditions, resultCache.Get(live.Uid), ClusterChecks.Types, live.Generation, time.GetUtcNow())];
+        return
+        [
+            .. Conditions.Next(
+                liveConditions,
+                resultCache.Get(live.Uid),
+                ClusterChecks.Types,
+                live.Generation,
+                time.GetUtcNow()
+            ),
+        ];
     }
 }

@@ -68,7 +68,11 @@ public sealed class ClusterKind : KindDefinition<KafkaCluster>, IWorkloadKind, I
         [
             .. ClusterAnnotationRules.All,
             ExceptionRules.For<KafkaCluster>(),
-            DeprecationRules.For<KafkaCluster>(SettingScope.Broker, (cluster, _) => cluster.UpgradableVersion(), cluster => cluster.Spec.Config.Keys),
+            DeprecationRules.For<KafkaCluster>(
+                SettingScope.Broker,
+                (cluster, _) => cluster.UpgradableVersion(),
+                cluster => cluster.Spec.Config.Keys
+            ),
             .. QuorumRules.All,
             .. ScaleRules.All,
             .. ReplicationRules.All,
@@ -100,10 +104,11 @@ public sealed class ClusterKind : KindDefinition<KafkaCluster>, IWorkloadKind, I
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Rollout;
 
     public PodGroup[] PodGroupsOf(Resource resource) =>
-        Array.ConvertAll(
-            NodeGroup.Of((KafkaCluster)resource),
-            nodes => new PodGroup(nodes.Path, nodes.Role.Resources, nodes.Role.Template)
-        );
+        Array.ConvertAll(NodeGroup.Of((KafkaCluster)resource), nodes => new PodGroup(
+            nodes.Path,
+            nodes.Role.Resources,
+            nodes.Role.Template
+        ));
 
     public DriftDetection? DriftDetectionOf(Resource resource) => ((KafkaCluster)resource).Spec.DriftDetection;
 
@@ -114,7 +119,10 @@ public sealed class ClusterKind : KindDefinition<KafkaCluster>, IWorkloadKind, I
     public Resource WithReplicas(Resource resource, int replicas)
     {
         var cluster = (KafkaCluster)resource;
-        return cluster with { Spec = cluster.Spec with { Brokers = cluster.Spec.Brokers with { Replicas = replicas } } };
+        return cluster with
+        {
+            Spec = cluster.Spec with { Brokers = cluster.Spec.Brokers with { Replicas = replicas } },
+        };
     }
 
     public ClusterProfile? ProfileOf(Resource resource, IRelatedResources related) =>

@@ -22,11 +22,7 @@ public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>
     public override ImmutableArray<string> ShortNames { get; } = ["gkco"];
 
     public override ImmutableArray<PrinterColumn> Columns { get; } =
-    [
-        new("Cluster", "string", ".spec.clusterRef.name"),
-        .. PrinterColumn.ForStatelessPods,
-        .. PrinterColumn.Common,
-    ];
+    [new("Cluster", "string", ".spec.clusterRef.name"), .. PrinterColumn.ForStatelessPods, .. PrinterColumn.Common];
 
     public override ReferenceField? Parent { get; } =
         ReferenceField.Of<KafkaConnect>("clusterRef", KafkaCluster.KindName, connect => connect.Spec.ClusterRef?.Name);
@@ -34,7 +30,9 @@ public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>
     public override ImmutableArray<ReferenceField> OtherReferences { get; } =
     [
         ReferenceField.Of<KafkaConnect>("userRef", KafkaUser.KindName, connect => connect.Spec.UserRef?.Name),
-        ReferenceField.Of<KafkaConnect>("schemaRegistryRef", SchemaRegistry.KindName, connect => connect.Spec.SchemaRegistryRef?.Name),
+        ReferenceField.Of<KafkaConnect>("schemaRegistryRef", SchemaRegistry.KindName, connect =>
+            connect.Spec.SchemaRegistryRef?.Name
+        ),
     ];
 
     public override ImmutableArray<ResourceType> GeneratedTypes => ConnectRenderer.Types;

@@ -29,7 +29,9 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>
     ];
 
     public override ReferenceField? Parent { get; } =
-        ReferenceField.Of<KafkaConnector>("connectRef", KafkaConnect.KindName, connector => connector.Spec.ConnectRef?.Name) with
+        ReferenceField.Of<KafkaConnector>("connectRef", KafkaConnect.KindName, connector =>
+            connector.Spec.ConnectRef?.Name
+        ) with
         {
             HasOwnImmutabilityRule = true,
         };
@@ -40,15 +42,13 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>
 
     public override KindCategory Category => KindCategory.ServerObject;
 
-    public override DeletionPolicy Deletion { get; } =
-        new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: true);
+    public override DeletionPolicy Deletion { get; } = new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: true);
 
     public override ImmutableArray<ResourceType> GeneratedTypes => [];
 
     public override ImmutableArray<ResourceType> WatchedTypes => [];
 
-    public override ImmutableArray<string> AllowedAnnotations { get; } =
-    [NodeAnnotations.RestartReason];
+    public override ImmutableArray<string> AllowedAnnotations { get; } = [NodeAnnotations.RestartReason];
 
     internal override IEnumerable<Rule> Rules =>
         [

@@ -21,7 +21,6 @@ public static class RegistryExtensions
         /// The state of each schema registry that responded. A missing registry is unknown, so only its Schema
         /// resources are planned.
         /// </summary>
-        public ImmutableDictionary<ResourceKey, RegistryView> Registries =>
-            observed.ViewsOf<RegistryView>();
+        public ImmutableDictionary<ResourceKey, RegistryView> Registries => observed.ViewsOf<RegistryView>();
     }
 }

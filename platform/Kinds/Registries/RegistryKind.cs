@@ -31,22 +31,17 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>
     ];
 
     public override ReferenceField? Parent { get; } =
-        ReferenceField.Of<SchemaRegistry>("clusterRef", KafkaCluster.KindName, registry => registry.Spec.ClusterRef?.Name);
+        ReferenceField.Of<SchemaRegistry>("clusterRef", KafkaCluster.KindName, registry =>
+            registry.Spec.ClusterRef?.Name
+        );
 
     public override ImmutableArray<ReferenceField> OtherReferences { get; } =
-    [
-        ReferenceField.Of<SchemaRegistry>("userRef", KafkaUser.KindName, registry => registry.Spec.UserRef?.Name),
-    ];
+    [ReferenceField.Of<SchemaRegistry>("userRef", KafkaUser.KindName, registry => registry.Spec.UserRef?.Name)];
 
     public override ImmutableArray<ResourceType> GeneratedTypes => ClusterRenderer.Types;
 
     internal override IEnumerable<Rule> Rules =>
-        [
-            .. RegistryRules.All,
-            .. HttpServerRules.All,
-            .. KarapaceRules.All,
-            .. KarapaceConfigRules.All,
-        ];
+        [.. RegistryRules.All, .. HttpServerRules.All, .. KarapaceRules.All, .. KarapaceConfigRules.All];
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 

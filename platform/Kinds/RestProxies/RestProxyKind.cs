@@ -24,11 +24,7 @@ public sealed class RestProxyKind : StatelessKindDefinition<RestProxy>
     public override ImmutableArray<string> ShortNames { get; } = ["gkrp"];
 
     public override ImmutableArray<PrinterColumn> Columns { get; } =
-    [
-        new("Cluster", "string", ".spec.clusterRef.name"),
-        .. PrinterColumn.ForStatelessPods,
-        .. PrinterColumn.Common,
-    ];
+    [new("Cluster", "string", ".spec.clusterRef.name"), .. PrinterColumn.ForStatelessPods, .. PrinterColumn.Common];
 
     public override ReferenceField? Parent { get; } =
         ReferenceField.Of<RestProxy>("clusterRef", KafkaCluster.KindName, proxy => proxy.Spec.ClusterRef?.Name);
@@ -36,7 +32,9 @@ public sealed class RestProxyKind : StatelessKindDefinition<RestProxy>
     public override ImmutableArray<ReferenceField> OtherReferences { get; } =
     [
         ReferenceField.Of<RestProxy>("userRef", KafkaUser.KindName, proxy => proxy.Spec.UserRef?.Name),
-        ReferenceField.Of<RestProxy>("schemaRegistryRef", SchemaRegistry.KindName, proxy => proxy.Spec.SchemaRegistryRef?.Name),
+        ReferenceField.Of<RestProxy>("schemaRegistryRef", SchemaRegistry.KindName, proxy =>
+            proxy.Spec.SchemaRegistryRef?.Name
+        ),
     ];
 
     public override ImmutableArray<ResourceType> GeneratedTypes => ClusterRenderer.Types;

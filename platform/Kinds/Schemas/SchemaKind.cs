@@ -29,7 +29,9 @@ public sealed class SchemaKind : KindDefinition<Schema>
     ];
 
     public override ReferenceField? Parent { get; } =
-        ReferenceField.Of<Schema>("schemaRegistryRef", SchemaRegistry.KindName, schema => schema.Spec.SchemaRegistryRef?.Name);
+        ReferenceField.Of<Schema>("schemaRegistryRef", SchemaRegistry.KindName, schema =>
+            schema.Spec.SchemaRegistryRef?.Name
+        );
 
     public override ImmutableArray<ReferenceField> OtherReferences => [];
 
@@ -68,11 +70,8 @@ public sealed class SchemaKind : KindDefinition<Schema>
 
     protected override bool IsDeletionProtected(Schema resource) => resource.Spec.DeletionProtection;
 
-    private protected override Change? Plan(
-        ResourceDifference difference,
-        Schema resource,
-        ObservedState observed
-    ) => SchemaPlanning.Plan(difference, resource, observed);
+    private protected override Change? Plan(ResourceDifference difference, Schema resource, ObservedState observed) =>
+        SchemaPlanning.Plan(difference, resource, observed);
 
     /// <summary>Deletes the subject, unless the registry reports that it does not exist.</summary>
     protected override IEnumerable<Effect> PlanDeletion(Schema resource, ObservedState observed)

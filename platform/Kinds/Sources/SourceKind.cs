@@ -33,8 +33,7 @@ public sealed class SourceKind : KindDefinition<GitSource>
 
     public override KindCategory Category => KindCategory.Source;
 
-    public override DeletionPolicy Deletion { get; } =
-        new(RiskClass.Safe, ProtectionRule.None, NeedsTeardown: false);
+    public override DeletionPolicy Deletion { get; } = new(RiskClass.Safe, ProtectionRule.None, NeedsTeardown: false);
 
     public override ImmutableArray<ResourceType> GeneratedTypes => [];
 

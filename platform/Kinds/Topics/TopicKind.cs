@@ -50,7 +50,11 @@ public sealed class TopicKind : KindDefinition<KafkaTopic>, IProfiledKind, IReve
         [
             .. TopicDeletionRules.All,
             ExceptionRules.For<KafkaTopic>(),
-            DeprecationRules.For<KafkaTopic>(SettingScope.Topic, (topic, input) => input.Related.ClusterOf(topic)?.UpgradableVersion(), topic => topic.Spec.Config.Keys),
+            DeprecationRules.For<KafkaTopic>(
+                SettingScope.Topic,
+                (topic, input) => input.Related.ClusterOf(topic)?.UpgradableVersion(),
+                topic => topic.Spec.Config.Keys
+            ),
             .. TopicNameRules.All,
             .. PartitionRules.All,
             .. TopicReplicationRules.All,

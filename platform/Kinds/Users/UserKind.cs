@@ -34,8 +34,7 @@ public sealed class UserKind : KindDefinition<KafkaUser>
 
     public override KindCategory Category => KindCategory.ServerObject;
 
-    public override DeletionPolicy Deletion { get; } =
-        new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: true);
+    public override DeletionPolicy Deletion { get; } = new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: true);
 
     public override ImmutableArray<ResourceType> GeneratedTypes => [];
 

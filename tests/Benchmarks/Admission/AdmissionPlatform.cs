@@ -88,7 +88,9 @@ internal sealed class AdmissionPlatform : IAsyncDisposable
         }
     }
 
-    /// <summary>Applies the objects that a worker generates for the cluster, and waits until its pods are ready.</summary>
+    /// <summary>
+    /// Applies the objects that a worker generates for the cluster, and waits until its pods are ready.
+    /// </summary>
     private async Task CreatePodsAsync(CancellationToken cancellationToken)
     {
         await using var kubelet = FakeKubelet.Start(_plane.KubeconfigPath);
@@ -134,7 +136,10 @@ internal sealed class AdmissionPlatform : IAsyncDisposable
 
         async Task<bool> IsCalledAsync()
         {
-            await AdmissionScenario.CreateTopic("probe").AsDryRun().SendAsync(Http, ValidatedNamespace, cancellationToken);
+            await AdmissionScenario
+                .CreateTopic("probe")
+                .AsDryRun()
+                .SendAsync(Http, ValidatedNamespace, cancellationToken);
             return await Webhook.CountValidationsAsync(cancellationToken) > 0;
         }
     }

@@ -34,10 +34,8 @@ internal sealed record AdmissionScenario(string Name, int Pairs, Func<int, ApiRe
             {
                 ExpectedWarning = "this change will restart",
             },
-            new(
-                "largest object",
-                Math.Max(MinPairs, count / 100),
-                number => EditSetting(AdmissionPlatform.LargestCluster, number)
+            new("largest object", Math.Max(MinPairs, count / 100), number =>
+                EditSetting(AdmissionPlatform.LargestCluster, number)
             )
             {
                 ExpectedWarning = "too large to preview",

@@ -53,7 +53,8 @@ internal sealed partial class MeasuredWebhook : IAsyncDisposable
     public string ReadConfiguration(string file, string excludedNamespace)
     {
         var selector =
-            $"{{matchExpressions: [{{key: kubernetes.io/metadata.name, operator: NotIn, values: [{excludedNamespace}]}}]}}";
+            $"{{matchExpressions: [{{key: kubernetes.io/metadata.name, operator: NotIn, values: "
+            + $"[{excludedNamespace}]}}]}}";
         return ClientConfig()
             .Replace(
                 File.ReadAllText(Path.Combine(Checkout.Root, "manifests", "install", "webhook", file)),

@@ -6,8 +6,8 @@ namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
 /// <summary>
 /// Runs the shell blocks of <c>docs/quick-start.md</c> and compares their output with the page. It replaces the example
-/// repository URL, and it omits the two sections that need kind, because the harness provides the cluster, the image and
-/// the CLI. Disposing it deletes the namespaces that the page creates for Kafka.
+/// repository URL, and it omits the two sections that need kind, because the harness provides the cluster, the image
+/// and the CLI. Disposing it deletes the namespaces that the page creates for Kafka.
 /// </summary>
 internal sealed class QuickStart(NodeCluster cluster, string repositoryUrl, ITestOutputHelper output) : IAsyncDisposable
 {
@@ -19,7 +19,9 @@ internal sealed class QuickStart(NodeCluster cluster, string repositoryUrl, ITes
 
     private const string ExampleUrl = "https://git.example.com/platform.git";
 
-    /// <summary>Runs before each block. It carries exported variables over to the next block, as one shell would.</summary>
+    /// <summary>
+    /// Runs before each block. It carries exported variables over to the next block, as one shell would.
+    /// </summary>
     private const string Prologue = """
         exec 2>&1
         if [ -f .variables ]; then . ./.variables; fi
@@ -86,7 +88,9 @@ internal sealed class QuickStart(NodeCluster cluster, string repositoryUrl, ITes
         return run.Output;
     }
 
-    /// <summary>Creates what the page lists as prerequisites, and returns the environment of the reader's shell.</summary>
+    /// <summary>
+    /// Creates what the page lists as prerequisites, and returns the environment of the reader's shell.
+    /// </summary>
     private async Task<Dictionary<string, string?>> PrepareShellAsync()
     {
         Directory.CreateSymbolicLink(_folder.File("GitOpsKafka"), Checkout.Root);

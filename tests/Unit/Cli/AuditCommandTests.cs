@@ -314,7 +314,11 @@ public sealed class AuditCommandTests : AuditTestBase
         var result = await Harness.RunAsync("audit", "list");
 
         Assert.Equal(2, result.Code);
-        Assert.StartsWith("error: no audit log is specified; pass --bootstrap-servers", result.Error, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "error: no audit log is specified; pass --bootstrap-servers",
+            result.Error,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

@@ -80,7 +80,9 @@ public sealed class FlagSpellingTests : IDisposable
             var help = await _harness.RunAsync(["help", .. words]);
 
             Assert.Equal(await _harness.RunAsync([.. words, "--help"]), help);
-            Assert.All(help.Output.Split('\n'), line => Assert.True(line.Length <= 120 && line == line.TrimEnd(), line));
+            Assert.All(help.Output.Split('\n'), line =>
+                Assert.True(line.Length <= 120 && line == line.TrimEnd(), line)
+            );
         }
     }
 

@@ -51,7 +51,8 @@ public sealed class KubectlConventionTests : IDisposable
     [Fact]
     public async Task K_reads_a_kustomization_and_rejects_other_directories()
     {
-        const string Error = "error: -k topics: not a directory with a kustomization.yaml; use -f for other manifests\n";
+        const string Error =
+            "error: -k topics: not a directory with a kustomization.yaml; use -f for other manifests\n";
         Assert.Equal(new CliResult(2, "", Error), await RunAsync("diff -k topics"));
 
         _harness.Write("topics/kustomization.yaml", "resources: [orders.yaml]\n");

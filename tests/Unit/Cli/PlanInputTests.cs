@@ -45,7 +45,9 @@ public sealed class PlanInputTests : IDisposable
         Assert.Contains(Delete, pruned.Output, StringComparison.Ordinal);
     }
 
-    /// <summary>The colors depend on how the lines of the plan start, so a reworded line would lose its color.</summary>
+    /// <summary>
+    /// The colors depend on how the lines of the plan start, so a reworded line would lose its color.
+    /// </summary>
     [Theory]
     [InlineData("  risk: ")]
     [InlineData("  blocked: ")]

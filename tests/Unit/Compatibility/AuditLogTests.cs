@@ -59,7 +59,11 @@ public sealed class AuditLogTests
             await AuditCli.RunAsync("verify", "--bootstrap-servers", bus, "--heads", release.Heads, "-o", "json")
         );
         Assert.Equal(1, report.GetProperty("chains").GetArrayLength());
-        Assert.Contains("refunds.v1", await AuditCli.RunAsync("list", "--bootstrap-servers", bus), StringComparison.Ordinal);
+        Assert.Contains(
+            "refunds.v1",
+            await AuditCli.RunAsync("list", "--bootstrap-servers", bus),
+            StringComparison.Ordinal
+        );
     }
 
     private static async Task RestoreTopicAsync(Release release, string bootstrapServers)

@@ -1,8 +1,8 @@
 namespace GitOpsKafka.Tests.Unit.Docs;
 
 /// <summary>
-/// The catalog from which <c>docs/reference/annotations.md</c> is generated. A test compares it with the constants in the
-/// code.
+/// The catalog from which <c>docs/reference/annotations.md</c> is generated. A test compares it with the constants in
+/// the code.
 /// </summary>
 internal static class AnnotationsPage
 {
@@ -56,8 +56,7 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/restart-for",
             "Kafka pod, KafkaConnector",
-            "Requests one restart. The value is the reason. For a connector, each new value triggers one "
-                + "restart.",
+            "Requests one restart. The value is the reason. For a connector, each new value triggers one " + "restart.",
         ],
         [
             "gitopskafka.io/rotate",
@@ -121,8 +120,7 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/scaling",
             "KafkaCluster",
-            "The range of broker counts, such as `3-5`, until partitions have been reassigned after "
-                + "scaling.",
+            "The range of broker counts, such as `3-5`, until partitions have been reassigned after " + "scaling.",
         ],
         [
             "gitopskafka.io/sequence",
@@ -225,7 +223,9 @@ internal static class AnnotationsPage
         page.Add("## Finalizers");
         page.AddTable(["Finalizer", "Object", "Description"], Finalizers.Select(Row));
         page.Add("## Field managers");
-        page.Add("GitOpsKafka writes with server-side apply. `kubectl get -o yaml --show-managed-fields` shows these names.");
+        page.Add(
+            "GitOpsKafka writes with server-side apply. `kubectl get -o yaml --show-managed-fields` shows these names."
+        );
         page.AddTable(["Field manager", "Fields"], FieldManagers.Select(Row));
         return page.ToString();
     }

@@ -52,7 +52,9 @@ internal static class CliPage
         page.AddTable(["Command", "Description"], VisibleSubcommands(command).Select(CommandRow));
         page.AddTable(
             ["Argument", "Description"],
-            command.Arguments.Select(argument => new[] { Code(argument.Name), FromPlainText(argument.Description ?? "") })
+            command.Arguments.Select(argument =>
+                new[] { Code(argument.Name), FromPlainText(argument.Description ?? "") }
+            )
         );
         page.AddTable(
             ["Flag", "Description"],

@@ -50,7 +50,11 @@ internal static partial class ConfigurationPage
 
         page.Add("## Configuration keys");
         var sections = Sections();
-        foreach (var keys in inventory.Keys.GroupBy(key => key.Key.Split(':')[0]).OrderBy(keys => keys.Key, StringComparer.Ordinal))
+        foreach (
+            var keys in inventory
+                .Keys.GroupBy(key => key.Key.Split(':')[0])
+                .OrderBy(keys => keys.Key, StringComparer.Ordinal)
+        )
         {
             var programs = keys.Select(key => key.Program).Distinct().Order(StringComparer.Ordinal);
             page.Add($"### {keys.Key}");
@@ -131,8 +135,11 @@ internal static partial class ConfigurationPage
             bool isSet => Code(isSet ? "true" : "false"),
             TimeSpan duration => Code(GoDuration.Format(duration)),
             IEnumerable<string> items => Code(items),
-            int or long when Convert.ToInt64(value, CultureInfo.InvariantCulture) is var size && size > 0 && size % (1 << 20) == 0 =>
-                $"`{size}` ({LimitsPage.Size(size)})",
+            int
+            or long
+                when Convert.ToInt64(value, CultureInfo.InvariantCulture) is var size
+                    && size > 0
+                    && size % (1 << 20) == 0 => $"`{size}` ({LimitsPage.Size(size)})",
             IFormattable number => Code(number.ToString(null, CultureInfo.InvariantCulture)),
             _ => throw new InvalidOperationException($"cannot format a default of type {value.GetType()}"),
         };
@@ -154,6 +161,9 @@ internal static partial class ConfigurationPage
     private static partial Regex RestatedDefault();
 
     /// <summary>Matches text such as <c>1 second to 1 hour.</c>, which the column Range already shows.</summary>
-    [GeneratedRegex(@"(?<=\.) (Up|[\d.]+( \w+)?) to [\d,]+( \w+)?\.|, from \d+ \w+ to \d+ \w+", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"(?<=\.) (Up|[\d.]+( \w+)?) to [\d,]+( \w+)?\.|, from \d+ \w+ to \d+ \w+",
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex RestatedRange();
 }

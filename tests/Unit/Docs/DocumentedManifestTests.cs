@@ -9,14 +9,16 @@ using GitOpsKafka.Tests.Unit.Cli;
 namespace GitOpsKafka.Tests.Unit.Docs;
 
 /// <summary>
-/// Checks the YAML blocks of the manual. A complete manifest must pass <c>validate</c>, a fragment must match the schema
-/// of its kind, and any other YAML must parse.
+/// Checks the YAML blocks of the manual. A complete manifest must pass <c>validate</c>, a fragment must match the
+/// schema of its kind, and any other YAML must parse.
 /// </summary>
 public sealed class DocumentedManifestTests
 {
     private const string BlockFile = "block.yaml";
 
-    /// <summary>The kinds of the fragments on each page. On all other pages, they are parts of a KafkaCluster.</summary>
+    /// <summary>
+    /// The kinds of the fragments on each page. On all other pages, they are parts of a KafkaCluster.
+    /// </summary>
     private static readonly Dictionary<string, string[]> FragmentKinds = new(StringComparer.Ordinal)
     {
         ["docs/guides/git-access.md"] = ["GitSource"],

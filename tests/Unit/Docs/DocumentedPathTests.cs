@@ -41,7 +41,8 @@ public sealed partial class DocumentedPathTests
     private static bool IsInRepository(string path)
     {
         var folder = path.Split('/')[0];
-        return SourcePath().IsMatch(path) || (folder != ".git" && Directory.Exists(Path.Combine(Checkout.Root, folder)));
+        return SourcePath().IsMatch(path)
+            || (folder != ".git" && Directory.Exists(Path.Combine(Checkout.Root, folder)));
     }
 
     [GeneratedRegex(@"`(?<path>[\w.-]+/[\w./-]*)`", RegexOptions.ExplicitCapture)]

@@ -7,10 +7,14 @@ using static GitOpsKafka.Tests.Unit.Docs.ProductCode;
 
 namespace GitOpsKafka.Tests.Unit.Docs;
 
-/// <summary>Fills the tables of <c>docs/limits.md</c> with the values in the code. The prose is written manually.</summary>
+/// <summary>
+/// Fills the tables of <c>docs/limits.md</c> with the values in the code. The prose is written manually.
+/// </summary>
 internal static class LimitsPage
 {
-    /// <summary>Replaces the second cell of each table row. Every row must have a value, and every value a row.</summary>
+    /// <summary>
+    /// Replaces the second cell of each table row. Every row must have a value, and every value a row.
+    /// </summary>
     public static string WithCurrentValues(string page)
     {
         var values = Values();
@@ -22,7 +26,10 @@ internal static class LimitsPage
                 continue;
 
             var cells = lines[i].Split('|');
-            Assert.True(values.Remove(cells[1].Trim(), out var value), $"Add '{cells[1].Trim()}' to {nameof(LimitsPage)}.");
+            Assert.True(
+                values.Remove(cells[1].Trim(), out var value),
+                $"Add '{cells[1].Trim()}' to {nameof(LimitsPage)}."
+            );
             cells[2] = $" {value} ";
             lines[i] = string.Join('|', cells);
         }

@@ -4,7 +4,9 @@ namespace GitOpsKafka.Tests.Unit.Docs;
 
 internal static class ManualPages
 {
-    /// <summary>Returns the Markdown files in the root and in <c>docs</c>, relative to the root of the checkout.</summary>
+    /// <summary>
+    /// Returns the Markdown files in the root and in <c>docs</c>, relative to the root of the checkout.
+    /// </summary>
     public static IEnumerable<string> All() =>
         Directory
             .GetFiles(Checkout.Root, "*.md")

@@ -25,7 +25,9 @@ internal sealed partial class MarkdownPage(string title, string generator)
 
     public void AddCode(string language, string code) => Add($"```{language}\n{code}\n```");
 
-    /// <summary>Adds a table without the columns that are empty in every row. A table without rows is omitted.</summary>
+    /// <summary>
+    /// Adds a table without the columns that are empty in every row. A table without rows is omitted.
+    /// </summary>
     /// <param name="rows">The last cell of each row is its description, which must not be empty.</param>
     public void AddTable(string[] header, IEnumerable<string[]> rows)
     {

@@ -8,7 +8,9 @@ using GitOpsKafka.Webhook;
 
 namespace GitOpsKafka.Tests.Unit.Docs;
 
-/// <summary>Finds types and constants in the product's assemblies, regardless of their namespace and visibility.</summary>
+/// <summary>
+/// Finds types and constants in the product's assemblies, regardless of their namespace and visibility.
+/// </summary>
 internal static class ProductCode
 {
     private static readonly Type[] OneTypePerProject =
@@ -33,7 +35,9 @@ internal static class ProductCode
     /// <param name="name">The type and the name of an integer constant, such as <c>ManifestTree.MaxDepth</c>.</param>
     public static long Number(string name)
     {
-        var constant = Constants.Find(candidate => $"{candidate.DeclaringType!.Name.Split('`')[0]}.{candidate.Name}" == name);
+        var constant = Constants.Find(candidate =>
+            $"{candidate.DeclaringType!.Name.Split('`')[0]}.{candidate.Name}" == name
+        );
         return constant?.GetRawConstantValue() switch
         {
             int number => number,

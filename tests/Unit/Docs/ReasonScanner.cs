@@ -5,7 +5,8 @@ namespace GitOpsKafka.Tests.Unit.Docs;
 
 /// <summary>
 /// Finds the reasons in the source code. Every string of several CamelCase words counts as a reason unless it is listed
-/// in <see cref="NotReasons"/>. A single word counts if it is a named constant or is passed to a type that takes a reason.
+/// in <see cref="NotReasons"/>. A single word counts if it is a named constant or is passed to a type that takes a
+/// reason.
 /// </summary>
 internal static partial class ReasonScanner
 {
@@ -121,6 +122,9 @@ internal static partial class ReasonScanner
     [GeneratedRegex(@"const string (?<name>\w+) = nameof\(", RegexOptions.ExplicitCapture)]
     private static partial Regex NamedConstants();
 
-    [GeneratedRegex(@"(BlockReason|NotReadyException|Failed|Health\.\w+)\(\s*(""|nameof\()(?<name>[A-Z]\w+)", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"(BlockReason|NotReadyException|Failed|Health\.\w+)\(\s*(""|nameof\()(?<name>[A-Z]\w+)",
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex FirstArguments();
 }

@@ -1,8 +1,8 @@
 namespace GitOpsKafka.Tests.Unit.Docs;
 
 /// <summary>
-/// The catalog of reasons, from which <c>docs/reference/reasons.md</c> is generated. A test compares it with the reasons
-/// that <see cref="ReasonScanner"/> finds.
+/// The catalog of reasons, from which <c>docs/reference/reasons.md</c> is generated. A test compares it with the
+/// reasons that <see cref="ReasonScanner"/> finds.
 /// </summary>
 internal static class ReasonsPage
 {
@@ -15,8 +15,7 @@ internal static class ReasonsPage
         ["Deleting", "The resource is being deleted, and the worker has not finished removing it."],
         [
             "NodesNotReady",
-            "The generated objects are up to date, but some pods are not ready. If this persists, check the"
-                + " pods.",
+            "The generated objects are up to date, but some pods are not ready. If this persists, check the" + " pods.",
         ],
         ["NodesOutdated", "Some nodes have not restarted with the current spec yet."],
         ["NotMadeYet", "The dependencies exist, but the generated objects have not been requested yet."],
@@ -163,8 +162,7 @@ internal static class ReasonsPage
         ],
         [
             "DeletionProtected",
-            "The resource has `deletionProtection: true`. A deletion with kubectl fails with the same "
-                + "reason.",
+            "The resource has `deletionProtection: true`. A deletion with kubectl fails with the same " + "reason.",
             "Set the field to `false` in a separate commit first.",
         ],
         [
@@ -227,8 +225,7 @@ internal static class ReasonsPage
         ],
         [
             "NoListener",
-            "The cluster has no listener that accepts the user of a KafkaConnect, SchemaRegistry or "
-                + "RestProxy.",
+            "The cluster has no listener that accepts the user of a KafkaConnect, SchemaRegistry or " + "RestProxy.",
             "Add a matching listener, or change `spec.userRef`.",
         ],
         [
@@ -255,8 +252,7 @@ internal static class ReasonsPage
         [
             "SourceUnread",
             "The manifest may have moved to a source that has no active commit.",
-            "Fix or delete [that "
-                + "GitSource](../guides/git-sources.md#deletions-while-a-source-is-unreadable).",
+            "Fix or delete [that " + "GitSource](../guides/git-sources.md#deletions-while-a-source-is-unreadable).",
         ],
         [
             "StaticQuorum",
@@ -282,8 +278,7 @@ internal static class ReasonsPage
         [
             "UpgradeWaits",
             "The upgrade waits for another cluster to be upgraded and healthy.",
-            "Wait, or check the cluster that the message names. See [Kafka "
-                + "upgrades](../guides/upgrades.md).",
+            "Wait, or check the cluster that the message names. See [Kafka " + "upgrades](../guides/upgrades.md).",
         ],
         [
             "VolumesCannotGrow",
@@ -529,8 +524,7 @@ internal static class ReasonsPage
         ],
         [
             "ObjectsWritten",
-            "The worker created, updated or deleted Kubernetes objects. One event lists all objects of a "
-                + "step.",
+            "The worker created, updated or deleted Kubernetes objects. One event lists all objects of a " + "step.",
             "None.",
         ],
         [
@@ -598,7 +592,9 @@ internal static class ReasonsPage
         page.Add("These reasons appear in the conditions of a GitSource.");
         page.AddTable(header, Sources.Select(Row));
         page.Add("## Cluster health");
-        page.Add("These reasons appear in the [health conditions](../guides/monitoring.md#cluster-health) of a KafkaCluster.");
+        page.Add(
+            "These reasons appear in the [health conditions](../guides/monitoring.md#cluster-health) of a KafkaCluster."
+        );
         page.AddTable(["Reason", "Condition", "Meaning", "Remedy"], HealthChecks.Select(Row));
         page.Add("## Kubernetes events");
         page.Add("`kubectl events` shows these reasons, and also those of the [health conditions](#cluster-health).");

@@ -44,7 +44,10 @@ public sealed class UpdatePreviewTests
         var observed = _world.Observed;
         var options = $"\"options\":{{\"fieldManager\":\"{fieldManager}\"}}";
 
-        var response = Reviews.Submit(Update().Replace("\"dryRun\":false", options, StringComparison.Ordinal), observed);
+        var response = Reviews.Submit(
+            Update().Replace("\"dryRun\":false", options, StringComparison.Ordinal),
+            observed
+        );
 
         Assert.Equal(expectsPreview, response.Text().Contains("this change will restart", StringComparison.Ordinal));
     }

@@ -23,11 +23,7 @@ internal sealed class WebhookCaReconciler(
     /// <summary>A rotation takes five steps. If the limit is reached, the next reconciliation continues.</summary>
     private const int MaxSteps = 30;
 
-    private readonly ObjectKey _secret = new(
-        ResourceType.Secrets,
-        options.Value.Namespace,
-        options.Value.CaSecret
-    );
+    private readonly ObjectKey _secret = new(ResourceType.Secrets, options.Value.Namespace, options.Value.CaSecret);
     private readonly ObjectKey _validatingConfiguration = new(
         ResourceType.ValidatingWebhookConfigurations,
         "",

@@ -42,9 +42,7 @@ internal static class ServerProperties
         Serialize(
             ManagedSettings(role)
                 .Where(setting => setting.Key != BootstrapServers)
-                .Concat(
-                    UserSettings(role).Where(setting => !role.Identity.Cluster.HasDynamicSetting(setting.Key))
-                )
+                .Concat(UserSettings(role).Where(setting => !role.Identity.Cluster.HasDynamicSetting(setting.Key)))
         );
 
     internal static string Serialize(IEnumerable<KeyValuePair<string, string>> settings)

@@ -13,7 +13,8 @@ internal static class MinimumSizeRules
     private static readonly Quantity MinThrottle = Quantity.Parse("1Ki");
 
     private static readonly string VolumeDetail = $"must be at least {MinVolume}";
-    private static readonly string ThrottleDetail = $"must be 0 for no limit, or at least {MinThrottle}; {SizeChecks.SuffixHint}";
+    private static readonly string ThrottleDetail =
+        $"must be 0 for no limit, or at least {MinThrottle}; {SizeChecks.SuffixHint}";
 
     public static IEnumerable<Rule> All { get; } =
     [
@@ -69,7 +70,10 @@ internal static class MinimumSizeRules
             ];
 
     private static IEnumerable<CelConstraint> NodeConstraints(string rolePath) =>
-        [SizeChecks.MinimumConstraint($"{rolePath}.storage.volumes[].size", MinVolume, VolumeDetail), SizeChecks.HeapConstraint(rolePath)];
+        [
+            SizeChecks.MinimumConstraint($"{rolePath}.storage.volumes[].size", MinVolume, VolumeDetail),
+            SizeChecks.HeapConstraint(rolePath),
+        ];
 
     private static CelConstraint ThrottleConstraint =>
         new(

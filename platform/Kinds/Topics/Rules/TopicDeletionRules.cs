@@ -16,7 +16,9 @@ internal static class TopicDeletionRules
                 CheckProtection
             )
             .InPolicy(
-                DeletionRules.ProtectionConstraint("topic \"%s\" is protected; set deletionProtection: false first") with
+                DeletionRules.ProtectionConstraint(
+                    "topic \"%s\" is protected; set deletionProtection: false first"
+                ) with
                 {
                     Value = "has(self.spec.topicName) ? self.spec.topicName : self.metadata.name",
                 }

@@ -49,8 +49,7 @@ public sealed class AliasTests
         });
 
     [Fact]
-    public void Every_key_alias_works_in_the_environment_and_in_appsettings() =>
-        Assert.All(Aliases.Keys, key =>
+    public void Every_key_alias_works_in_the_environment_and_in_appsettings() => Assert.All(Aliases.Keys, key =>
         {
             // The prefix keeps the variable away from the hosts of other tests.
             var prefix = $"ALIAS_TEST_{Guid.NewGuid():N}_";
@@ -128,9 +127,8 @@ public sealed class AliasTests
 
     [Fact]
     public void Help_of_every_process_fits_in_120_columns() =>
-        Assert.All(
-            Tables.SelectMany(table => table.Help.Split('\n')),
-            line => Assert.True(line.Length <= 120 && line == line.TrimEnd(), line)
+        Assert.All(Tables.SelectMany(table => table.Help.Split('\n')), line =>
+            Assert.True(line.Length <= 120 && line == line.TrimEnd(), line)
         );
 
     private static string VariableOf(string key) => key.Replace(":", "__", StringComparison.Ordinal);

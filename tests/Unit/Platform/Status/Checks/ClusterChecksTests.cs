@@ -262,10 +262,22 @@ public sealed class ClusterChecksTests
             .Next([], [CheckResult.Unhealthy("DiskHealthy", "DiskNearlyFull", "81 %")], ClusterChecks.Types, 1, Now)
             .ToList();
         var second = Conditions
-            .Next(first, [CheckResult.Unhealthy("DiskHealthy", "LogDirOffline", "0")], ClusterChecks.Types, 2, Now.AddMinutes(1))
+            .Next(
+                first,
+                [CheckResult.Unhealthy("DiskHealthy", "LogDirOffline", "0")],
+                ClusterChecks.Types,
+                2,
+                Now.AddMinutes(1)
+            )
             .ToList();
         var third = Conditions
-            .Next(second, [CheckResult.Healthy("DiskHealthy", "DiskSpaceLeft", "")], ClusterChecks.Types, 2, Now.AddMinutes(2))
+            .Next(
+                second,
+                [CheckResult.Healthy("DiskHealthy", "DiskSpaceLeft", "")],
+                ClusterChecks.Types,
+                2,
+                Now.AddMinutes(2)
+            )
             .ToList();
 
         Assert.Equal(
