@@ -97,7 +97,7 @@ public sealed class DemoTests(ITestOutputHelper output)
                 .Matches(
                     step,
                     @"^(\$ .*\b(?<word>plan$|push$|edit)| *[\d.]+s  \w+\.(?<word>\w+)|(?<word>✔))",
-                    RegexOptions.Multiline
+                    RegexOptions.Multiline | RegexOptions.ExplicitCapture
                 )
                 .Select(match => match.Groups["word"].Value);
             Assert.Matches($"^{pattern}$", string.Join(' ', words));

@@ -123,7 +123,7 @@ public sealed class DocumentedManifestTests
         && document["spec"]?["containers"] is null;
 
     /// <summary>Returns the violations for the kind that fits best. A fragment may omit required fields.</summary>
-    private static IEnumerable<string> CheckFragment(CodeBlock block, JsonObject fragment)
+    private static List<string> CheckFragment(CodeBlock block, JsonObject fragment)
     {
         var manifest = fragment.ContainsKey("template")
             ? new JsonObject { ["spec"] = new JsonObject { ["brokers"] = fragment.DeepClone() } }

@@ -7,9 +7,9 @@ namespace GitOpsKafka.Tests.Unit.Docs;
 /// <summary>The configuration keys that the three processes read, and the metrics that they create.</summary>
 internal sealed record ProcessInventory(List<(string Program, string Key)> Keys, List<Instrument> Instruments)
 {
-    private static readonly Lazy<Task<ProcessInventory>> Shared = new(CollectAsync);
+    private static readonly Task<ProcessInventory> Shared = Task.Run(CollectAsync);
 
-    public static Task<ProcessInventory> GetAsync() => Shared.Value;
+    public static Task<ProcessInventory> GetAsync() => Shared;
 
     private static async Task<ProcessInventory> CollectAsync()
     {
