@@ -18,7 +18,8 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/cascade",
             "A resource that others refer to",
-            "`true` allows you to delete the resource while other resources refer to it.",
+            "`true` allows you to delete the resource with kubectl while other resources refer to it. A "
+                + "deletion in Git is still blocked with `InUse`.",
         ],
         [
             "gitopskafka.io/clients-ca-secret",
@@ -67,8 +68,9 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/rotate-ca",
             "KafkaCluster, CA Secret of the webhook",
-            "Each new value [rotates a CA](../guides/tls.md#rotate-a-ca) once. On a KafkaCluster, the value"
-                + " names the CA, such as `cluster` or `cluster:2027-01`.",
+            "Each new value [rotates a CA](../guides/tls.md#rotate-a-ca) once. On a KafkaCluster, the value "
+                + "is `cluster`, `clients` or both, separated by a comma. To rotate again, add a suffix, such as "
+                + "`cluster:2027-01`.",
         ],
     ];
 
@@ -76,8 +78,8 @@ internal static class AnnotationsPage
     [
         [
             "gitopskafka.io/admission-mutations",
-            "Resources and generated objects",
-            "The fields that another admission webhook has mutated, so that they do not count as drift.",
+            "Generated objects",
+            "The fields that mutating admission has changed, so that they do not count as drift.",
         ],
         ["gitopskafka.io/advertised", "Kafka pod", "The advertised addresses of the external listeners."],
         ["gitopskafka.io/applied-spec", "Resource that is not managed by Git", "The last applied spec, as JSON."],
@@ -90,11 +92,16 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/ca-trusted-since",
             "Secret with certificates",
-            "The time at which the trusted CAs last changed.",
+            "On a trust Secret, the time at which a CA was last added. On a Secret with node certificates, "
+                + "the time at which the trusted cluster CAs last changed.",
         ],
         ["gitopskafka.io/change", "Resource", "The id of the last applied change."],
         ["gitopskafka.io/commit", "Resource", "The SHA of the last applied commit."],
-        ["gitopskafka.io/config-hash", "Pod", "The hash of the configuration that the pod reads only at startup."],
+        [
+            "gitopskafka.io/config-hash",
+            "Kafka or Kafka Connect pod",
+            "The hash of the configuration that the pod reads only at startup.",
+        ],
         [
             "gitopskafka.io/default-acks",
             "StatefulSet of a RestProxy",
@@ -113,14 +120,15 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/pending-config",
             "ConfigMap of the brokers",
-            "Marks a change of the dynamic configuration that is not complete.",
+            "Marks a change of the dynamic configuration that timed out before the running brokers applied it.",
         ],
         ["gitopskafka.io/rack", "Kafka pod", "The rack of the Kubernetes node that runs the pod."],
         ["gitopskafka.io/rejected-config", "ConfigMap of the brokers", "The configuration that Kafka last rejected."],
         [
             "gitopskafka.io/scaling",
             "KafkaCluster",
-            "The range of broker counts, such as `3-5`, until partitions have been reassigned after " + "scaling.",
+            "The lowest desired and the highest actual broker count, such as `3-5`, until partitions have "
+                + "been reassigned after scaling.",
         ],
         [
             "gitopskafka.io/sequence",
@@ -132,7 +140,7 @@ internal static class AnnotationsPage
             "Resource",
             "The source that previously owned the resource, and the hash of its manifest at that time.",
         ],
-        ["gitopskafka.io/version", "Pod", "The Kafka version that the node runs."],
+        ["gitopskafka.io/version", "Kafka or Kafka Connect pod", "The Kafka version that the pod runs."],
     ];
 
     private static readonly string[][] Labels =
@@ -170,13 +178,27 @@ internal static class AnnotationsPage
     [
         ["gitopskafka", "Resources from Git, and generated objects."],
         ["gitopskafka-blocks", "The condition `Blocked`."],
-        ["gitopskafka-certificates", "The certificate annotations on pods."],
-        ["gitopskafka-cli", "Requests from the CLI, such as a rebalance."],
-        ["gitopskafka-evictions", "The number of brokers that can be evicted while replicas catch up."],
+        [
+            "gitopskafka-certificates",
+            "The annotation `gitopskafka.io/restart-for` on pods that must restart to load their certificates.",
+        ],
+        ["gitopskafka-cli", "The annotation `gitopskafka.io/rebalance` when the CLI sets it."],
+        [
+            "gitopskafka-evictions",
+            "`spec.maxUnavailable` of a PodDisruptionBudget, which is 0 while an eviction would put "
+                + "partitions or the quorum at risk.",
+        ],
         ["gitopskafka-hand-applied", "The metadata that GitOpsKafka adds to resources that are not managed by Git."],
-        ["gitopskafka-node", "The values that are set for nodes after they are scheduled or have formed a quorum."],
+        [
+            "gitopskafka-node",
+            "The rack and address annotations on pods, and the marker in the ConfigMap of the controllers "
+                + "that records that the quorum has formed.",
+        ],
         ["gitopskafka-pending-config", "The annotation `gitopskafka.io/pending-config`."],
-        ["gitopskafka-scaling", "The annotation `gitopskafka.io/scaling`."],
+        [
+            "gitopskafka-scaling",
+            "The annotation `gitopskafka.io/scaling`. This manager also removes `gitopskafka.io/rebalance`.",
+        ],
         ["gitopskafka-status", "The status of resources."],
         ["gitopskafka-validation", "The annotation `gitopskafka.io/rejected-config`."],
     ];

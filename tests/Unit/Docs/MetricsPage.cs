@@ -24,22 +24,25 @@ internal static class MetricsPage
     /// <summary>An instrument does not declare its labels, so they are listed here.</summary>
     private static readonly Dictionary<string, string> Labels = new(StringComparer.Ordinal)
     {
-        ["certificate.expiry"] = $"{Cluster}, `certificate`",
-        ["cluster.condition"] = $"{Cluster}, `condition`, `status`",
+        ["certificate.expiry"] =
+            $"{Cluster}, `certificate` (`cluster-ca`, `clients-ca`, "
+            + "`gitopskafka-operator`, or the name of a pod or listener)",
+        ["cluster.condition"] = $"{Cluster}, `condition`, `status` (`True`, `False`, `Unknown`)",
         ["cluster.disk.used.ratio"] = $"{Cluster}, `node`",
         ["cluster.nodes"] = $"{Cluster}, `state` (`ready`, `unready`)",
         ["cluster.partitions"] = $"{Cluster}, `state` (`all`, `offline`, `under_min_isr`, `under_replicated`)",
         ["cluster.voter.lag"] = $"{Cluster}, `node`",
-        ["kubernetes.requests"] = "`verb`, `resource`, `status`",
+        ["kubernetes.requests"] =
+            "`verb`, `resource`, `status` (the HTTP status code, or `0` if there was no response)",
         ["loop.failures"] = "`loop`",
-        ["resources"] = "`kind`, `ready` (`true`, `false`, or `unknown` while a change is in progress)",
+        ["resources"] = "`kind`, `ready` (`true`, `false`, or `unknown` during a change or before the first status)",
         ["source.failures"] = "`namespace`, `source`",
         ["source.looks"] = "`namespace`, `source`",
         ["source.ready"] = "`namespace`, `source`",
         ["source.resources"] = "`namespace`, `source`",
         ["webhook.duration"] = "`operation`, `webhook`",
         ["webhook.requests"] = "`operation`, `kind`, `allowed`, `dry_run`, `webhook`",
-        ["webhook.unreadable"] = "`code`",
+        ["webhook.unreadable"] = "`code` (the HTTP status code)",
         ["webhook.violations"] = "`rule`, `severity` (`deny`, `warn`)",
     };
 

@@ -12,7 +12,7 @@ internal static class ReasonsPage
         ["AllPodsReady", "All pods of the SchemaRegistry or RestProxy are ready."],
         ["AllWorkersReady", "All workers of the KafkaConnect are ready."],
         ["ConnectorReady", "The connector is in its desired state."],
-        ["Deleting", "The resource is being deleted, and the worker has not finished removing it."],
+        ["Deleting", "The resource is being deleted. The message names the current step or the error that delays it."],
         [
             "NodesNotReady",
             "The generated objects are up to date, but some pods are not ready. If this persists, check the" + " pods.",
@@ -20,10 +20,18 @@ internal static class ReasonsPage
         ["NodesOutdated", "Some nodes have not restarted with the current spec yet."],
         ["NotMadeYet", "The dependencies exist, but the generated objects have not been requested yet."],
         ["ObjectsOutdated", "The generated objects do not match the spec yet."],
-        ["PartitionsMoving", "Replicas are being copied to other brokers."],
+        [
+            "PartitionsMoving",
+            "Partitions are being reassigned after brokers were added or removed, or a KafkaTopic is waiting "
+                + "for a reassignment of its partitions to finish.",
+        ],
         ["Progressing", "A worker is applying a change. The message names the current step."],
         ["SchemaRegistered", "The schema is registered."],
-        ["TasksNotReady", "Kafka Connect is rebalancing or restarting the tasks of the connector."],
+        [
+            "TasksNotReady",
+            "The connector or its tasks have not reached the desired state yet, or they failed and are "
+                + "restarted automatically.",
+        ],
         ["TopicReady", "The topic is up to date."],
         ["UserReady", "The user is up to date."],
         ["VolumesGrowing", "Volumes are being expanded."],
@@ -33,29 +41,34 @@ internal static class ReasonsPage
     [
         [
             "AuthorityNotFound",
-            "The cluster has no clients CA yet, or the key of that CA is lost.",
+            "The certificate of a KafkaUser cannot be issued, because the cluster has no usable clients CA.",
             "Wait for the cluster, or see [TLS certificates](../guides/tls.md).",
         ],
-        ["BrokersNotReady", "A broker is unavailable, so no replica is moved.", "Restore the broker."],
+        [
+            "BrokersNotReady",
+            "The replication factor of a topic cannot change while a broker is unavailable.",
+            "Restore the brokers that the message names.",
+        ],
         [
             "CertificateNotFound",
-            "The certificate Secret of a listener does not exist.",
+            "A KafkaUser is waiting for the Secret with the user-provided certificate of a listener.",
             "Create the Secret that the message names.",
         ],
         [
             "ClusterBeingDeleted",
-            "The resource that this resource belongs to is being deleted.",
-            "Recreate that resource, or remove this one.",
+            "The KafkaCluster, KafkaConnect or SchemaRegistry of this resource is being deleted.",
+            "Recreate the resource that the message names, or remove this resource.",
         ],
         [
             "ClusterNotFound",
-            "A referenced cluster, registry or other resource does not exist or is being deleted.",
+            "A referenced resource, such as a cluster or a registry, does not exist or is being deleted. A "
+                + "KafkaConnect also reports this reason while a dependency is not ready.",
             "Commit the resource that the message names, or remove the reference.",
         ],
         [
             "ConfigurationPending",
-            "The dynamic configuration of a KafkaCluster has not been applied yet.",
-            "Restore the brokers. GitOpsKafka retries the change.",
+            "A change of the dynamic configuration timed out before the running brokers confirmed it.",
+            "Check that the worker can connect to the brokers. GitOpsKafka retries the change.",
         ],
         [
             "ConnectorFailed",
@@ -72,7 +85,7 @@ internal static class ReasonsPage
         [
             "DeadlineExceeded",
             "The change made no progress before its deadline.",
-            "Check the pod or volume that the message names. GitOpsKafka retries the change.",
+            "The message names what the change was waiting for. Check that object. GitOpsKafka retries the change.",
         ],
         [
             "KafkaClusterNotFound",
@@ -81,7 +94,8 @@ internal static class ReasonsPage
         ],
         [
             "KafkaUnreachable",
-            "The worker cannot connect to the brokers or to the Connect workers.",
+            "A request to the brokers or to the Connect workers failed with a temporary error, or a deleted "
+                + "user or connector has not been removed from Kafka yet.",
             "See [Troubleshooting](../troubleshooting.md#a-resource-reports-kafkaunreachable).",
         ],
         [
@@ -91,13 +105,15 @@ internal static class ReasonsPage
         ],
         [
             "NameTaken",
-            "An object that GitOpsKafka must create already exists and has another owner.",
-            "Delete the object that the message names, or choose another name.",
+            "An object that GitOpsKafka must create already exists and does not belong to this resource.",
+            "Delete the object that the message names, or rename the resource. For a KafkaUser, set "
+                + "`spec.secret.name` to another name.",
         ],
         [
             "NoPlaceForReplicas",
-            "The brokers have no room for the new replicas.",
-            "Add brokers, or lower the replication factor.",
+            "The replication factor exceeds the number of available brokers, or no eligible broker has enough"
+                + " free disk space for a new replica.",
+            "Add brokers, expand their volumes, or lower the replication factor.",
         ],
         [
             "PartitionsNotMoved",
@@ -106,13 +122,15 @@ internal static class ReasonsPage
         ],
         [
             "PasswordNotFound",
-            "The Secret or the key in `secretKeyRef` does not exist.",
-            "Create it. The worker waits for it.",
+            "The Secret or the key in `secretKeyRef` of a KafkaUser does not exist, or the value is empty.",
+            "Store the password in the Secret and key that the message names.",
         ],
         [
             "PluginNotFound",
-            "Kafka Connect lacks a class that the same commit may add.",
-            "Wait. If no rolling restart begins, the reason changes to `RefusedByKafka`.",
+            "Kafka Connect cannot find a class that the connector uses. The worker waits 10 seconds, because "
+                + "the same commit may add the plugin.",
+            "Wait. If no rolling restart begins, the reason changes to `RefusedByKafka`. In that case, "
+                + "correct the class name, or add the plugin to the KafkaConnect.",
         ],
         [
             "RefusedByKafka",
@@ -121,19 +139,23 @@ internal static class ReasonsPage
         ],
         [
             "RefusedByRegistry",
-            "The registry rejected the schema, usually because it is incompatible.",
+            "The registry rejected the request, usually because the schema is incompatible. A rejected schema"
+                + " also blocks the change with this reason.",
             "Commit a compatible schema, or change `spec.compatibility`.",
         ],
         ["RegistryBehind", "The schema is registered, but the queried registry pod has not read it yet.", "Wait."],
         [
             "RegistryUnreachable",
-            "No registry pod responds, or a referenced schema is not registered yet.",
-            "Check the pods of the registry or the referenced Schema.",
+            "A request to the registry failed with a temporary error, a referenced schema is not registered "
+                + "yet, or the admin user cannot access the subject.",
+            "Follow the message. Check the pods of the registry, the referenced Schema or the permissions of "
+                + "the admin user.",
         ],
         [
             "ReplicasBehind",
-            "Replicas must be in sync before the change can continue.",
-            "Wait, or restore the broker that lags.",
+            "A topic change is waiting, because a partition has no in-sync replica, or because a replica "
+                + "cannot be removed while its partition is under-replicated.",
+            "Wait, or restore the brokers of the partition that the message names.",
         ],
         [
             "SchemaRegistryNotFound",
@@ -156,29 +178,39 @@ internal static class ReasonsPage
         ],
         [
             "BrokersCannotBeDrained",
-            "The replicas of the brokers that are to be drained do not fit on the other brokers.",
-            "Keep more brokers, or lower the replication factor of the topics in the message. See "
-                + "[Scaling](../guides/scaling.md).",
+            "The remaining brokers are too few, or have too little free disk space, for the replicas of the "
+                + "drained brokers.",
+            "Keep more brokers, expand the volumes of the remaining brokers, or lower the replication factor "
+                + "of the topics in the message. See [Scaling](../guides/scaling.md).",
         ],
         [
             "DeletionProtected",
-            "The resource has `deletionProtection: true`. A deletion with kubectl fails with the same " + "reason.",
-            "Set the field to `false` in a separate commit first.",
+            "The resource has `spec.deletionProtection: true`. A protected resource that is already "
+                + "terminating reports this reason in `Stalled`.",
+            "Set the field to `false` in a separate commit first. If the resource is already terminating, set"
+                + " the field with kubectl.",
         ],
         [
             "DriftReportOnly",
             "The resource has [drifted](../guides/drift.md), and drift is only reported.",
             "Commit the change, or revert it in the cluster.",
         ],
-        ["EmptyRevision", "The commit has no manifests, so no resource is deleted.", "Keep at least one manifest."],
+        [
+            "EmptyRevision",
+            "The commit has no manifests, so no resource is deleted.",
+            "Restore the manifests. To remove all resources, delete them individually.",
+        ],
         [
             "FinalizeNotApproved",
-            "The upgrade waits for approval before the metadata version is raised.",
-            "Set the annotation `gitopskafka.io/finalize`. See [Kafka upgrades](../guides/upgrades.md).",
+            "All nodes run the new Kafka version, but `spec.upgrade.finalize` is `Manual`, so the metadata "
+                + "version is not raised yet.",
+            "Set the annotation `gitopskafka.io/finalize` to the new version. See [Kafka "
+                + "upgrades](../guides/upgrades.md).",
         ],
         [
             "HeldByAnotherSource",
-            "Another source contains the same resource and owns it. The GitSource reports this reason too.",
+            "Another source contains the same resource and owns it. This reason appears in the status of the "
+                + "GitSource, not of the resource.",
             "Remove the manifest from one of the repositories.",
         ],
         [
@@ -210,7 +242,8 @@ internal static class ReasonsPage
         ],
         [
             "MetadataTooNew",
-            "The requested Kafka version cannot read the metadata, because the upgrade was finalized.",
+            "The requested Kafka version cannot read, or is not known to read, the metadata version of the "
+                + "cluster. A finalized upgrade cannot be rolled back.",
             "Revert the change to `spec.version`.",
         ],
         [
@@ -220,18 +253,19 @@ internal static class ReasonsPage
         ],
         [
             "NameChange",
-            "The change would give the user another name in Kafka.",
-            "Revert the change, or create a new KafkaUser.",
+            "The change would rename the user in Kafka, which is not supported.",
+            "Set `spec.userName` to the current name, or delete and recreate the KafkaUser.",
         ],
         [
             "NoListener",
-            "The cluster has no listener that accepts the user of a KafkaConnect, SchemaRegistry or " + "RestProxy.",
-            "Add a matching listener, or change `spec.userRef`.",
+            "The cluster has no internal listener that accepts a KafkaConnect, SchemaRegistry or RestProxy, "
+                + "or the clients whose credentials a RestProxy forwards.",
+            "Add a matching internal listener, or set `spec.userRef` to a user that a listener accepts.",
         ],
         [
             "NotServed",
-            "A SchemaRegistry or RestProxy violates a rule in combination with the live resources that it "
-                + "refers to.",
+            "A Schema violates a [rule](rules.md), or a SchemaRegistry or RestProxy violates a rule in "
+                + "combination with the live resources that it refers to.",
             "Fix the violations in the message.",
         ],
         [
@@ -266,7 +300,7 @@ internal static class ReasonsPage
         ],
         [
             "StorageChange",
-            "The commit changes the storage of a running cluster in an unsupported way.",
+            "The commit changes the volumes of a running cluster. Only volume expansion is supported.",
             "Revert the change. See [Storage](../guides/storage.md).",
         ],
         [
@@ -277,7 +311,7 @@ internal static class ReasonsPage
         ],
         [
             "UpgradeWaits",
-            "The upgrade waits for another cluster to be upgraded and healthy.",
+            "A cluster in `spec.upgrade.after` is missing, has not completed its upgrade or is not healthy.",
             "Wait, or check the cluster that the message names. See [Kafka " + "upgrades](../guides/upgrades.md).",
         ],
         [
@@ -287,7 +321,8 @@ internal static class ReasonsPage
         ],
         [
             "VoterChange",
-            "The number of controllers or ZooKeeper servers cannot change in the requested way.",
+            "The commit changes the number of ZooKeeper servers or combined nodes, or resizes a controller "
+                + "quorum from or to fewer than 3 voters.",
             "Revert the change. See [Scaling](../guides/scaling.md).",
         ],
     ];
@@ -296,12 +331,12 @@ internal static class ReasonsPage
     [
         [
             "AuthenticationFailed",
-            "The Git server rejected the credentials.",
+            "The Git server denied access, or the credentials are missing or cannot be used.",
             "Check the [credentials](../guides/git-access.md).",
         ],
         [
             "BranchNotFound",
-            "The repository has no such branch, or no default branch.",
+            "The branch does not exist, or `HEAD` of the repository does not point to an existing branch.",
             "Correct the branch, or push it.",
         ],
         [
@@ -311,8 +346,10 @@ internal static class ReasonsPage
         ],
         [
             "CertificateInvalid",
-            "The TLS certificate of the Git server cannot be verified.",
-            "Configure the CA of the server, or renew its certificate.",
+            "The TLS connection to the Git server failed, usually because its certificate is not trusted, or "
+                + "the configured CA certificates cannot be used.",
+            "Add the CA in PEM format to `spec.trustedCertificates` or `Git:CaFile`, or fix the certificate "
+                + "of the server.",
         ],
         [
             "HostKeyUnknown",
@@ -331,37 +368,54 @@ internal static class ReasonsPage
         ["RepositoryMoved", "The server redirects to another address.", "Update the URL."],
         [
             "RepositoryNotFound",
-            "The repository does not exist, or the credentials cannot access it.",
+            "The repository does not exist, the credentials cannot access it, or the URL does not refer to a "
+                + "Git server.",
             "Check the URL and the permissions.",
         ],
         [
             "RepositoryTooLarge",
             "A fetch exceeded a [size limit](../limits.md#repository).",
-            "Lower `Git:FetchDepth`, or raise `Git:MaxFetchBytes`.",
+            "Raise `Git:MaxFetchBytes`, expand the volume of `Git:CacheDirectory`, or move large files out of"
+                + " the branch.",
         ],
         [
             "RepositoryUnreadable",
-            "The repository or the response of the server is damaged or unsupported.",
-            "Follow the message.",
+            "The repository or the response of the server cannot be read, or a local repository belongs to "
+                + "another user.",
+            "Check that `git clone` can read the URL, and run `git fsck`. For a local repository of another "
+                + "user, set `safe.directory`.",
         ],
         ["RevisionInForce", "The newest commit is active.", "None."],
         [
             "RevisionRejected",
-            "The newest commit has errors. The last valid commit stays active.",
+            "The newest commit has errors. The last valid commit, if there is one, stays active.",
             "Run `gitopskafka validate`, and push a fix.",
         ],
         [
             "SecretUnusable",
-            "A Secret or file with credentials is missing, unreadable or incomplete.",
-            "Fix the Secret or file that the message names.",
+            "A Secret that the GitSource refers to is missing or incomplete, or the SSH key or the known "
+                + "hosts cannot be used.",
+            "Fix the Secret or file that the message names. An SSH key must not have a passphrase.",
         ],
-        ["SignersUnusable", "The keys that may sign commits cannot be read.", "Fix the list of signers."],
-        ["Suspended", "The GitSource is suspended.", "To resume, set `spec.suspend: false`."],
-        ["Timeout", "The Git server did not respond in time.", "Check the server, or raise `Git:Timeout`."],
+        [
+            "SignersUnusable",
+            "The list of allowed commit signers cannot be read, or contains a malformed key.",
+            "Provide SSH keys in the allowed signers format, or ASCII-armored OpenPGP keys.",
+        ],
+        [
+            "Suspended",
+            "The GitSource is suspended. The reconciler still fetches commits, but no changes are applied.",
+            "To resume, set `spec.suspend: false`.",
+        ],
+        [
+            "Timeout",
+            "The Git server sent no data for the duration of `Git:Timeout`.",
+            "Check the server, or raise `Git:Timeout`.",
+        ],
         [
             "Unreachable",
-            "The reconciler cannot connect to the Git server.",
-            "Check the URL, DNS, proxy and network policies.",
+            "The connection to the Git server failed, or the server returned an unexpected HTTP status, such as 503.",
+            "Check the server, URL, DNS, proxy and network policies.",
         ],
     ];
 
@@ -391,11 +445,16 @@ internal static class ReasonsPage
             "A replica is out of sync. This is expected while a broker restarts.",
             "If it persists, check the broker.",
         ],
-        ["VotersFollow", "`QuorumHealthy=True`", "All voters are caught up with the leader.", "None."],
+        [
+            "VotersFollow",
+            "`QuorumHealthy=True`",
+            "All voters are caught up with the leader, or all ZooKeeper servers are part of the quorum.",
+            "None.",
+        ],
         [
             "MajorityLost",
             "`QuorumHealthy=False`",
-            "Most voters are not ready, so topics and configuration cannot change.",
+            "At least half of the voters are not ready, so topics and configuration cannot change.",
             "Restore the pods that the message names.",
         ],
         ["NoLeader", "`QuorumHealthy=False`", "The quorum has no leader.", "Check the logs of the controllers."],
@@ -421,7 +480,7 @@ internal static class ReasonsPage
         [
             "DiskNearlyFull",
             "`DiskHealthy=False`",
-            "Disk usage has reached `HealthChecks:MaxDiskUsage`.",
+            "The disk usage of a log directory has reached `HealthChecks:MaxDiskUsage`.",
             "[Expand the volumes](../guides/storage.md).",
         ],
         [
@@ -446,7 +505,7 @@ internal static class ReasonsPage
         [
             "CertificateExpires",
             "`CertificatesHealthy=False`",
-            "A certificate is long overdue for renewal.",
+            "A certificate expires soon and has not been renewed.",
             "Replace a user-provided certificate. Otherwise, check the log of the worker.",
         ],
         [
@@ -485,7 +544,7 @@ internal static class ReasonsPage
         [
             "CertificateNotLoaded",
             "A node has not loaded its new certificate after several minutes.",
-            "Follow the message.",
+            "Check the log of the pod that the message names, or restart the pod.",
         ],
         ["ChangeApplied", "The live state now matches the change.", "None."],
         ["ChangeBlocked", "A change became [blocked](#blocked-changes).", "See the reason at the end of the message."],
@@ -496,14 +555,18 @@ internal static class ReasonsPage
         ["ChangeUnchanged", "The live state already matched the change.", "None."],
         [
             "ConfigurationReverted",
-            "Kafka rejected a value, so the worker restored the values that the brokers run with.",
+            "Kafka rejected a configuration value, so the worker reverted it in the ConfigMap that the message names.",
             "Correct or revert the commit.",
         ],
         ["DeletingBrokers", "The brokers of a deleted cluster are terminating.", "None."],
         ["DeletingControllers", "The controllers of a deleted cluster are terminating.", "None."],
         ["DeletingVolumes", "The worker is deleting the PVCs of roles with `storage.reclaimPolicy: Delete`.", "None."],
         ["DeletingZooKeeper", "The ZooKeeper servers of a deleted cluster are terminating.", "None."],
-        ["ForgetRequest", "A CA rotation request was removed, so the same value can be used again.", "None."],
+        [
+            "ForgetRequest",
+            "A handled CA rotation request was removed from the annotation, so the same value can be used again.",
+            "None.",
+        ],
         ["HandOutTrust", "The worker updated only the truststores, because the key of the CA is lost.", "None."],
         ["IssueLeaves", "The worker issued certificates for nodes or for itself.", "None."],
         [
@@ -515,12 +578,13 @@ internal static class ReasonsPage
         [
             "NodeHasNoRack",
             "A broker cannot start, because its Kubernetes node has no rack label.",
-            "Label the node. See [Rack awareness](../guides/rack-awareness.md).",
+            "Label the node, or remove `spec.rack`. See [Rack awareness](../guides/rack-awareness.md).",
         ],
         [
             "NoteLostKey",
             "The Secret with the key of a CA was deleted, so a rotation to a new CA begins.",
-            "Update the CA that clients trust. See [TLS certificates](../guides/tls.md).",
+            "Restore the Secret from a backup. Otherwise, if the cluster CA was lost, configure clients to "
+                + "trust the new CA. See [TLS certificates](../guides/tls.md).",
         ],
         [
             "ObjectsWritten",
@@ -546,7 +610,12 @@ internal static class ReasonsPage
             "None.",
         ],
         ["TakeCertificates", "The worker copied the user-provided listener certificates to the nodes.", "None."],
-        ["TornDown", "The deletion of the cluster is complete.", "None."],
+        [
+            "TornDown",
+            "The nodes of a deleted cluster have terminated, and the KafkaCluster can now be removed. "
+                + "Retained PVCs are kept.",
+            "None.",
+        ],
         [
             "ValidationSkipped",
             "The brokers did not respond, so the change continues although Kafka has not validated the "
