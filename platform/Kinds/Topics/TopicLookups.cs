@@ -8,7 +8,6 @@ namespace GitOpsKafka.Platform.Kinds.Topics;
 /// <summary>Looks up the cluster of a topic and the topics of a cluster among the related resources.</summary>
 public static class TopicLookups
 {
-    private static readonly ResourceIndex<KafkaTopic> ByCluster = new(topic => topic.Spec.ClusterRef.Name);
     private static readonly ResourceIndex<KafkaTopic> ByMetricName = new(topic => MetricName(topic.TopicName));
 
     public static ResourceKey? TryClusterKey(this KafkaTopic topic) => topic.TryClusterKey(topic.Spec.ClusterRef.Name);
@@ -18,7 +17,7 @@ public static class TopicLookups
 
     /// <summary>Returns the known topics of a cluster. The list may be incomplete.</summary>
     public static IEnumerable<KafkaTopic> TopicsOf(this IRelatedResources related, ResourceKey cluster) =>
-        related.FindByIndex(ByCluster, cluster.Namespace, cluster.Name);
+        related.OfKind<KafkaTopic>(cluster.Namespace).Where(topic => topic.Spec.ClusterRef.Name == cluster.Name);
 
     /// <summary>
     /// Returns the topics of a cluster whose names equal the given name if dots and underscores are treated alike.
