@@ -45,7 +45,7 @@ public sealed class ReconcilerOptions
     public TimeSpan RequeueAfter { get; set; } = TimeSpan.FromMinutes(5);
 
     /// <summary>
-    /// The time between two passes, and between two queries of Kafka, when nothing triggers one earlier.
+    /// The time between two checks for drift, including the queries of Kafka, when nothing triggers one earlier.
     /// </summary>
     /// <value>The default is 30 seconds; 1 second to 1 hour.</value>
     [DurationRange("1s", "1h")]

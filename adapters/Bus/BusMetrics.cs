@@ -45,7 +45,7 @@ public sealed class BusMetrics
         _confirmationDuration = meter.CreateHistogram<double>(
             "gitopskafka.bus.confirmation.duration",
             "s",
-            "Time from sealing an event until Kafka confirms it"
+            "Time from publishing an event until Kafka confirms it"
         );
         meter.CreateObservableGauge(
             "gitopskafka.bus.pending",

@@ -55,7 +55,7 @@ internal static class ValidateCommand
         var output = CommonOptions.Output("text", "json", "yaml", "sarif", "junit");
         var command = new DocumentedCommand(
             "validate",
-            "Validate manifests with the same schemas and rules as the webhook and the reconciler.",
+            "Validate manifests without a cluster. To also check the rules for updates, use plan.",
             Help
         )
         {
