@@ -1,5 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Cli.Commands;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli;
@@ -47,7 +48,7 @@ internal sealed class ServerAddressOption
     private static ResourceKey? ParseKey(string text) =>
         text.Split('/') switch
         {
-            [var @namespace, var name] => ResourceKey.TryOf(CliKinds.Cluster, @namespace, name),
+            [var @namespace, var name] => ResourceKey.TryOf(KafkaCluster.KindName, @namespace, name),
             [var kind, var @namespace, var name] => ResourceKey.TryOf(KindNames.Get(kind).Type.Kind, @namespace, name),
             _ => null,
         };

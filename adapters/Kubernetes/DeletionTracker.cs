@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -8,7 +7,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Adapters.Kubernetes;
 
 /// <summary>
-/// Tracks the resources and generated cluster objects that were observed to be deleted and have not been recreated.
+/// Tracks the resources and generated objects that were observed to be deleted and have not been recreated.
 /// This distinguishes a manual deletion from an object that never existed. The state is only in memory. Thread-safe.
 /// </summary>
 internal sealed class DeletionTracker
@@ -48,7 +47,7 @@ internal sealed class DeletionTracker
         );
 
     private static bool IsTracked(ResourceType type) =>
-        type.Group == ResourceKinds.Group || ClusterRenderer.Types.Contains(type);
+        type.Group == ResourceKinds.Group || ResourceKinds.GeneratedTypes.Contains(type);
 
     private void Record(IEnumerable<KubeObject> deleted, IEnumerable<KubeObject> recreated)
     {

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -13,14 +12,12 @@ public sealed record WatchScope(ResourceType Type, string? Namespace = null, str
 {
     /// <summary>
     /// Returns one scope for each type that planning reads: the GitOpsKafka kinds and the objects that are generated
-    /// for clusters.
+    /// for them.
     /// </summary>
     public static IEnumerable<WatchScope> All(string? @namespace) =>
         ResourceKinds
             .All.Select(kind => new WatchScope(kind.Type, @namespace))
-            .Concat(
-                ClusterRenderer.ObservedTypes.Select(type => new WatchScope(type, @namespace, MetadataKeys.Cluster))
-            );
+            .Concat(ResourceKinds.WatchedTypes.Select(type => new WatchScope(type, @namespace, MetadataKeys.Cluster)));
 
     public override string ToString() =>
         $"{Type}{(Namespace is null ? "" : $" in {Namespace}")}{(LabelSelector is null ? "" : $" with {LabelSelector}")}";

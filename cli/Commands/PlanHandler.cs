@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Cli.Commands;
 

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Git;
 using LibGit2Sharp;
@@ -90,10 +91,13 @@ internal static class WorkingTree
         DateTimeOffset time
     ) => new(KeyOf(source), repository, branch, sha, author, author, "working tree", time, 0);
 
-    private static ResourceKey KeyOf(string source) =>
-        source.Split('/') is [var @namespace, var name]
-            ? ResourceKey.Of(CliKinds.Source, @namespace, name)
-            : ResourceKey.Of(CliKinds.Source, SourceNamespace, source);
+    private static ResourceKey KeyOf(string source)
+    {
+        var kind = ResourceKinds.All.First(candidate => candidate.Category == KindCategory.Source).Name;
+        return source.Split('/') is [var @namespace, var name]
+            ? ResourceKey.Of(kind, @namespace, name)
+            : ResourceKey.Of(kind, SourceNamespace, source);
+    }
 
     private static string NameOf(string location) => GitUrl.Parse(location.Replace(':', '/')).Name;
 }

@@ -14,7 +14,7 @@ internal sealed record PlannedEffect(string Kind, string Summary, RiskClass Risk
     public static PlannedEffect Of(Effect effect)
     {
         var (kind, summary, risk) = EffectData.Of(effect);
-        var plan = CliKinds.MovePlanOf(effect);
+        var plan = (effect as IReplicaMoveEffect)?.Plan;
         return new PlannedEffect(kind, summary, risk, plan is { IsEmpty: false } ? plan.Moves : null);
     }
 }

@@ -24,11 +24,13 @@ data:
       return {status = "Healthy", message = "a change is blocked: " .. conditions.Blocked.message}
     end
     return {status = "Healthy", message = conditions.Ready.message}
+  # BEGIN generated: argocd-health
   resource.customizations.health.gitopskafka.io_GitSource: *health
   resource.customizations.health.gitopskafka.io_KafkaTopic: *health
   resource.customizations.health.gitopskafka.io_KafkaUser: *health
   resource.customizations.health.gitopskafka.io_SchemaRegistry: *health
   resource.customizations.health.gitopskafka.io_Schema: *health
-  resource.customizations.health.gitopskafka.io_RestProxy: *health
   resource.customizations.health.gitopskafka.io_KafkaConnect: *health
   resource.customizations.health.gitopskafka.io_KafkaConnector: *health
+  resource.customizations.health.gitopskafka.io_RestProxy: *health
+  # END generated

@@ -7,6 +7,8 @@ metadata:
   labels:
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
+  # BEGIN generated: view-rules
   - apiGroups: [gitopskafka.io]
     resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies]
     verbs: [get, list, watch]
+  # END generated

@@ -9,17 +9,16 @@ kind: ClusterRole
 metadata:
   name: gitopskafka-reconciler
 rules:
+  # BEGIN generated: reconciler-rules
   - apiGroups: [gitopskafka.io]
     resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies]
     verbs: [list, watch]
   - apiGroups: [gitopskafka.io]
     resources: [gitsources/status]
     verbs: [patch]
-  # The reconciler reads these resources to find out whether a cluster uses internalTls and how to connect to a
-  # registry.
-  - apiGroups: [gitopskafka.io]
-    resources: [kafkaclusters, schemaregistries]
-    verbs: [get]
+  - apiGroups: [""]
+    resources: [configmaps, persistentvolumeclaims, pods, serviceaccounts, services]
+    verbs: [list, watch]
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [list, watch]
@@ -29,9 +28,12 @@ rules:
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [list, watch]
-  - apiGroups: [""]
-    resources: [services, configmaps, serviceaccounts, pods, persistentvolumeclaims]
-    verbs: [list, watch]
+  # END generated
+  # The reconciler reads these resources to find out whether a cluster uses internalTls and how to connect to a
+  # registry.
+  - apiGroups: [gitopskafka.io]
+    resources: [kafkaclusters, schemaregistries]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

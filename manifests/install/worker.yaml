@@ -9,23 +9,19 @@ kind: ClusterRole
 metadata:
   name: gitopskafka-worker
 rules:
+  # BEGIN generated: worker-rules
   - apiGroups: [gitopskafka.io]
     resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies]
     verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [gitopskafka.io]
     resources: [kafkaclusters/status, kafkatopics/status, kafkausers/status, schemaregistries/status, schemas/status, kafkaconnects/status, kafkaconnectors/status, restproxies/status]
     verbs: [patch]
+  - apiGroups: [""]
+    resources: [configmaps, serviceaccounts, services]
+    verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [get, list, watch, create, patch, delete]
-  # The worker expands PVCs if their StorageClass allows it. It deletes the PVCs of a deleted cluster if their
-  # reclaimPolicy is Delete.
-  - apiGroups: [""]
-    resources: [persistentvolumeclaims]
-    verbs: [list, watch, patch, delete]
-  - apiGroups: [storage.k8s.io]
-    resources: [storageclasses]
-    verbs: [get]
   - apiGroups: [networking.k8s.io]
     resources: [ingresses, networkpolicies]
     verbs: [get, list, watch, create, patch, delete]
@@ -33,16 +29,26 @@ rules:
     resources: [poddisruptionbudgets]
     verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [""]
-    resources: [services, configmaps, serviceaccounts]
-    verbs: [get, list, watch, create, patch, delete]
+    resources: [persistentvolumeclaims, pods]
+    verbs: [list, watch]
+  # END generated
+  # The worker expands PVCs if their StorageClass allows it. It deletes the PVCs of a deleted cluster if their
+  # reclaimPolicy is Delete.
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims]
+    verbs: [patch, delete]
+  - apiGroups: [storage.k8s.io]
+    resources: [storageclasses]
+    verbs: [get]
   # These Secrets hold certificates, including the worker's own client certificate, and the credentials of users and
   # registries. The worker gets Secrets by name, and never lists or watches them.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create, patch]
+  # The worker annotates pods, and deletes them in a rolling restart.
   - apiGroups: [""]
     resources: [pods]
-    verbs: [list, watch, patch, delete]
+    verbs: [patch, delete]
   # The worker reads the rack label and the external address of the node that each broker runs on.
   - apiGroups: [""]
     resources: [nodes]

@@ -20,6 +20,12 @@ public sealed record DeletionPolicy(RiskClass Risk, ProtectionRule Protection, b
     /// Whether a deletion with kubectl is planned as a change, so that the audit log records it. Default false.
     /// </summary>
     public bool PlansUnmanagedDeletion { get; init; }
+
+    /// <summary>
+    /// The webhook's warning for a foreground deletion, in which the garbage collector does not wait for the teardown.
+    /// Null if such a deletion is harmless. See decision 0008.
+    /// </summary>
+    public string? ForegroundWarning { get; init; }
 }
 
 /// <summary>The rule that denies the deletion of a protected resource.</summary>

@@ -18,6 +18,12 @@ public abstract record Effect
     /// <summary>Returns a one-line description.</summary>
     public abstract string Describe();
 
+    /// <summary>
+    /// Returns the description with long lists shortened to fit <paramref name="maxLength"/> characters. By default,
+    /// nothing is shortened, so the result may be longer.
+    /// </summary>
+    public virtual string Abridge(int maxLength) => Describe();
+
     /// <summary>What the effect can disrupt or destroy. It has no default, so that each effect must state it.</summary>
     public abstract RiskClass Risk { get; }
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
@@ -59,7 +58,7 @@ internal static class ExporterDelivery
         if (ScriptOf(child) is not { } script)
             return child;
         var json = child.ToNode();
-        json["data"]![ConfigMapRenderer.StartFile] = script.Replace(
+        json["data"]![ConfigFiles.StartFile] = script.Replace(
             JmxExporter.Script,
             JmxExporter.ScriptWithDownload,
             StringComparison.Ordinal
@@ -67,6 +66,5 @@ internal static class ExporterDelivery
         return KubeObject.Of(child.Key.Type, json);
     }
 
-    private static string? ScriptOf(KubeObject? configMap) =>
-        configMap?.At("data", ConfigMapRenderer.StartFile)?.GetString();
+    private static string? ScriptOf(KubeObject? configMap) => configMap?.At("data", ConfigFiles.StartFile)?.GetString();
 }

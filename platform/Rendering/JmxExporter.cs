@@ -1,5 +1,4 @@
 using System.Text;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using k8s.Models;
@@ -86,9 +85,6 @@ internal static class JmxExporter
     /// Returns the exporter configuration, which selects and names the metrics. A custom configuration is written as
     /// JSON, which is valid YAML.
     /// </summary>
-    public static string RenderConfig(NodeRoleView role) =>
-        RenderConfig(role.Identity.Cluster.Spec.Metrics, role.IsZooKeeper ? JmxRules.ZooKeeper : JmxRules.Kafka);
-
     /// <param name="defaultRules">The configuration to use if the manifest has none.</param>
     public static string RenderConfig(Metrics? metrics, string defaultRules) =>
         metrics?.JmxExporterConfig is { } customConfig

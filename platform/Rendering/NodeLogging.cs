@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Rendering;
@@ -27,7 +26,7 @@ internal sealed record NodeLogging(string File, string Text, string Options)
                 - ref: stdout
 
         """,
-        $"-Dlog4j2.configurationFile={ConfigMapRenderer.Folder}/log4j2.yaml"
+        $"-Dlog4j2.configurationFile={ConfigFiles.Folder}/log4j2.yaml"
     );
 
     private static readonly NodeLogging Log4J1 = new(
@@ -39,7 +38,7 @@ internal sealed record NodeLogging(string File, string Text, string Options)
         log4j.appender.stdout.layout.ConversionPattern=[%d] %p %m (%c)%n
 
         """,
-        $"-Dlog4j.configuration=file:{ConfigMapRenderer.Folder}/log4j.properties"
+        $"-Dlog4j.configuration=file:{ConfigFiles.Folder}/log4j.properties"
     );
 
     /// <summary>Returns the configuration for a Kafka version. Kafka 4 introduced Log4j 2 (KIP-653).</summary>

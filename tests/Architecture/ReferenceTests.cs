@@ -133,9 +133,6 @@ public sealed class ReferenceTests
         [
             "GitOpsKafka.Platform.Observation.AclBinding",
             "GitOpsKafka.Platform.Ports.ISchemaRegistry",
-            "GitOpsKafka.Platform.Rendering.JmxExporter",
-            "GitOpsKafka.Platform.Rendering.PropertiesTemplate",
-            "GitOpsKafka.Platform.Scaling.ScalingText",
         ];
 
         var dependents = LoadedArchitecture

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rules;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Webhook.Admission;
@@ -14,35 +13,17 @@ internal static class AdmissionDefaults
     /// <returns>A JSON patch (RFC 6902) that only adds fields, or null if no default is missing.</returns>
     public static JsonArray? PatchFor(ReviewRequest request)
     {
-        if (
-            request
-            is not {
-                Operation: Operation.Create,
-                SubResource: "",
-                Group: ResourceKinds.Group,
-                Kind: KafkaCluster.KindName
-            }
-        )
+        if (request is not { Operation: Operation.Create, SubResource: "", KnownKind: IDefaultingKind kind })
             return null;
-        if (
-            ResourceReader.Read(ResourceKinds.Get(KafkaCluster.KindName), request, request.Object).Resource
-                is not KafkaCluster cluster
-            || cluster.Metadata.Labels.ContainsKey(MetadataKeys.Source)
-        )
+        var resource = ResourceReader.Read(request.KnownKind, request, request.Object).Resource;
+        if (resource is null || resource.Metadata.Labels.ContainsKey(MetadataKeys.Source))
             return null;
-        var missing = SafeReplication.MissingFrom(cluster).ToArray();
-        if (missing.Length == 0 || !request.Object.TryGetProperty("spec", out var spec))
+        if (!request.Object.TryGetProperty("spec", out var spec))
             return null;
-        return spec.TryGetProperty("config", out _)
-            ? new JsonArray([.. missing.Select(setting => Add($"/spec/config/{setting.Name}", setting.Value))])
-            : new JsonArray(
-                Add(
-                    "/spec/config",
-                    new JsonObject(
-                        missing.Select(setting => KeyValuePair.Create<string, JsonNode?>(setting.Name, setting.Value))
-                    )
-                )
-            );
+        var patch = new JsonArray([
+            .. kind.MissingDefaultsOf(resource, spec).Select(field => Add(field.Path, field.Value)),
+        ]);
+        return patch.Count == 0 ? null : patch;
     }
 
     private static JsonObject Add(string path, JsonNode value) =>

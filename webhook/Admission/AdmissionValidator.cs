@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
@@ -9,13 +8,6 @@ namespace GitOpsKafka.Webhook.Admission;
 /// <summary>Validates one admission request without I/O. Related resources come from the caches.</summary>
 internal sealed class AdmissionValidator(IRelatedResources related, UpdatePreview preview, TimeProvider time)
 {
-    /// <summary>
-    /// The warning for a foreground deletion, in which the garbage collector cannot be delayed. See decision 0008.
-    /// </summary>
-    private const string ForegroundDeletionWarning =
-        "foreground deletion terminates brokers and controllers concurrently, before the worker can stop "
-        + "them in order; use --cascade=background (Argo CD: PrunePropagationPolicy=background)";
-
     private const string GarbageCollector = "system:serviceaccount:kube-system:generic-garbage-collector";
 
     public AdmissionDecision Decide(ReviewRequest request)
@@ -62,7 +54,7 @@ internal sealed class AdmissionValidator(IRelatedResources related, UpdatePrevie
             schemaViolations
         );
         var decision = new AdmissionDecision([.. result.RuleViolations, .. result.SchemaViolations], []);
-        return decision.IsAllowed && old is KafkaCluster
+        return decision.IsAllowed && old is not null
             ? decision with
             {
                 Warnings = preview.ForUpdate(request, old, resource),
@@ -105,11 +97,7 @@ internal sealed class AdmissionValidator(IRelatedResources related, UpdatePrevie
         var decision = AdmissionDecision.Of(
             RuleSet.Validate(new RuleInput(old, null, consideredResources) { Time = time.GetUtcNow() })
         );
-        return decision.IsAllowed && request.IsForegroundDeletion && old is KafkaCluster
-            ? decision with
-            {
-                Warnings = [ForegroundDeletionWarning],
-            }
-            : decision;
+        var warning = request.IsForegroundDeletion ? ResourceKinds.Of(old).Deletion.ForegroundWarning : null;
+        return decision.IsAllowed && warning is not null ? decision with { Warnings = [warning] } : decision;
     }
 }

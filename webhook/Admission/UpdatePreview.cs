@@ -2,8 +2,7 @@ using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -12,50 +11,56 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>
-/// Warns the user who updates a cluster about the nodes that will restart and the data that will move. Thread-safe.
+/// Warns the user who updates a resource of an <see cref="IPreviewedKind"/> about the pods that will restart and the
+/// data that will move. Thread-safe.
 /// </summary>
 /// <param name="observe">Returns the cached Kubernetes state, or null while it is insufficient for a preview.</param>
 public sealed class UpdatePreview(Func<ObservedState?> observe, ILogger<UpdatePreview> logger)
 {
     /// <summary>
-    /// The size limit in bytes of JSON, which is ten times the size of a large cluster. Planning a larger cluster would
+    /// The size limit in bytes of JSON, which is ten times the size of a large cluster. Planning a larger one would
     /// delay the write for too long.
     /// </summary>
-    private const int MaxClusterBytes = 256 << 10;
-
-    private static readonly ImmutableArray<string> TooLargeWarning =
-    [
-        "the KafkaCluster is too large to preview restarts and data movement",
-    ];
+    private const int MaxResourceBytes = 256 << 10;
 
     /// <summary>A preview that has no state and returns no warnings.</summary>
     public static UpdatePreview None { get; } = new(static () => null, NullLogger<UpdatePreview>.Instance);
 
     /// <summary>
-    /// Returns the warnings for an update of a cluster. A worker gets none, because it applies what was already
-    /// planned.
+    /// Returns the warnings for an update. A worker gets none, because it applies what was already planned.
     /// </summary>
     internal ImmutableArray<string> ForUpdate(ReviewRequest request, Resource old, Resource updated)
     {
+        var kind = ResourceKinds.Of(old);
+        if (kind is not IPreviewedKind previewed)
+            return [];
         if (request.FieldManager == MetadataKeys.FieldManager || IsDesiredStateUnchanged(request, old, updated))
             return [];
         return TryPreview(observed =>
-            Math.Max(Size(request.OldObject), Size(request.Object)) > MaxClusterBytes
-                ? TooLargeWarning
-                : PreviewChange(CloneCluster(request.OldObject), CloneCluster(request.Object), observed)
-        );
+        {
+            if (Math.Max(Size(request.OldObject), Size(request.Object)) > MaxResourceBytes)
+                return TooLargeWarning(kind);
+            // Copy the JSON, because the request's buffer is released with the response.
+            var live = KubeObject.Of(kind.Type, request.OldObject.Clone());
+            var desired = KubeObject.Of(kind.Type, request.Object.Clone());
+            return PreviewText.ToWarnings(previewed.PreviewUpdate(live, desired, observed));
+        });
     }
 
-    /// <summary>Returns the warnings for a change of the broker count.</summary>
-    internal ImmutableArray<string> ForScale(ResourceKey cluster, int brokers) =>
-        TryPreview(observed =>
-            observed.Find(ResourceKinds.ObjectOf(cluster)) switch
-            {
-                null => [],
-                var live when Size(live.Json) > MaxClusterBytes => TooLargeWarning,
-                var live => PreviewChange(live, WithBrokers(live, brokers), observed),
-            }
-        );
+    /// <summary>Returns the warnings for a write to the scale subresource.</summary>
+    internal ImmutableArray<string> ForScale(KindDefinition kind, ReviewRequest request, int replicas)
+    {
+        if (kind is not IPreviewedKind previewed || kind.Scale is not { } scale)
+            return [];
+        return TryPreview(observed =>
+        {
+            if (observed.Find(new ObjectKey(kind.Type, request.Namespace, request.Name)) is not { } live)
+                return [];
+            if (Size(live.Json) > MaxResourceBytes)
+                return TooLargeWarning(kind);
+            return PreviewText.ToWarnings(previewed.PreviewUpdate(live, WithReplicas(live, scale, replicas), observed));
+        });
+    }
 
     /// <summary>Runs a preview and logs any exception, because a failed preview must not deny the request.</summary>
     private ImmutableArray<string> TryPreview(Func<ObservedState, ImmutableArray<string>> preview)
@@ -71,13 +76,10 @@ public sealed class UpdatePreview(Func<ObservedState?> observe, ILogger<UpdatePr
         }
     }
 
-    private static ImmutableArray<string> PreviewChange(KubeObject old, KubeObject desired, ObservedState observed) =>
-        PreviewText.ToWarnings(UpdateForecast.Of(old, desired, observed));
+    private static ImmutableArray<string> TooLargeWarning(KindDefinition kind) =>
+        [$"the {kind.Name} is too large to preview restarts and data movement"];
 
-    private static int Size(JsonElement cluster) => JsonMarshal.GetRawUtf8Value(cluster).Length;
-
-    /// <summary>Copies the JSON, because the request's buffer is released with the response.</summary>
-    private static KubeObject CloneCluster(JsonElement json) => KubeObject.Of(ResourceKinds.Clusters, json.Clone());
+    private static int Size(JsonElement resource) => JsonMarshal.GetRawUtf8Value(resource).Length;
 
     /// <summary>
     /// Returns whether the update changes only metadata that has no effect, such as a label. The API server serializes
@@ -89,13 +91,19 @@ public sealed class UpdatePreview(Func<ObservedState?> observe, ILogger<UpdatePr
         && JsonMarshal.GetRawUtf8Value(oldSpec).SequenceEqual(JsonMarshal.GetRawUtf8Value(spec))
         && UnmanagedResources.HaveSameSpecAnnotations(old.Metadata, updated.Metadata);
 
-    private static KubeObject WithBrokers(KubeObject live, int brokers)
+    private static KubeObject WithReplicas(KubeObject live, ScalePaths scale, int replicas)
     {
+        var path = scale.SpecReplicas.Split('.', StringSplitOptions.RemoveEmptyEntries);
         var json = live.ToNode();
-        var spec = json["spec"]!.AsObject();
-        if (spec["brokers"] is not JsonObject role)
-            spec["brokers"] = role = [];
-        role["replicas"] = brokers;
+        var owner = json;
+        foreach (var name in path[..^1])
+        {
+            if (owner[name] is not JsonObject child)
+                owner[name] = child = [];
+            owner = child;
+        }
+
+        owner[path[^1]] = replicas;
         return KubeObject.Of(live.Key.Type, json);
     }
 }

@@ -13,9 +13,11 @@ metadata:
   name: gitopskafka-webhook
 rules:
   # Validation rules compare a resource with related resources.
+  # BEGIN generated: webhook-rules
   - apiGroups: [gitopskafka.io]
     resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies]
     verbs: [list, watch]
+  # END generated
   # Warnings list the pods that an update will restart.
   - apiGroups: [apps]
     resources: [statefulsets]

@@ -17,11 +17,13 @@ webhooks:
         path: /default
         port: 443
     rules:
+      # BEGIN generated: mutating-rules
       - apiGroups: [gitopskafka.io]
         apiVersions: [v1alpha1]
         resources: [kafkaclusters]
         operations: [CREATE]
         scope: Namespaced
+      # END generated
     # If the webhook is unavailable, the cluster is created unchanged, and rule KC-016 warns about the missing settings.
     failurePolicy: Ignore
     matchPolicy: Equivalent

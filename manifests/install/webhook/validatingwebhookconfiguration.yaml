@@ -18,17 +18,19 @@ webhooks:
         port: 443
     rules:
       # The status subresources are excluded, so that a webhook outage does not block status updates.
+      # The scale subresources are included, because kubectl scale and autoscalers write to them.
+      # BEGIN generated: validating-rules
       - apiGroups: [gitopskafka.io]
         apiVersions: [v1alpha1]
         resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies]
         operations: [CREATE, UPDATE, DELETE]
         scope: Namespaced
-      # kubectl scale and autoscalers write to the scale subresource, which the rule above does not match.
       - apiGroups: [gitopskafka.io]
         apiVersions: [v1alpha1]
         resources: [kafkaclusters/scale, schemaregistries/scale, kafkaconnects/scale, restproxies/scale]
         operations: [UPDATE]
         scope: Namespaced
+      # END generated
     failurePolicy: Fail
     matchPolicy: Equivalent
     # The webhook writes its results to the audit log, except for dry runs.

@@ -47,7 +47,7 @@ public abstract record ClusterEffect : Effect
     /// </summary>
     /// <param name="Request">The goal of the moves.</param>
     /// <param name="Plan">The remaining moves; null while the replica placement is unknown.</param>
-    public sealed record MovePartitions(BalanceRequest Request, MovePlan? Plan) : ClusterEffect
+    public sealed record MovePartitions(BalanceRequest Request, MovePlan? Plan) : ClusterEffect, IReplicaMoveEffect
     {
         /// <summary>The brokers that are added or removed; null for a requested rebalance.</summary>
         public BrokerScaling? Scaling { get; init; }
@@ -66,7 +66,7 @@ public abstract record ClusterEffect : Effect
         /// <summary>Whether no other broker can take the replicas of the brokers to be removed.</summary>
         public bool CannotDrain { get; init; }
 
-        public override string Describe() => ScalingText.Of(this);
+        public override string Describe() => ClusterEffectText.Of(this);
 
         public override RiskClass Risk => RiskClass.Safe;
     }
@@ -138,6 +138,8 @@ public abstract record ClusterEffect : Effect
 
         public override string Describe() =>
             $"restart {string.Join(", ", Pods)} because of {string.Join(", ", Reasons)}";
+
+        public override string Abridge(int maxLength) => ClusterEffectText.Abridge(this, maxLength);
 
         public override RiskClass Risk => RiskClass.Restart;
 

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -14,7 +16,13 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 namespace GitOpsKafka.Platform.Kinds.Clusters;
 
 /// <summary>The definition of <see cref="KafkaCluster"/>, the brokers and controllers of one Kafka cluster.</summary>
-public sealed class ClusterKind : KindDefinition<KafkaCluster>, IWorkloadKind, IProfiledKind, IRevertibleKind
+public sealed class ClusterKind
+    : KindDefinition<KafkaCluster>,
+        IWorkloadKind,
+        IProfiledKind,
+        IRevertibleKind,
+        IDefaultingKind,
+        IPreviewedKind
 {
     private ClusterKind()
         : base("kafkaclusters") { }
@@ -40,7 +48,13 @@ public sealed class ClusterKind : KindDefinition<KafkaCluster>, IWorkloadKind, I
     public override KindCategory Category => KindCategory.Workload;
 
     public override DeletionPolicy Deletion { get; } =
-        new(RiskClass.DataLoss, ProtectionRule.General, NeedsTeardown: true) { PlansUnmanagedDeletion = true };
+        new(RiskClass.DataLoss, ProtectionRule.General, NeedsTeardown: true)
+        {
+            PlansUnmanagedDeletion = true,
+            ForegroundWarning =
+                "foreground deletion terminates brokers and controllers concurrently, before the worker can stop "
+                + "them in order; use --cascade=background (Argo CD: PrunePropagationPolicy=background)",
+        };
 
     public override ImmutableArray<ResourceType> GeneratedTypes => ClusterRenderer.Types;
 
@@ -135,6 +149,26 @@ public sealed class ClusterKind : KindDefinition<KafkaCluster>, IWorkloadKind, I
         {
             Spec = ((KafkaCluster)other).Spec,
         };
+
+    /// <summary>Returns the missing settings of <see cref="SafeReplication"/>.</summary>
+    public IEnumerable<(string Path, JsonNode Value)> MissingDefaultsOf(Resource resource, JsonElement spec)
+    {
+        var config = new JsonObject();
+        var hasConfig = spec.TryGetProperty("config", out _);
+        foreach (var (name, value) in SafeReplication.MissingFrom((KafkaCluster)resource))
+        {
+            if (hasConfig)
+                yield return ($"/spec/config/{name}", value);
+            else
+                config[name] = value;
+        }
+
+        if (config.Count > 0)
+            yield return ("/spec/config", config);
+    }
+
+    public ImmutableArray<Effect> PreviewUpdate(KubeObject live, KubeObject updated, ObservedState observed) =>
+        UpdateForecast.Of(live, updated, observed);
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         observed.Settings.ContainsKey(ResourceKinds.ResourceOf(live.Key));

@@ -65,9 +65,27 @@ public abstract record TopicEffect : Effect
     /// <summary>Changes the replication factor of a topic.</summary>
     /// <param name="From">The current replica count of a partition that differs from the desired count.</param>
     /// <param name="Plan">The required moves; null while the replica placement is unknown.</param>
-    public sealed record ChangeReplication(string Topic, int From, int To, MovePlan? Plan) : TopicEffect
+    public sealed record ChangeReplication(string Topic, int From, int To, MovePlan? Plan)
+        : TopicEffect,
+            IReplicaMoveEffect
     {
-        public override string Describe() => ScalingText.Of(this);
+        /// <summary>
+        /// Returns text such as <c>change replication factor of topic orders.v1: 1 → 3, copy 12 replicas to brokers 0,
+        /// 1, 2 (1.2 GiB)</c>.
+        /// </summary>
+        public override string Describe() =>
+            $"change replication factor of topic {Topic}: {From} → {To}"
+            + Plan switch
+            {
+                { Replicas: > 0 } plan => $", copy {Print.Count(plan.Replicas, "replica")} to "
+                    + $"{ScalingText.DescribeBrokers(plan.Moves.SelectMany(move => move.Added))}"
+                    + ScalingText.DescribeSize(plan),
+                { IsEmpty: false } plan =>
+                    $", drop {Print.Count(plan.Moves.Sum(move => move.Removed.Length), "replica")} on "
+                        + $"{ScalingText.DescribeBrokers(plan.Moves.SelectMany(move => move.Removed))}",
+                { Blocked: [var blocked, ..] } => $", waiting: {blocked.Reason}",
+                _ => "",
+            };
 
         public override RiskClass Risk => RiskClass.Safe;
     }

@@ -2,6 +2,7 @@ using System.Text;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Platform.Rendering;
@@ -82,7 +83,7 @@ public sealed class PropertiesRoundTripTests
             var quoted = ClientProperties.Quote(text);
             var jaas = $"Module required username={quoted} password={quoted};";
             logins.Add((text, folder.File($"user-{index}")));
-            await File.WriteAllTextAsync(logins[^1].File, $"sasl.jaas.config={ServerProperties.Escape(jaas)}\n");
+            await File.WriteAllTextAsync(logins[^1].File, $"sasl.jaas.config={PropertiesTemplate.Escape(jaas)}\n");
         }
 
         logins.Add(("echoed", await StartWorkerAsync("echoed", "echoed\n"u8.ToArray(), folder.File("echoed"))));

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -155,5 +156,5 @@ public static class SettingFiles
     private static string NameOf(string line) => line.Split('=', 2)[0];
 
     private static string? Line(string name, string? value) =>
-        value is null ? null : $"{name}={ServerProperties.Escape(value)}";
+        value is null ? null : $"{name}={PropertiesTemplate.Escape(value)}";
 }

@@ -7,11 +7,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 /// <summary>Renders the ConfigMap of one role, which has the node configuration and the start script.</summary>
 internal static class ConfigMapRenderer
 {
-    public const string Folder = "/etc/kafka-config";
-
     public const string PropertiesFile = "server.properties";
-
-    public const string StartFile = "start.sh";
 
     public static string ConfigFile(NodeRoleView role) => role.IsZooKeeper ? ZooKeeperConfig.File : PropertiesFile;
 
@@ -33,12 +29,18 @@ internal static class ConfigMapRenderer
         var data = new Dictionary<string, string>(StringComparer.Ordinal)
         {
             [ConfigFile(role)] = role.IsZooKeeper ? ZooKeeperConfig.Render(role) : ServerProperties.Render(role),
-            [StartFile] = role.IsZooKeeper ? ZooKeeperScript.Render(role.Identity) : StartScript.Render(role.Identity),
+            [ConfigFiles.StartFile] = role.IsZooKeeper
+                ? ZooKeeperScript.Render(role.Identity)
+                : StartScript.Render(role.Identity),
             [JavaSecurity.File] = JavaSecurity.Text,
             [logging.File] = logging.Text,
         };
         if (role.Identity.HasMetrics)
-            data[JmxExporter.File] = JmxExporter.RenderConfig(role);
+        {
+            var rules = role.IsZooKeeper ? JmxRules.ZooKeeper : JmxRules.Kafka;
+            data[JmxExporter.File] = JmxExporter.RenderConfig(role.Identity.Cluster.Spec.Metrics, rules);
+        }
+
         return data;
     }
 }

@@ -35,7 +35,7 @@ internal static class PodRenderer
         {
             Name = ReservedPodNames.Container,
             Image = identity.Cluster.Spec.Image ?? $"apache/kafka:{identity.Cluster.Spec.Version}",
-            Command = ["/bin/sh", $"{ConfigMapRenderer.Folder}/{ConfigMapRenderer.StartFile}"],
+            Command = ["/bin/sh", $"{ConfigFiles.Folder}/{ConfigFiles.StartFile}"],
             Env = [.. Environment(identity, role)],
             Ports = [.. Ports(role)],
             Resources = Resources(role.Spec.Resources),
@@ -256,7 +256,7 @@ internal static class PodRenderer
 
     private static IEnumerable<V1VolumeMount> Mounts(NodeRoleView role)
     {
-        yield return new V1VolumeMount { Name = "config", MountPath = ConfigMapRenderer.Folder };
+        yield return new V1VolumeMount { Name = "config", MountPath = ConfigFiles.Folder };
         yield return new V1VolumeMount { Name = "run", MountPath = "/run/kafka" };
         yield return new V1VolumeMount { Name = "tmp", MountPath = "/tmp" };
         if (role.HasCertificates)

@@ -11,8 +11,6 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 /// </summary>
 internal static class ServerProperties
 {
-    internal const string Header = "# Written by gitopskafka; changes here are undone.\n";
-
     private const string BootstrapServers = "controller.quorum.bootstrap.servers";
 
     private static readonly string[] Placeholders =
@@ -47,9 +45,12 @@ internal static class ServerProperties
 
     internal static string Serialize(IEnumerable<KeyValuePair<string, string>> settings)
     {
-        var text = new StringBuilder(Header);
+        var text = new StringBuilder(PropertiesTemplate.Header);
         foreach (var (key, value) in settings.OrderBy(pair => pair.Key, StringComparer.Ordinal))
-            text.Append(EscapeKey(key)).Append('=').Append(Escape(value)).Append('\n');
+            text.Append(PropertiesTemplate.EscapeKey(key))
+                .Append('=')
+                .Append(PropertiesTemplate.Escape(value))
+                .Append('\n');
         return text.ToString();
     }
 
@@ -109,25 +110,4 @@ internal static class ServerProperties
         Enumerable
             .Range(0, voters.Spec.Replicas)
             .Select(ordinal => $"{voters.Host($"{voters.Name}-{ordinal}")}:{port}");
-
-    /// <summary>
-    /// Escapes a key. Java ends a key at the first space, colon or equals sign, so a manifest could otherwise set a
-    /// forbidden property with a key such as <c>"log.dirs "</c>.
-    /// </summary>
-    internal static string EscapeKey(string key) =>
-        Escape(key)
-            .Replace(" ", "\\ ")
-            .Replace("\t", "\\t")
-            .Replace("\f", "\\f")
-            .Replace(":", "\\:")
-            .Replace("=", "\\=");
-
-    /// <summary>Escapes text for a properties file, which Java reads as ISO 8859-1.</summary>
-    internal static string Escape(string value)
-    {
-        var text = value.Replace("\\", "\\\\").Replace("\n", "\\n").Replace("\r", "\\r");
-        return text.All(char.IsAscii)
-            ? text
-            : string.Concat(text.Select(c => char.IsAscii(c) ? c.ToString() : $"\\u{(int)c:x4}"));
-    }
 }

@@ -49,7 +49,7 @@ internal static class StartScript
         + Serve;
 
     private static string RejoinQuorum(ClusterIdentity identity) =>
-        $"[ ! -e {ConfigMapRenderer.Folder}/{FormedQuorum.FileOf(identity.Uid)} ] || "
+        $"[ ! -e {ConfigFiles.Folder}/{FormedQuorum.FileOf(identity.Uid)} ] || "
         + "FORMAT_ARGUMENTS=--no-initial-controllers\n";
 
     private const string Setup = """

@@ -15,7 +15,7 @@ internal static class ConnectFiles
         var files = new Dictionary<string, string>(StringComparer.Ordinal)
         {
             [ConnectSettings.File] = WorkerProperties(ConnectSettings.Build(identity)),
-            [ConfigMapRenderer.StartFile] = ConnectScript.Start(identity.HasMetrics, HasPassword(identity)),
+            [ConfigFiles.StartFile] = ConnectScript.Start(identity.HasMetrics, HasPassword(identity)),
             [JavaSecurity.File] = JavaSecurity.Text,
             [logging.File] = logging.Text,
         };
@@ -47,7 +47,7 @@ internal static class ConnectFiles
         files[ConnectSettings.File] = ServerProperties.Serialize(
             ConnectSettings.Build(identity).Where(setting => ConnectSettings.RequiresRestart(setting.Key))
         );
-        files[ConfigMapRenderer.StartFile] = ConnectScript.ForConfigHash(identity.HasMetrics);
+        files[ConfigFiles.StartFile] = ConnectScript.ForConfigHash(identity.HasMetrics);
         files.Remove(JmxExporter.File);
         if (identity.Dependencies.User?.Status is { } user)
             files["credential"] = $"{user.CertificateExpiry:O} {user.Rotation}";

@@ -94,7 +94,7 @@ internal static class ConnectStatefulSetRenderer
 
     private static V1Container WorkerContainer(ConnectIdentity identity)
     {
-        var worker = Container(identity, ReservedPodNames.Container, ConfigMapRenderer.StartFile);
+        var worker = Container(identity, ReservedPodNames.Container, ConfigFiles.StartFile);
         worker.Env = [.. Environment(identity)];
         worker.Ports =
         [
@@ -114,7 +114,7 @@ internal static class ConnectStatefulSetRenderer
         {
             Name = name,
             Image = identity.Connect.Spec.Image ?? $"apache/kafka:{identity.Version}",
-            Command = ["/bin/sh", $"{ConfigMapRenderer.Folder}/{script}"],
+            Command = ["/bin/sh", $"{ConfigFiles.Folder}/{script}"],
             Resources = PodRenderer.Resources(identity.Connect.Spec.Resources),
             SecurityContext = PodSecurity.ContainerContext(),
             VolumeMounts = [.. ConnectVolumes.Mounts(identity)],

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Rendering;
 using k8s.Models;
 
 namespace GitOpsKafka.Platform.Kinds.Connect.Rendering;
@@ -43,7 +44,7 @@ internal static class ConnectVolumes
 
     public static IEnumerable<V1VolumeMount> Mounts(ConnectIdentity identity)
     {
-        yield return new V1VolumeMount { Name = "config", MountPath = ConfigMapRenderer.Folder };
+        yield return new V1VolumeMount { Name = "config", MountPath = ConfigFiles.Folder };
         yield return new V1VolumeMount { Name = "run", MountPath = "/run/kafka" };
         yield return new V1VolumeMount { Name = "tmp", MountPath = "/tmp" };
         if (ConnectClientConfig.SecretFiles(identity).Any())

@@ -1,5 +1,6 @@
 using System.Text;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Rendering;
 
 namespace GitOpsKafka.Platform.Kinds.Users.Rendering;
 
@@ -13,7 +14,7 @@ internal static class ClientProperties
     {
         var text = new StringBuilder();
         foreach (var (key, value) in Settings(listener, user, credential, trust))
-            text.Append(key).Append('=').Append(ServerProperties.Escape(value)).Append('\n');
+            text.Append(key).Append('=').Append(PropertiesTemplate.Escape(value)).Append('\n');
         return text.ToString();
     }
 

@@ -3,7 +3,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Platform.Kinds.Clusters;
 
 /// <summary>
 /// Determines from the pod status whether a node is down: Kafka is not running, and nothing that is in progress in the

@@ -3,13 +3,13 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
-namespace GitOpsKafka.Cli.Observed;
+namespace GitOpsKafka.Queries.Resources;
 
 /// <summary>
 /// Predicts which changes of a plan the webhook will deny, by running the rules that compare the live resource with the
 /// desired one. Pure.
 /// </summary>
-internal static class AdmissionPreview
+public static class AdmissionPreview
 {
     public static IEnumerable<string> Denials(Plan plan, Revision revision, ObservedState observed)
     {

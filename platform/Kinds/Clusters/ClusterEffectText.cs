@@ -1,0 +1,50 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Rules;
+using static GitOpsKafka.Platform.Scaling.ScalingText;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>Describes the replica moves and restarts of a cluster, each in one line. Pure.</summary>
+internal static class ClusterEffectText
+{
+    /// <summary>The limit in characters.</summary>
+    private const int MaxReasonsLength = 90;
+
+    /// <summary>The length of "restart … and 999 more because of … and 99 more".</summary>
+    private const int FixedRestartLength = 48;
+
+    /// <summary>Returns text such as <c>move 12 replicas off brokers 3, 4 to brokers 0, 1, 2 (1.2 GiB)</c>.</summary>
+    public static string Of(ClusterEffect.MovePartitions effect)
+    {
+        var (request, plan) = (effect.Request, effect.Plan);
+        var isDrain = !request.Drain.IsEmpty;
+        if (plan is null)
+            return isDrain ? $"move any replicas on {DescribeBrokers(request.Drain)} to the other brokers"
+                : request.IsRebalance ? "rebalance replicas between brokers"
+                : $"rebalance replicas onto {DescribeBrokers(request.Fill)}";
+        if (plan.Replicas == 0)
+            return $"move nothing {DescribeDirection(request)}";
+        var moves = $"move {Print.Count(plan.Replicas, "replica")}";
+        var counterparts =
+            isDrain ? $" to {DescribeBrokers(plan.Moves.SelectMany(move => move.Added))}"
+            : request.IsRebalance ? ""
+            : $" from {DescribeBrokers(plan.Moves.SelectMany(move => move.Removed))}";
+        return $"{moves} {DescribeDirection(request)}{counterparts}{DescribeSize(plan)}";
+    }
+
+    /// <summary>Describes a restart, and only counts the pods and reasons that do not fit.</summary>
+    public static string Abridge(ClusterEffect.RestartNodes restart, int maxLength)
+    {
+        var reasons = JoinWithin(restart.Reasons, MaxReasonsLength);
+        var pods = JoinWithin(restart.Pods, maxLength - FixedRestartLength - reasons.Length);
+        return new ClusterEffect.RestartNodes([pods], [reasons]).Describe();
+    }
+
+    /// <summary>Joins as many names as fit, and at least one.</summary>
+    private static string JoinWithin(ImmutableArray<string> names, int maxLength)
+    {
+        var shown = names.TakeWhile((name, index) => (maxLength -= name.Length + 2) >= 0 || index == 0).ToArray();
+        var list = string.Join(", ", shown);
+        return shown.Length == names.Length ? list : $"{list} and {names.Length - shown.Length} more";
+    }
+}
