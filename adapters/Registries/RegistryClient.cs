@@ -8,6 +8,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Adapters.Registries;
 
 /// <summary>The HTTP client for one schema registry. Thread-safe.</summary>
+/// <remarks>The client of Confluent.SchemaRegistry always follows redirects (decision 0037).</remarks>
 internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
 {
     private readonly SchemaReferences _references = new(calls);

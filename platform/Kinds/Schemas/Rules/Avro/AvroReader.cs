@@ -9,6 +9,7 @@ namespace GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
 /// schema that the registry accepts must not fail here. Source:
 /// https://avro.apache.org/docs/1.12.0/specification/#schema-declaration.
 /// </summary>
+/// <remarks>The parser of Apache.Avro rejects valid schemas (decision 0037).</remarks>
 internal sealed class AvroReader
 {
     // The Java parser also accepts comments. The maximum depth limits the recursion.

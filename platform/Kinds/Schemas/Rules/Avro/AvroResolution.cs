@@ -7,6 +7,7 @@ namespace GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
 /// in other schemas are assumed to be compatible. Source:
 /// https://avro.apache.org/docs/1.12.0/specification/#schema-resolution.
 /// </summary>
+/// <remarks>The check of Apache.Avro accepts breaking changes and rejects safe ones (decision 0037).</remarks>
 internal sealed class AvroResolution
 {
     // Schemas are untrusted input, so these limits bound the stack depth and the run time. Anything beyond the limits
