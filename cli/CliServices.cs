@@ -1,6 +1,8 @@
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Controllers;
+using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
 
@@ -39,6 +41,10 @@ internal sealed record CliServices
     /// </summary>
     public Func<IReadOnlyDictionary<string, string>, IConnectApiProvider> Connects { get; init; } =
         LiveServices.Connects;
+
+    /// <summary>Creates the observers with which <c>plan --with-kafka</c> queries the servers.</summary>
+    public Func<IKafkaAdminProvider, IConnectApiProvider, IReadOnlyList<KindObserver>> Observers { get; init; } =
+        ObserverServices.CreateObservers;
 
     public required Func<EventTopicTarget, IAuditLogSource> AuditLog { get; init; }
 

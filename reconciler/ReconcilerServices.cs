@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Git;
@@ -37,9 +38,9 @@ public static class ReconcilerServices
         services.TryAddSingleton<LoopSupervisor>();
         services.AddSingleton<TrackedSources>();
         services.AddSingleton<RevisionTracker>();
-        services.AddSingleton<KafkaViewCache>();
         services.AddConnectApis();
-        services.AddSingleton<ConnectViewCache>();
+        services.AddKindObservers();
+        services.AddSingleton<ServerViews>();
         services.AddSingleton<Loop.Reconciler>();
         services.AddSingleton<CachedObserver>();
         services.AddSingleton<PassLoop>();

@@ -1,6 +1,7 @@
 using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -122,20 +123,12 @@ internal sealed class PlanHandler(CliServices services)
         if (!request.WithKafka)
             return observed;
         var connects = services.Connects(request.KafkaBootstrap);
-        using (connects as IDisposable)
-            observed = await observed.WithConnectorsAsync(connects, Warn, cancellationToken);
+        using var connectsOwner = connects as IDisposable;
         var kafka = services.Kafka(kubernetes.Api, request.KafkaBootstrap);
-        using (kafka as IDisposable)
-        {
-            observed = await observed.WithKafkaAsync(kafka, Warn, cancellationToken);
-            observed = await observed.WithRegistriesAsync(kafka, Warn, cancellationToken);
-            return await observed.WithPlacementsAsync(
-                CreatePlan(request, revision, observed),
-                kafka,
-                Warn,
-                cancellationToken
-            );
-        }
+        using var kafkaOwner = kafka as IDisposable;
+        var reader = new ViewReader(services.Observers(kafka, connects), Warn);
+        observed = await reader.AddViewsAsync(observed, cancellationToken);
+        return await reader.AddPreviewStateAsync(observed, CreatePlan(request, revision, observed), cancellationToken);
 
         void Warn(ResourceKey cluster, KafkaAdminException failure) =>
             services.Console.Warn(

@@ -45,6 +45,12 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>The word for a resource of this kind in messages. Defaults to the name of the kind.</summary>
     public virtual string Noun => Name;
 
+    /// <summary>
+    /// Whether the parent may reject a change until it has been rolled out again. The reconciler then requests the
+    /// change again after each rollout. Default false.
+    /// </summary>
+    public virtual bool IsRetriedAfterParentRollout => false;
+
     /// <summary>All reference fields, starting with the parent.</summary>
     public IEnumerable<ReferenceField> References =>
         Parent is { } parent ? OtherReferences.Prepend(parent) : OtherReferences;

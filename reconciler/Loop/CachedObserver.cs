@@ -1,86 +1,31 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Reconciler.Sources;
 
 namespace GitOpsKafka.Reconciler.Loop;
 
 /// <summary>
-/// Provides the observed state for planning one source: the Kubernetes watch caches, the last responses from Kafka, and
-/// the desired state of the other sources. Not thread-safe.
+/// Provides the observed state for planning one source: the Kubernetes watch caches, the cached views of the servers,
+/// and the desired state of the other sources. Not thread-safe.
 /// </summary>
-/// <param name="primarySource">The source in the reconciler's options, regardless of which source is planned.</param>
-/// <param name="policy">
-/// The reconciler's policy. The reconciler that manages resources outside Git also tracks the GitSource resources.
-/// </param>
 internal sealed class CachedObserver(
     RevisionTracker tracker,
     IDesiredSource primarySource,
     WatchCaches caches,
-    KafkaViewCache kafka,
-    ConnectViewCache connects,
+    ServerViews views,
     PlanPolicy policy
 )
 {
-    private OtherSources _otherSources = OtherSources.None;
+    private readonly OtherSourcesObserver _otherSources = new(tracker, primarySource, caches, policy);
 
     public ObservedState Observe() =>
-        new ObservedState(caches.Observe()) { Deleted = caches.ObserveDeleted(), Others = ObserveOtherSources() }
-            .WithViews(kafka.Topics(caches.Of(ResourceKinds.Topics).Snapshot))
-            .WithViews(kafka.Users(caches.Of(ResourceKinds.Users).Snapshot))
-            .WithViews(kafka.Settings(caches.Of(ResourceKinds.Clusters).Snapshot))
-            .WithViews(kafka.Registries.GetCurrent(caches.Of(ResourceKinds.Schemas).Snapshot))
-            .WithViews(connects.Connectors(caches.Of(ResourceKinds.Connectors).Snapshot));
-
-    /// <inheritdoc cref="ClusterReportCache{T}.Invalidate"/>
-    public void Invalidate(IReadOnlyCollection<ResourceKey> clusters)
-    {
-        kafka.Invalidate(clusters);
-        connects.Invalidate(clusters);
-    }
-
-    /// <returns>The same instance while the content is unchanged, so that the cached plan stays valid.</returns>
-    private OtherSources ObserveOtherSources()
-    {
-        var otherTrackers = tracker.Sources.All.Where(other => other != tracker).ToList();
-        var liveSources = policy.ReconcileUnmanaged
-            ? caches.Of(ResourceKinds.Sources).Snapshot
-            : ImmutableDictionary<ObjectKey, KubeObject>.Empty;
-        if (otherTrackers.Count == 0 && liveSources.IsEmpty)
-            return OtherSources.None;
-        var activeRevisions = otherTrackers
-            .Select(other => other.Active)
-            .OfType<Revision>()
-            .ToDictionary(revision => revision.Commit.Source);
-        // A source that was never read owns nothing, and a terminating source releases its resources, so neither may
-        // block the others. A source from the options has no status, so it is always assumed to own resources.
-        var expectedSources = liveSources
-            .Values.Where(source => !source.IsTerminating && source.At("status", "commit") is not null)
-            .Select(source => ResourceKinds.ResourceOf(source.Key))
-            .Concat(
-                otherTrackers
-                    .Select(other => other.Key)
-                    .Where(key => !liveSources.ContainsKey(ResourceKinds.ObjectOf(key)))
-            );
-        var unread = expectedSources
-            .Distinct()
-            .Where(key => key != tracker.Key && !activeRevisions.ContainsKey(key))
-            .Order();
-        var next = new OtherSources(
-            [.. activeRevisions.Values.OrderBy(revision => revision.Commit.Source)],
-            [.. unread]
-        )
+        views.Observe(new ObservedState(caches.Observe())) with
         {
-            ReconcilerNamespace = primarySource.Key.Namespace,
+            Deleted = caches.ObserveDeleted(),
+            Others = _otherSources.Observe(),
         };
-        return _otherSources = next.IsSame(_otherSources) ? _otherSources : next;
-    }
+
+    /// <inheritdoc cref="ServerViews.Invalidate"/>
+    public void Invalidate(IEnumerable<Change> requested) => views.Invalidate(requested);
 }

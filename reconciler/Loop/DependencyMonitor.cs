@@ -1,7 +1,5 @@
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -9,13 +7,12 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Reconciler.Loop;
 
 /// <summary>
-/// Probes every Kafka cluster, schema registry and Connect cluster, so that the reconciler notices the end of an outage
-/// within seconds. Probes run independently: a server that does not respond delays no other. Not thread-safe.
+/// Probes every server that a kind is observed in, so that the reconciler notices the end of an outage within seconds.
+/// Probes run independently: a server that does not respond delays no other. Not thread-safe.
 /// </summary>
 internal sealed class DependencyMonitor(
     WatchCaches caches,
-    IKafkaAdminProvider kafka,
-    IConnectApiProvider connects,
+    IEnumerable<KindObserver> observers,
     DependencyStates states,
     TimeProvider time
 )
@@ -34,6 +31,12 @@ internal sealed class DependencyMonitor(
     /// </summary>
     private const int IntervalsPerRefresh = 2;
 
+    /// <summary>The observer that probes each kind of server. The server's own observer takes precedence.</summary>
+    private readonly Dictionary<string, KindObserver> _probes = observers
+        .OrderBy(observer => observer.Type != observer.ServerType)
+        .DistinctBy(observer => observer.ServerType)
+        .ToDictionary(observer => observer.ServerType.Kind, StringComparer.Ordinal);
+
     private readonly Dictionary<ResourceKey, Target> _targets = [];
     private int _refreshIntervalsLeft;
 
@@ -49,9 +52,8 @@ internal sealed class DependencyMonitor(
         await caches.WaitForSyncAsync(cancellationToken);
         while (!cancellationToken.IsCancellationRequested)
         {
-            ResourceType[] types = [ResourceKinds.Clusters, ResourceKinds.Registries, ResourceKinds.Connects];
-            var live = types
-                .SelectMany(type => caches.Of(type).Snapshot.Values)
+            var live = _probes
+                .Values.SelectMany(observer => caches.Of(observer.ServerType).Snapshot.Values)
                 .Where(resource => !resource.IsTerminating)
                 .ToDictionary(resource => ResourceKinds.ResourceOf(resource.Key));
             await CollectProbesAsync(live);
@@ -116,7 +118,7 @@ internal sealed class DependencyMonitor(
         var before = states[key];
         try
         {
-            await CallAsync(key, cancellationToken);
+            await _probes[key.Kind].ProbeAsync(key, cancellationToken);
         }
         catch (KafkaAdminException)
         {
@@ -132,14 +134,6 @@ internal sealed class DependencyMonitor(
         RequestRefreshes();
         passes.Raise();
     }
-
-    private Task CallAsync(ResourceKey key, CancellationToken cancellationToken) =>
-        key.Kind switch
-        {
-            SchemaRegistry.KindName => kafka.ForRegistry(key).DescribeAsync([], cancellationToken),
-            KafkaConnect.KindName => connects.For(key).DescribeConnectorsAsync(cancellationToken),
-            _ => kafka.For(key).DescribeClusterAsync(cancellationToken),
-        };
 
     private void RequestRefreshes()
     {

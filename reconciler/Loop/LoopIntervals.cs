@@ -7,7 +7,7 @@ namespace GitOpsKafka.Reconciler.Loop;
 /// The time between two passes, and between two queries of Kafka, when nothing triggers one earlier.
 /// </param>
 /// <param name="Debounce">
-/// The delay after a change in Kubernetes. Changes arrive in bursts, and one pass covers a whole burst.
+/// The minimum delay of a pass after a change in Kubernetes. See <see cref="BurstDelay"/>.
 /// </param>
 internal sealed record LoopIntervals(TimeSpan Poll, TimeSpan Retry, TimeSpan Tick, TimeSpan Debounce)
 {

@@ -5,7 +5,7 @@ namespace GitOpsKafka.Reconciler.Loop;
 
 /// <summary>
 /// Runs a reconciliation pass for one source whenever something may have changed. The trigger is irrelevant, because
-/// every pass compares everything in memory.
+/// every pass finds out by itself which inputs have changed.
 /// </summary>
 internal sealed class PassLoop(
     RevisionTracker tracker,
@@ -37,16 +37,16 @@ internal sealed class PassLoop(
     {
         try
         {
-            if (await reconciler.PassAsync(revision, observer.Observe(), cancellationToken) is not { } plan)
-                return;
-            _lastPlanned = new PlannedRevision(revision, plan);
-            observer.Invalidate(reconciler.ChangedDependencies);
+            if (await reconciler.PassAsync(revision, observer.Observe(), cancellationToken) is { } plan)
+                _lastPlanned = new PlannedRevision(revision, plan);
         }
         catch (Exception exception) when (exception is not OperationCanceledException)
         {
-            // The next pass starts from scratch, so the loop can continue.
+            // The next pass requests whatever this one did not, so the loop can continue.
             supervisor.ReportFailure(nameof(PassLoop), exception);
         }
+
+        observer.Invalidate(reconciler.Requested);
     }
 }
 

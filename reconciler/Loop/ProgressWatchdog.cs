@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -44,7 +43,7 @@ internal sealed class ProgressWatchdog(TimeProvider time, TimeSpan firstTimeout)
     /// </summary>
     private static string Fingerprint(Change change)
     {
-        var effects = change.Effects.Where(effect => effect is ClusterEffect.RestartNodes or Effect.ApplyObject);
+        var effects = change.Effects.Where(effect => effect is IProgressEffect or Effect.ApplyObject);
         return $"{change.Desired?.Hash} {change.Step} {string.Join("; ", effects.Select(effect => effect.Describe()))}";
     }
 }

@@ -1,13 +1,6 @@
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Registries;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Reconciler.Loop;
 
@@ -19,8 +12,7 @@ internal sealed class ReconcileLoop(
     RevisionTracker tracker,
     PassLoop passes,
     WatchCaches caches,
-    KafkaViewCache kafka,
-    ConnectViewCache connects,
+    ServerViews views,
     DependencyMonitor dependencies,
     LoopIntervals intervals,
     TimeProvider time
@@ -56,11 +48,16 @@ internal sealed class ReconcileLoop(
 
     private async Task WatchKubernetesAsync(CancellationToken cancellationToken)
     {
+        var burst = new BurstDelay(intervals.Debounce);
         var seenVersion = caches.Version;
+        var seenAt = time.GetTimestamp();
         while (!cancellationToken.IsCancellationRequested)
         {
-            seenVersion = await caches.WaitForChangeAsync(seenVersion, cancellationToken);
-            await Task.Delay(intervals.Debounce, time, cancellationToken);
+            var version = await caches.WaitForChangeAsync(seenVersion, cancellationToken);
+            var delay = burst.Next(version - seenVersion, time.GetElapsedTime(seenAt));
+            seenVersion = version;
+            seenAt = time.GetTimestamp();
+            await Task.Delay(delay, time, cancellationToken);
             tracker.Changed.Raise();
         }
     }
@@ -71,24 +68,7 @@ internal sealed class ReconcileLoop(
         while (!cancellationToken.IsCancellationRequested)
         {
             await dependencies.RefreshViews.WaitAsync(intervals.Tick, cancellationToken);
-            await Task.WhenAll(
-                kafka.RefreshAsync(
-                    caches.Of(ResourceKinds.Clusters).Snapshot,
-                    caches.Of(ResourceKinds.Topics).Snapshot,
-                    caches.Of(ResourceKinds.Users).Snapshot,
-                    cancellationToken
-                ),
-                kafka.Registries.RefreshAsync(
-                    caches.Of(ResourceKinds.Registries).Snapshot,
-                    caches.Of(ResourceKinds.Schemas).Snapshot,
-                    cancellationToken
-                ),
-                connects.RefreshAsync(
-                    caches.Of(ResourceKinds.Connects).Snapshot,
-                    caches.Of(ResourceKinds.Connectors).Snapshot,
-                    cancellationToken
-                )
-            );
+            await views.RefreshAsync(new ObservedState(caches.Observe()), cancellationToken);
             tracker.Changed.Raise();
         }
     }

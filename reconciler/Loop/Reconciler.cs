@@ -1,14 +1,7 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Reconciler.Loop;
@@ -26,18 +19,23 @@ internal sealed class Reconciler(
     ILogger<Reconciler> logger
 )
 {
+    /// <summary>
+    /// The number of changes whose events are published together. Workers start on the first batch while the later ones
+    /// are still being written, and only one batch is serialized at a time.
+    /// </summary>
+    internal const int MaxBatchChanges = 250;
+
     private readonly PlanCache _plans = new(policy);
+    private readonly List<Change> _requested = [];
     private (long Sequence, bool IsUsable) _lastPublished;
 
-    /// <summary>
-    /// The dependencies in which the last pass requested a change that Kubernetes does not show: Kafka clusters for
-    /// topics, users and configuration, registries for subjects, and KafkaConnects for connectors.
-    /// </summary>
-    public ImmutableArray<ResourceKey> ChangedDependencies { get; private set; } = [];
+    /// <summary>The changes that the last pass published, even if it failed afterward.</summary>
+    public IReadOnlyList<Change> Requested => _requested;
 
     /// <returns>The plan; null if the revision is rejected.</returns>
     public async Task<Plan?> PassAsync(Revision revision, ObservedState observed, CancellationToken cancellationToken)
     {
+        _requested.Clear();
         if (!revision.IsValid)
         {
             await PublishAsync(revision, [], cancellationToken);
@@ -49,48 +47,45 @@ internal sealed class Reconciler(
         requests.Update(plan);
         var due = plan.Changes.Where(requests.IsDue).ToList();
         var endedBlocks = plan.ResolvedBlocks.Where(requests.IsDue).ToList();
-        await PublishAsync(
-            revision,
-            endedBlocks.Select(ReconcilerEvents.Of).Concat(due.SelectMany(change => ReconcilerEvents.Of(change, plan))),
-            cancellationToken
-        );
-        requests.RecordPublished(plan, due, endedBlocks);
-        _plans.RecordRequested(due);
-        ChangedDependencies =
-        [
-            .. due.Where(change => change.Blocked is null).Select(DependencyOf).OfType<ResourceKey>().Distinct(),
-        ];
+        // The first batch also reports the revision and the ended blocks, so it is needed even without changes.
+        foreach (var batch in due.Chunk(MaxBatchChanges).DefaultIfEmpty([]))
+        {
+            await PublishBatchAsync(revision, plan, batch, endedBlocks, cancellationToken);
+            endedBlocks = [];
+        }
+
+        logger.PassEnded(plan.Changes.Length, due.Count, time.GetElapsedTime(started).TotalMilliseconds);
+        return plan;
+    }
+
+    /// <summary>Publishes and records one batch, so that it is not repeated if a later batch fails.</summary>
+    private async Task PublishBatchAsync(
+        Revision revision,
+        Plan plan,
+        Change[] changes,
+        List<ReportedBlock> endedBlocks,
+        CancellationToken cancellationToken
+    )
+    {
+        var changeEvents = changes.SelectMany(change => ReconcilerEvents.Of(change, plan));
+        await PublishAsync(revision, endedBlocks.Select(ReconcilerEvents.Of).Concat(changeEvents), cancellationToken);
+        requests.RecordPublished(plan, changes, endedBlocks);
+        _plans.RecordRequested(changes);
+        _requested.AddRange(changes);
         foreach (var block in endedBlocks)
             logger.ChangeUnblocked(block.Key, block.Reason.Code);
-        foreach (var change in due)
+        foreach (var change in changes)
             logger.ChangeRequested(
                 change.Operation,
                 change.Key,
                 CauseData.Of(change).Origin,
                 change.Blocked?.Code ?? "requested"
             );
-        logger.PassEnded(plan.Changes.Length, due.Count, time.GetElapsedTime(started).TotalMilliseconds);
-        return plan;
     }
 
     /// <summary>
-    /// Returns the Kafka cluster, registry or KafkaConnect that a change modifies; null if it modifies only Kubernetes.
-    /// </summary>
-    private static ResourceKey? DependencyOf(Change change) =>
-        change.Key.Kind switch
-        {
-            KafkaTopic.KindName => ResourceJson.Read<KafkaTopic>(change.Manifest).ClusterKey,
-            KafkaUser.KindName => ResourceJson.Read<KafkaUser>(change.Manifest).ClusterKey,
-            Schema.KindName => ResourceJson.Read<Schema>(change.Manifest).RegistryKey,
-            KafkaConnector.KindName => ResourceJson.Read<KafkaConnector>(change.Manifest).ConnectKey,
-            _ => change.Effects.Any(effect => effect is ClusterEffect.Reconfigure or SchemaEffect.SetCompatibility)
-                ? change.Key
-                : null,
-        };
-
-    /// <summary>
-    /// Publishes the events of a pass. A new revision is reported once, before its changes but in the same batch,
-    /// because each batch waits for a disk write.
+    /// Publishes events. A new revision is reported once, before its changes but in the same batch, because each batch
+    /// waits for a disk write.
     /// </summary>
     private async Task PublishAsync(
         Revision revision,

@@ -1,6 +1,5 @@
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Reconciler.Loop;
 
@@ -107,7 +106,7 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
             return !isInParent && change.Cause is Cause.FromCommit && hasWorkerStopped;
 
         // A registry whose pods run is Ready even if its compatibility level could not be set.
-        if (!isInParent && change.Effects is [SchemaEffect.SetCompatibility] && hasWorkerStopped)
+        if (!isInParent && change.Effects is [IUnreportedFailureEffect] && hasWorkerStopped)
             return true;
 
         var state = dependencies?[change.Dependency ?? change.Key] ?? DependencyState.Unknown;
@@ -116,8 +115,7 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
         if (change.Effects.Any(effect => effect is Effect.ApplyObject))
             return isInParent && state.RolledOutAt is { } at && time.GetElapsedTime(requestedAt, at) >= WorkerTimeout;
 
-        // Connect rejects a connector until its workers have the plugin.
-        if (change.Key.Kind == KafkaConnector.KindName && state.RolledOutAt > requestedAt)
+        if (state.RolledOutAt > requestedAt && ResourceKinds.Get(change.Key.Kind).IsRetriedAfterParentRollout)
             return true;
 
         // A cluster whose nodes run is Ready even if Kafka was unreachable for a configuration change.

@@ -128,7 +128,9 @@ public abstract record ClusterEffect : Effect
 
     /// <summary>Performs a rolling restart of the nodes, in the given order.</summary>
     /// <param name="Reasons">The fields that require the restart of at least one node.</param>
-    public sealed record RestartNodes(ImmutableArray<string> Pods, ImmutableArray<string> Reasons) : ClusterEffect
+    public sealed record RestartNodes(ImmutableArray<string> Pods, ImmutableArray<string> Reasons)
+        : ClusterEffect,
+            IProgressEffect
     {
         /// <summary>
         /// The reasons that each pod itself reveals, by pod name. They are empty if only the template is newer.
@@ -147,7 +149,7 @@ public abstract record ClusterEffect : Effect
     }
 
     /// <summary>Changes the configuration of running brokers without a restart.</summary>
-    public sealed record Reconfigure(ImmutableArray<SettingChange> Changes) : ClusterEffect
+    public sealed record Reconfigure(ImmutableArray<SettingChange> Changes) : ClusterEffect, IServerConfigEffect
     {
         public override string Describe() => $"reconfigure without restart: {string.Join(", ", Changes)}";
 

@@ -50,6 +50,9 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>
 
     public override ImmutableArray<string> AllowedAnnotations { get; } = [NodeAnnotations.RestartReason];
 
+    /// <summary>Kafka Connect rejects a connector until its workers have the plugin.</summary>
+    public override bool IsRetriedAfterParentRollout => true;
+
     internal override IEnumerable<Rule> Rules =>
         [
             .. SecretReferenceRules.All,

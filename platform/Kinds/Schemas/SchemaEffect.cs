@@ -31,7 +31,10 @@ public abstract record SchemaEffect : Effect
     /// Null for the registry's default, which applies to every subject without a level of its own.
     /// </param>
     /// <param name="Level">Null makes the subject use the registry's default.</param>
-    public sealed record SetCompatibility(string? Subject, SchemaCompatibility? Level) : SchemaEffect
+    public sealed record SetCompatibility(string? Subject, SchemaCompatibility? Level)
+        : SchemaEffect,
+            IServerConfigEffect,
+            IUnreportedFailureEffect
     {
         public override string Describe() =>
             $"set compatibility of {(Subject is null ? "the registry" : $"subject {Subject}")}: "

@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Clusters.Quorums;
@@ -109,8 +110,8 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
             .AddMetrics()
             .AddSingleton<LoopSupervisor>()
             .AddSingleton<PassLoop>()
-            .AddSingleton<KafkaViewCache>()
-            .AddSingleton<ConnectViewCache>()
+            .AddKindObservers()
+            .AddSingleton<ServerViews>()
             .AddSingleton<GitOpsKafka.Reconciler.Loop.Reconciler>()
             .AddSingleton<ReconcileLoop>()
             .BuildServiceProvider();

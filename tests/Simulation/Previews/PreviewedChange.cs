@@ -1,4 +1,6 @@
 using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Controllers;
+using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -80,17 +82,20 @@ internal sealed class PreviewedChange
         var plan = Planner.Plan(revision, observed, PlanPolicy.Default);
         return Planner.Plan(
             revision,
-            await observed.WithPlacementsAsync(plan, _environment.Kafka, Fail, CancellationToken.None),
+            await CreateReader().AddPreviewStateAsync(observed, plan, CancellationToken.None),
             PlanPolicy.Default
         );
     }
 
     private async Task<ObservedState> ObserveAsync() =>
-        await (await LiveStateReader.ObserveAsync(_environment.Kubernetes, CancellationToken.None)).WithKafkaAsync(
-            _environment.Kafka,
-            Fail,
-            CancellationToken.None
-        );
+        await CreateReader()
+            .AddViewsAsync(
+                await LiveStateReader.ObserveAsync(_environment.Kubernetes, CancellationToken.None),
+                CancellationToken.None
+            );
+
+    private ViewReader CreateReader() =>
+        new(ObserverServices.CreateObservers(_environment.Kafka, _environment.Connects), Fail);
 
     private static void Fail(ResourceKey cluster, KafkaAdminException failure) =>
         throw new InvalidOperationException($"{cluster} did not respond", failure);

@@ -25,6 +25,9 @@ internal sealed class KafkaFake : IKafkaAdminProvider
     /// <summary>The subjects whose compatibility level was queried.</summary>
     public List<string> CompatibilityQueries { get; } = [];
 
+    /// <summary>Runs while a query for topics is in progress.</summary>
+    public Action? OnTopicQuery { get; set; }
+
     public IKafkaAdmin For(ResourceKey cluster) => new Admin(this, cluster);
 
     public ISchemaRegistry ForRegistry(ResourceKey registry) => new ReadOnlyRegistry(this, registry);
@@ -43,7 +46,11 @@ internal sealed class KafkaFake : IKafkaAdminProvider
         public override Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
             IReadOnlyCollection<string>? names,
             CancellationToken cancellationToken
-        ) => RespondAsync(fake.Topics, cluster);
+        )
+        {
+            fake.OnTopicQuery?.Invoke();
+            return RespondAsync(fake.Topics, cluster);
+        }
 
         public override Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
             string? name,

@@ -5,6 +5,8 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Cli.Demo;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Run;
+using GitOpsKafka.Controllers;
+using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas;
@@ -169,9 +171,8 @@ internal sealed class ReleasePlatform : IAsyncDisposable
     public async Task<ObservedState> ObserveAsync()
     {
         var observed = await LiveStateReader.ObserveAsync(Kubernetes, CancellationToken.None);
-        observed = await observed.WithKafkaAsync(_kafka, static (_, _) => { }, CancellationToken.None);
-        observed = await observed.WithRegistriesAsync(_kafka, static (_, _) => { }, CancellationToken.None);
-        return await observed.WithConnectorsAsync(_connects, static (_, _) => { }, CancellationToken.None);
+        var reader = new ViewReader(ObserverServices.CreateObservers(_kafka, _connects), static (_, _) => { });
+        return await reader.AddViewsAsync(observed, CancellationToken.None);
     }
 
     /// <summary>Stops the Kafka of the event topic, so that further events stay in the spool.</summary>

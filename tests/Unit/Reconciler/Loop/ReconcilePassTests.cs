@@ -47,6 +47,48 @@ public sealed class ReconcilePassTests
         );
     }
 
+    [Fact]
+    public async Task Large_commit_is_published_in_batches_and_a_failed_batch_repeats_no_earlier_one()
+    {
+        const int BatchSize = GitOpsKafka.Reconciler.Loop.Reconciler.MaxBatchChanges;
+        var time = new FakeTimeProvider();
+        var publisher = new InterruptedPublisher(failingCall: 2);
+        var reconciler = new GitOpsKafka.Reconciler.Loop.Reconciler(
+            publisher,
+            PlanPolicy.Default,
+            time,
+            new RequestLog(time, TimeSpan.FromMinutes(5)),
+            new MemoryLog<GitOpsKafka.Reconciler.Loop.Reconciler>()
+        );
+        var world = new World().HasInGit([.. Enumerable.Range(0, 2 * BatchSize + 1).Select(n => World.Topic($"t{n}"))]);
+        var (revision, observed) = (world.Revision, world.Observed);
+
+        await Assert.ThrowsAsync<IOException>(() => reconciler.PassAsync(revision, observed, CancellationToken.None));
+        await reconciler.PassAsync(revision, observed, CancellationToken.None);
+
+        Assert.Equal([1 + BatchSize, BatchSize, 1], publisher.Batches.Select(batch => batch.Count));
+        Assert.Equal(
+            revision.Resources.Keys.Prepend(World.Commit.Source),
+            publisher.Batches.SelectMany(batch => batch).Select(platformEvent => platformEvent.About)
+        );
+    }
+
+    /// <summary>Fails one call and records the batches of all others.</summary>
+    private sealed class InterruptedPublisher(int failingCall) : IEventPublisher
+    {
+        private int _calls;
+
+        public List<IReadOnlyList<PlatformEvent>> Batches { get; } = [];
+
+        public Task PublishAsync(IReadOnlyList<PlatformEvent> events, CancellationToken cancellationToken)
+        {
+            if (++_calls == failingCall)
+                throw new IOException("the spool is full");
+            Batches.Add(events);
+            return Task.CompletedTask;
+        }
+    }
+
     /// <summary>Rejects the events for one resource as too large.</summary>
     private sealed class SizeLimitedPublisher(ResourceKey oversizedResource) : IEventPublisher
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
@@ -10,17 +11,17 @@ using GitOpsKafka.Tests.Unit.Reconciler.Git;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;
 
-public sealed class KafkaViewCacheTests
+public sealed class ServerViewsTests
 {
     private static readonly ResourceKey OtherCluster = ResourceKey.Of("KafkaCluster", "streaming", "other");
 
     private readonly KafkaFake _kafka = new();
-    private readonly MemoryLog<KafkaViewCache> _log = new();
-    private readonly KafkaViewCache _cache;
+    private readonly MemoryLog<ServerViews> _log = new();
+    private readonly ViewsFixture _cache;
 
-    public KafkaViewCacheTests()
+    public ServerViewsTests()
     {
-        _cache = new KafkaViewCache(_kafka, _log);
+        _cache = new ViewsFixture(_kafka, _log);
         foreach (var cluster in new[] { World.OrdersCluster, OtherCluster })
         {
             _kafka.Topics[cluster] = ImmutableSortedDictionary.Create<string, TopicView>(StringComparer.Ordinal);
@@ -35,7 +36,7 @@ public sealed class KafkaViewCacheTests
     public async Task View_of_a_cluster_is_invalidated_only_by_a_change_to_its_own_topics()
     {
         var (liveTopics, otherTopic) = (Snapshot(Topic("orders.v1", "orders")), Topic("other.v1", "other"));
-        await _cache.RefreshAsync(Clusters, liveTopics, NoUsers, default);
+        await _cache.RefreshAsync(Clusters, liveTopics, NoUsers);
         Assert.Equal(2, _cache.Topics(liveTopics).Count);
 
         var views = _cache.Topics(liveTopics.Add(otherTopic.Key, otherTopic));
@@ -54,8 +55,7 @@ public sealed class KafkaViewCacheTests
         await _cache.RefreshAsync(
             Clusters,
             Snapshot(WithCondition(topic, "Reconciling", "1 of 6 partitions moved")),
-            NoUsers,
-            default
+            NoUsers
         );
 
         Assert.Equal(
@@ -69,7 +69,7 @@ public sealed class KafkaViewCacheTests
     [Fact]
     public async Task Moving_a_topic_to_another_cluster_invalidates_the_views_of_both()
     {
-        await _cache.RefreshAsync(Clusters, Snapshot(Topic("orders.v1", "orders")), NoUsers, default);
+        await _cache.RefreshAsync(Clusters, Snapshot(Topic("orders.v1", "orders")), NoUsers);
 
         Assert.Empty(_cache.Topics(Snapshot(Topic("orders.v1", "other"))));
     }
@@ -78,10 +78,10 @@ public sealed class KafkaViewCacheTests
     public async Task Change_during_a_refresh_invalidates_the_view()
     {
         var before = Snapshot(Topic("orders.v1", "orders"));
-        await _cache.RefreshAsync(Clusters, before, NoUsers, default);
+        await _cache.RefreshAsync(Clusters, before, NoUsers);
 
         _cache.Topics(Snapshot(Topic("orders.v1", "orders")));
-        await _cache.RefreshAsync(Clusters, before, NoUsers, default);
+        await _cache.RefreshAsync(Clusters, before, NoUsers);
 
         Assert.Equal([OtherCluster], _cache.Topics(Snapshot(Topic("orders.v1", "orders"))).Keys);
     }
@@ -90,9 +90,10 @@ public sealed class KafkaViewCacheTests
     public async Task Invalidated_views_are_not_returned()
     {
         var live = Snapshot(Topic("orders.v1", "orders"));
-        await _cache.RefreshAsync(Clusters, live, NoUsers, default);
+        await _cache.RefreshAsync(Clusters, live, NoUsers);
 
-        _cache.Invalidate([World.OrdersCluster]);
+        var change = new World().PlanOf(World.Cluster());
+        _cache.Views.Invalidate([change with { Effects = [new ClusterEffect.Reconfigure([])] }]);
 
         Assert.Equal([OtherCluster], _cache.Topics(live).Keys);
         Assert.Equal([OtherCluster], _cache.Settings(Clusters).Keys);
@@ -103,10 +104,10 @@ public sealed class KafkaViewCacheTests
     {
         var topics = _kafka.Topics[OtherCluster];
         _kafka.Topics.Remove(OtherCluster);
-        await _cache.RefreshAsync(Clusters, Snapshot(), NoUsers, default);
-        await _cache.RefreshAsync(Clusters, Snapshot(), NoUsers, default);
+        await _cache.RefreshAsync(Clusters, Snapshot(), NoUsers);
+        await _cache.RefreshAsync(Clusters, Snapshot(), NoUsers);
         _kafka.Topics[OtherCluster] = topics;
-        await _cache.RefreshAsync(Clusters, Snapshot(), NoUsers, default);
+        await _cache.RefreshAsync(Clusters, Snapshot(), NoUsers);
 
         Assert.Equal(
             [
@@ -122,7 +123,7 @@ public sealed class KafkaViewCacheTests
     public async Task Users_are_queried_only_for_clusters_with_KafkaUsers_and_cached_until_a_KafkaUser_changes()
     {
         var live = Snapshot(User("checkout", "orders"));
-        await _cache.RefreshAsync(Clusters, Snapshot(), live, default);
+        await _cache.RefreshAsync(Clusters, Snapshot(), live);
         Assert.Equal([World.OrdersCluster], _cache.Users(live).Keys);
 
         Assert.Equal(
@@ -131,6 +132,28 @@ public sealed class KafkaViewCacheTests
         );
         Assert.Empty(_cache.Users(Snapshot(User("checkout", "orders"))));
         Assert.Equal(2, _cache.Topics(Snapshot()).Count);
+    }
+
+    [Fact]
+    public async Task Request_for_a_topic_invalidates_the_view_although_Kubernetes_shows_no_change()
+    {
+        var live = Snapshot(Topic("orders.v1", "orders"));
+        await _cache.RefreshAsync(Clusters, live, NoUsers);
+
+        _cache.Views.Invalidate([new World().PlanOf(World.Topic())]);
+
+        Assert.Equal([OtherCluster], _cache.Topics(live).Keys);
+    }
+
+    [Fact]
+    public async Task Response_is_discarded_if_a_topic_changes_while_Kafka_is_queried()
+    {
+        var newest = Snapshot(Topic("orders.v1", "orders"));
+        _kafka.OnTopicQuery = () => _cache.Topics(newest);
+
+        await _cache.RefreshAsync(Clusters, Snapshot(), NoUsers);
+
+        Assert.Equal([OtherCluster], _cache.Topics(newest).Keys);
     }
 
     private static ImmutableDictionary<ObjectKey, KubeObject> NoUsers =>

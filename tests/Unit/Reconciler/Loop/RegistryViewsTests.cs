@@ -10,15 +10,15 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;
 
-public sealed class RegistryViewCacheTests
+public sealed class RegistryViewsTests
 {
     private readonly KafkaFake _kafka = new()
     {
         Registries = { [World.Registry().Key] = new RegistryView(ImmutableSortedDictionary<string, int>.Empty) },
     };
-    private readonly RegistryViewCache _cache;
+    private readonly ViewsFixture _cache;
 
-    public RegistryViewCacheTests() => _cache = new RegistryViewCache(_kafka, NullLogger.Instance);
+    public RegistryViewsTests() => _cache = new ViewsFixture(_kafka, NullLogger<ServerViews>.Instance);
 
     [Fact]
     public async Task Registry_is_queried_once_a_pod_is_ready_and_only_for_the_compatibility_levels_that_Schemas_set()
@@ -27,13 +27,13 @@ public sealed class RegistryViewCacheTests
             Snapshot(World.Subject(""" "compatibility":"FULL" """)),
             Snapshot(World.Subject())
         );
-        await _cache.RefreshAsync(Registries(readyReplicas: 0), schemas, default);
-        Assert.Empty(_cache.GetCurrent(schemas));
+        await _cache.RefreshRegistriesAsync(Registries(readyReplicas: 0), schemas);
+        Assert.Empty(_cache.Registries(schemas));
 
-        await _cache.RefreshAsync(Registries(readyReplicas: 1), schemas, default);
-        await _cache.RefreshAsync(Registries(readyReplicas: 1), schemasWithoutLevel, default);
+        await _cache.RefreshRegistriesAsync(Registries(readyReplicas: 1), schemas);
+        await _cache.RefreshRegistriesAsync(Registries(readyReplicas: 1), schemasWithoutLevel);
 
-        Assert.Equal([World.Registry().Key], _cache.GetCurrent(schemasWithoutLevel).Keys);
+        Assert.Equal([World.Registry().Key], _cache.Registries(schemasWithoutLevel).Keys);
         Assert.Equal(["orders-value"], _kafka.CompatibilityQueries);
     }
 
@@ -59,24 +59,24 @@ public sealed class RegistryViewCacheTests
         {
             Levels = view.Levels.Add("orders-1", SchemaCompatibility.None),
         };
-        await _cache.RefreshAsync(Registries(readyReplicas: 1), schemas, default);
+        await _cache.RefreshRegistriesAsync(Registries(readyReplicas: 1), schemas);
         Assert.InRange(_kafka.CompatibilityQueries.Count, 1, 20);
 
         _kafka.Registries[World.Registry().Key] = view;
-        await _cache.RefreshAsync(Registries(readyReplicas: 1), schemas, default);
+        await _cache.RefreshRegistriesAsync(Registries(readyReplicas: 1), schemas);
 
         Assert.Equal((30, 30), (_kafka.CompatibilityQueries.Count, _kafka.CompatibilityQueries.Distinct().Count()));
-        Assert.Equal(SchemaCompatibility.None, _cache.GetCurrent(schemas)[World.Registry().Key].Levels["orders-1"]);
+        Assert.Equal(SchemaCompatibility.None, _cache.Registries(schemas)[World.Registry().Key].Levels["orders-1"]);
     }
 
     [Fact]
     public async Task Change_to_a_Schema_invalidates_the_view()
     {
         var schemas = Snapshot(World.Subject());
-        await _cache.RefreshAsync(Registries(readyReplicas: 1), schemas, default);
-        Assert.Single(_cache.GetCurrent(schemas));
+        await _cache.RefreshRegistriesAsync(Registries(readyReplicas: 1), schemas);
+        Assert.Single(_cache.Registries(schemas));
 
-        Assert.Empty(_cache.GetCurrent(Snapshot(World.Subject())));
+        Assert.Empty(_cache.Registries(Snapshot(World.Subject())));
     }
 
     [Fact]
@@ -84,13 +84,12 @@ public sealed class RegistryViewCacheTests
     {
         _kafka.Registries.Clear();
 
-        await _cache.RefreshAsync(
+        await _cache.RefreshRegistriesAsync(
             Registries(readyReplicas: 1),
-            ImmutableDictionary<ObjectKey, KubeObject>.Empty,
-            default
+            ImmutableDictionary<ObjectKey, KubeObject>.Empty
         );
 
-        Assert.Empty(_cache.GetCurrent(ImmutableDictionary<ObjectKey, KubeObject>.Empty));
+        Assert.Empty(_cache.Registries(ImmutableDictionary<ObjectKey, KubeObject>.Empty));
     }
 
     private static ImmutableDictionary<ObjectKey, KubeObject> Registries(int readyReplicas)

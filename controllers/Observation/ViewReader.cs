@@ -1,0 +1,67 @@
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Observation;
+
+/// <summary>Reads the views of all servers once, for a command that previews a plan. Not thread-safe.</summary>
+/// <param name="onFailure">
+/// Called once for each server whose query fails. The state that the server did not report stays unknown.
+/// </param>
+public sealed class ViewReader(IEnumerable<KindObserver> observers, Action<ResourceKey, KafkaAdminException> onFailure)
+{
+    private readonly HashSet<ResourceKey> _failed = [];
+
+    /// <summary>Adds the views of every server that responds.</summary>
+    public async Task<ObservedState> AddViewsAsync(ObservedState observed, CancellationToken cancellationToken)
+    {
+        foreach (var observer in observers)
+        {
+            foreach (var server in observer.FindServers(observed).Where(server => !_failed.Contains(server)).Order())
+            {
+                try
+                {
+                    var view = await observer.ObserveViewAsync(server, cancellationToken);
+                    observed = observer.AddView(observed, server, view);
+                }
+                catch (KafkaAdminException failure)
+                {
+                    _failed.Add(server);
+                    onFailure(server, failure);
+                }
+            }
+        }
+
+        return observed;
+    }
+
+    /// <summary>Adds the state that only the changes of a plan need, such as the sizes of replicas that move.</summary>
+    public async Task<ObservedState> AddPreviewStateAsync(
+        ObservedState observed,
+        Plan plan,
+        CancellationToken cancellationToken
+    )
+    {
+        var failed = new HashSet<ResourceKey>();
+        foreach (var change in plan.Changes.Where(change => change.Desired is not null))
+        {
+            var manifest = change.Desired!.Manifest;
+            var server = Dependencies.Of(manifest);
+            var observer = observers.FirstOrDefault(candidate => candidate.Type == manifest.Key.Type);
+            if (observer is null || failed.Contains(server))
+                continue;
+            try
+            {
+                observed = await observer.AddPreviewStateAsync(observed, change, cancellationToken);
+            }
+            catch (KafkaAdminException failure)
+            {
+                failed.Add(server);
+                if (_failed.Add(server))
+                    onFailure(server, failure);
+            }
+        }
+
+        return observed;
+    }
+}

@@ -1,0 +1,46 @@
+using GitOpsKafka.Controllers.Clusters;
+using GitOpsKafka.Controllers.Connectors;
+using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Controllers.Schemas;
+using GitOpsKafka.Controllers.Topics;
+using GitOpsKafka.Controllers.Users;
+using GitOpsKafka.Platform.Ports;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+
+namespace GitOpsKafka.Controllers;
+
+/// <summary>Registers the observer of each kind. The reconciler and <c>gitopskafka plan</c> both use it.</summary>
+public static class ObserverServices
+{
+    /// <summary>
+    /// Registers the observers of the built-in kinds. The observers of one server run in this order and stop at the
+    /// first failure. The broker configuration therefore comes last, because it needs a response from every broker.
+    /// </summary>
+    public static IServiceCollection AddKindObservers(this IServiceCollection services) =>
+        services
+            .AddKindObserver<TopicObserver>()
+            .AddKindObserver<UserObserver>()
+            .AddKindObserver<BrokerConfigObserver>()
+            .AddKindObserver<SchemaObserver>()
+            .AddKindObserver<ConnectorObserver>();
+
+    /// <summary>Registers the observer of one kind, unless it is already registered.</summary>
+    public static IServiceCollection AddKindObserver<TObserver>(this IServiceCollection services)
+        where TObserver : KindObserver
+    {
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<KindObserver, TObserver>());
+        return services;
+    }
+
+    /// <summary>Creates the built-in observers for a caller that has no host. The caller owns the clients.</summary>
+    public static IReadOnlyList<KindObserver> CreateObservers(IKafkaAdminProvider kafka, IConnectApiProvider connects)
+    {
+        using var provider = new ServiceCollection()
+            .AddSingleton(kafka)
+            .AddSingleton(connects)
+            .AddKindObservers()
+            .BuildServiceProvider();
+        return [.. provider.GetServices<KindObserver>()];
+    }
+}

@@ -1,0 +1,56 @@
+using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Schemas;
+
+/// <summary>Observes the subjects and compatibility levels of schema registries.</summary>
+internal sealed class SchemaObserver(IKafkaAdminProvider kafka) : KindObserver<RegistryView>
+{
+    /// <summary>
+    /// The number of subjects per registry whose compatibility level is queried in one refresh. No single request
+    /// returns all levels, so later refreshes query the remaining subjects.
+    /// </summary>
+    private const int MaxSubjectsPerRefresh = 20;
+
+    public override ResourceType Type => ResourceKinds.Schemas;
+
+    public override ResourceType ServerType => ResourceKinds.Registries;
+
+    /// <summary>Only registries that have a ready pod are polled.</summary>
+    public override bool ShouldPoll(KubeObject server, ObservedState live) =>
+        server.At("status", "readyReplicas")?.GetInt32() > 0;
+
+    public override Task<RegistryView> ObserveAsync(ResourceKey server, CancellationToken cancellationToken) =>
+        kafka.ForRegistry(server).DescribeAsync([], cancellationToken);
+
+    /// <summary>Also queries the compatibility level of some subjects, but only if their Schema sets one.</summary>
+    public override async Task<RegistryView> RefreshAsync(
+        ViewRefresh refresh,
+        RegistryView? previous,
+        CancellationToken cancellationToken
+    )
+    {
+        var view = await kafka.ForRegistry(refresh.Server).DescribeAsync(SelectSubjects(refresh), cancellationToken);
+        return previous is null ? view : view with { Levels = previous.Levels.SetItems(view.Levels) };
+    }
+
+    private string[] SelectSubjects(ViewRefresh refresh)
+    {
+        var batches = refresh
+            .Live.OfType(Type)
+            .Values.Where(schema =>
+                schema.At("spec", "compatibility") is not null && ResourceKinds.ParentOf(schema) == refresh.Server
+            )
+            .Select(schema => schema.At("spec", "subject")?.GetString() ?? schema.Key.Name)
+            .Order(StringComparer.Ordinal)
+            .Chunk(MaxSubjectsPerRefresh)
+            .ToList();
+        return batches.Count == 0 ? [] : batches[refresh.Round % batches.Count];
+    }
+}

@@ -1,0 +1,19 @@
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>
+/// An effect whose description lists the work that remains, so that a new description shows progress. The reconciler
+/// requests a change again if it makes no progress.
+/// </summary>
+public interface IProgressEffect;
+
+/// <summary>
+/// An effect that changes the configuration of a server without changing anything in Kubernetes. The reconciler
+/// discards the cached views of the server when it requests the effect.
+/// </summary>
+public interface IServerConfigEffect;
+
+/// <summary>
+/// An effect on a server whose status stays Ready if the effect fails. No status reports the failure, so the reconciler
+/// requests the effect again as soon as the worker has stopped trying.
+/// </summary>
+public interface IUnreportedFailureEffect;

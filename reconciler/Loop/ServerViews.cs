@@ -1,0 +1,173 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Reconciler.Loop;
+
+/// <summary>
+/// Queries the servers through the observers of all kinds, and caches their views. <see cref="ViewCache"/> defines how
+/// long a view is valid. Thread-safe, except that only one refresh may run at a time.
+/// </summary>
+internal sealed class ServerViews(IEnumerable<KindObserver> observers, ILogger<ServerViews> logger)
+{
+    private readonly Lock _gate = new();
+    private readonly ImmutableArray<ViewCache> _caches = [.. observers.Select(observer => new ViewCache(observer))];
+    private readonly HashSet<ResourceKey> _unreachable = [];
+    private List<(KindObserver Observer, ResourceKey Server, object View)> _current = [];
+    private ObservedState _views = ObservedState.Unknown;
+    private int _round;
+
+    /// <summary>
+    /// Returns the live objects with the views that are valid for them. The views keep their instances until one of
+    /// them changes, so that a cached plan stays valid.
+    /// </summary>
+    public ObservedState Observe(ObservedState live)
+    {
+        lock (_gate)
+        {
+            Update(live);
+            var current = _caches
+                .SelectMany(cache =>
+                    cache.Views.Select(entry => (cache.Observer, Server: entry.Key, View: entry.Value))
+                )
+                .ToList();
+            if (!current.SequenceEqual(_current))
+            {
+                _current = current;
+                _views = ObservedState.Unknown;
+                foreach (var (observer, server, view) in current)
+                    _views = observer.AddView(_views, server, view);
+            }
+
+            return _views with
+            {
+                Objects = live.Objects,
+            };
+        }
+    }
+
+    /// <summary>
+    /// Discards the views that the requested changes are about to modify, because Kubernetes may not show that.
+    /// </summary>
+    public void Invalidate(IEnumerable<Change> requested)
+    {
+        lock (_gate)
+        {
+            foreach (var change in requested.Where(change => change.Blocked is null))
+            {
+                foreach (var cache in _caches)
+                    DiscardAffected(cache, change);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Reads the view of every server that is not terminating. The view of a server that does not respond is
+    /// unknown from then on.
+    /// </summary>
+    public async Task RefreshAsync(ObservedState live, CancellationToken cancellationToken)
+    {
+        _round++;
+        var targets = _caches.Select(cache => (Cache: cache, Servers: FindServers(cache.Observer, live))).ToList();
+        var queries = new List<Query>();
+        lock (_gate)
+        {
+            Update(live);
+            foreach (var (cache, servers) in targets)
+            {
+                cache.BeginQueries(servers);
+                foreach (var server in servers)
+                {
+                    var previous = cache.Views.GetValueOrDefault(server);
+                    queries.Add(new Query(cache, new ViewRefresh(server, live, _round), previous));
+                }
+            }
+        }
+
+        _unreachable.IntersectWith(queries.Select(query => query.Refresh.Server));
+        await RunAsync(queries, cancellationToken);
+    }
+
+    private static HashSet<ResourceKey> FindServers(KindObserver observer, ObservedState live) =>
+        [
+            .. observer
+                .FindServers(live)
+                .Where(server =>
+                    live.Find(ResourceKinds.ObjectOf(server)) is { IsTerminating: false } resource
+                    && observer.ShouldPoll(resource, live)
+                ),
+        ];
+
+    private static void DiscardAffected(ViewCache cache, Change change)
+    {
+        var observer = cache.Observer;
+        if (change.Key.Kind == observer.ServerType.Kind)
+        {
+            if (change.Effects.Any(effect => effect is IServerConfigEffect))
+                cache.Discard(change.Key);
+        }
+        else if (change.Key.Kind == observer.Type.Kind)
+        {
+            if (ResourceKinds.Get(change.Key.Kind).ParentOf(change.Key.Namespace, change.Manifest) is { } server)
+                cache.Discard(server);
+        }
+    }
+
+    private void Update(ObservedState live)
+    {
+        foreach (var cache in _caches)
+            cache.Update(live.OfType(cache.Observer.Type));
+    }
+
+    /// <summary>
+    /// Queries the servers concurrently, so that an unavailable server does not delay the others. It logs once when a
+    /// server stops responding and once when it recovers.
+    /// </summary>
+    private async Task RunAsync(List<Query> queries, CancellationToken cancellationToken)
+    {
+        var results = await Task.WhenAll(
+            queries
+                .GroupBy(query => query.Refresh.Server)
+                .OrderBy(group => group.Key)
+                .Select(async group => (Server: group.Key, Failure: await TryRunAsync([.. group], cancellationToken)))
+        );
+        foreach (var (server, failure) in results)
+        {
+            if (failure is not null && _unreachable.Add(server))
+                logger.DependencyUnreachable(server, failure);
+            else if (failure is null && _unreachable.Remove(server))
+                logger.DependencyReachable(server);
+        }
+    }
+
+    /// <summary>Runs the queries of one server in order, and stops at the first failure.</summary>
+    /// <returns>The reason of the failure; null if there was none.</returns>
+    private async Task<string?> TryRunAsync(List<Query> queries, CancellationToken cancellationToken)
+    {
+        foreach (var (index, (cache, refresh, previous)) in queries.Index())
+        {
+            try
+            {
+                var view = await cache.Observer.RefreshViewAsync(refresh, previous, cancellationToken);
+                lock (_gate)
+                    cache.EndQuery(refresh.Server, view);
+            }
+            catch (KafkaAdminException exception)
+            {
+                lock (_gate)
+                {
+                    foreach (var unanswered in queries.Skip(index))
+                        unanswered.Cache.Discard(refresh.Server);
+                }
+
+                return exception.Message;
+            }
+        }
+
+        return null;
+    }
+
+    private sealed record Query(ViewCache Cache, ViewRefresh Refresh, object? Previous);
+}
