@@ -10,20 +10,19 @@ namespace GitOpsKafka.Adapters.Kafka;
 internal static class AdminClientErrors
 {
     /// <summary>
-    /// Returns the first error that the broker reported for a topic, or else the error of the whole request.
+    /// Returns a function that maps a topic to the result that the broker reported for it, or else to the error of the
+    /// whole request.
     /// </summary>
-    public static Error ErrorOf(KafkaException exception) =>
-        exception switch
+    public static Func<string, Error> ByTopic(KafkaException exception)
+    {
+        var reports = exception switch
         {
-            DeleteTopicsException delete => FirstError(delete.Results.Select(result => result.Error), delete),
-            CreatePartitionsException partitions => FirstError(
-                partitions.Results.Select(result => result.Error),
-                partitions
-            ),
-            IncrementalAlterConfigsException alter => FirstError(alter.Results.Select(result => result.Error), alter),
-            _ => exception.Error,
+            CreateTopicsException create => create.Results.Select(result => (result.Topic, result.Error)),
+            DeleteTopicsException delete => delete.Results.Select(result => (result.Topic, result.Error)),
+            CreatePartitionsException expand => expand.Results.Select(result => (result.Topic, result.Error)),
+            _ => [],
         };
-
-    private static Error FirstError(IEnumerable<Error> errors, KafkaException exception) =>
-        errors.FirstOrDefault(error => error.IsError) ?? exception.Error;
+        var errors = reports.ToDictionary(report => report.Topic, report => report.Error, StringComparer.Ordinal);
+        return topic => errors.GetValueOrDefault(topic, exception.Error);
+    }
 }

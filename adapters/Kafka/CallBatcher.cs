@@ -1,13 +1,16 @@
 namespace GitOpsKafka.Adapters.Kafka;
 
 /// <summary>
-/// Combines calls that each concern one topic into as few requests as possible. The first call is sent immediately, and
+/// Combines calls that each concern one item into as few requests as possible. The first call is sent immediately, and
 /// calls that arrive while its request is in flight are sent together in the next request. An idle batcher therefore
 /// adds no delay, and concurrent callers share the 30 ms that a broker needs per request (it handles the requests of
 /// one connection sequentially). Every response comes from a request that was sent after its call was made.
 /// Thread-safe.
 /// </summary>
-/// <param name="nameOf">Returns the name of a call. Two calls with the same name never share a request.</param>
+/// <param name="nameOf">
+/// Returns the name of a call. Calls with the same name are sent in order, in separate requests. A call whose name is
+/// null can share a request with any other call.
+/// </param>
 /// <param name="weightOf">Returns how much a call adds to the size of its request, at least 1.</param>
 /// <param name="maxWeight">The maximum size of a request. A heavier call is sent alone.</param>
 /// <param name="send">
@@ -15,7 +18,7 @@ namespace GitOpsKafka.Adapters.Kafka;
 /// exception.
 /// </param>
 internal sealed class CallBatcher<TCall, TResponse>(
-    Func<TCall, string> nameOf,
+    Func<TCall, string?> nameOf,
     Func<TCall, int> weightOf,
     int maxWeight,
     Func<IReadOnlyList<TCall>, Task<IReadOnlyList<TResponse>>> send
@@ -32,7 +35,7 @@ internal sealed class CallBatcher<TCall, TResponse>(
     public async Task<TResponse> RequestAsync(TCall call, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        var pending = new PendingCall(call, cancellationToken);
+        var pending = new PendingCall(call, nameOf(call), weightOf(call), cancellationToken);
         if (Enqueue(pending))
             _ = SendAllAsync();
         return await pending.Response.Task.WaitAsync(cancellationToken);
@@ -86,25 +89,35 @@ internal sealed class CallBatcher<TCall, TResponse>(
 
     private (List<PendingCall> Batch, List<PendingCall> Remaining) Split(IEnumerable<PendingCall> pending)
     {
-        var (batch, remaining, names, weight) = (
-            new List<PendingCall>(),
-            new List<PendingCall>(),
-            new HashSet<string>(StringComparer.Ordinal),
-            0
-        );
+        var batch = new List<PendingCall>();
+        var remaining = new List<PendingCall>();
+        var names = new HashSet<string>(StringComparer.Ordinal);
+        var weight = 0L;
         foreach (var next in pending)
         {
-            var fits = (batch.Count == 0 || weight + weightOf(next.Call) <= maxWeight) && names.Add(nameOf(next.Call));
-            weight += fits ? weightOf(next.Call) : 0;
-            (fits ? batch : remaining).Add(next);
+            // A call that does not fit also reserves its name, so that a later, lighter call cannot overtake it.
+            var isFirstOfName = next.Name is null || names.Add(next.Name);
+            if (isFirstOfName && (batch.Count == 0 || weight + next.Weight <= maxWeight))
+            {
+                weight += next.Weight;
+                batch.Add(next);
+            }
+            else
+            {
+                remaining.Add(next);
+            }
         }
 
         return (batch, remaining);
     }
 
-    private sealed class PendingCall(TCall call, CancellationToken callerToken)
+    private sealed class PendingCall(TCall call, string? name, int weight, CancellationToken callerToken)
     {
         public TCall Call => call;
+
+        public string? Name => name;
+
+        public int Weight => weight;
 
         public CancellationToken CallerToken => callerToken;
 

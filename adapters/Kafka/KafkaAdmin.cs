@@ -13,7 +13,8 @@ namespace GitOpsKafka.Adapters.Kafka;
 
 /// <summary>
 /// The admin client of one Kafka cluster. It creates, expands and deletes topics through Confluent's client, and sends
-/// all other requests with its own protocol implementation. It connects on the first call and reconnects automatically.
+/// all other requests with its own protocol implementation (decision 0028). It connects on the first call, reconnects
+/// automatically, and combines concurrent calls for topics and users into shared requests (decision 0035).
 /// The broker may still apply a call that was canceled or timed out, so observe the state again afterward. Thread-safe.
 /// </summary>
 public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
@@ -25,16 +26,16 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     private static readonly TimeSpan MaxHealthTimeout = TimeSpan.FromSeconds(5);
 
     private readonly IAdminClient _client;
+    private readonly BrokerPool _pool;
     private readonly KafkaMetadata _metadata;
     private readonly KafkaTopics _topics;
-    private readonly TopicCreator _creation;
+    private readonly KafkaTopicWrites _topicWrites;
     private readonly KafkaBrokerSettings _settings;
     private readonly KafkaHealth _health;
     private readonly KafkaPlacement _placement;
     private readonly KafkaMembership _membership;
     private readonly KafkaFeatures _features;
     private readonly KafkaUsers _users;
-    private readonly TimeSpan _timeout;
 
     /// <param name="timeout">The timeout of one request.</param>
     /// <param name="credentials">
@@ -47,19 +48,20 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         KafkaCredentials? credentials = null
     )
     {
-        _timeout = timeout;
+        _pool = new BrokerPool(credentials, TimeProvider.System);
+        _metadata = new KafkaMetadata(bootstrap, BrokerCalls.Pooled(_pool, timeout / 3));
         _client = KafkaClients.CreateAdmin(bootstrap, credentials, logger);
-        _metadata = new KafkaMetadata(bootstrap, new BrokerCalls(credentials, timeout / 3));
         _topics = new KafkaTopics(_metadata);
-        _creation = new TopicCreator(_client, timeout);
-        var calls = new BrokerCalls(credentials, timeout);
+        _topicWrites = new KafkaTopicWrites(_client, timeout);
+        var calls = BrokerCalls.Pooled(_pool, timeout);
         _settings = new KafkaBrokerSettings(calls);
         _placement = new KafkaPlacement(_metadata, calls, DescribeClusterAsync, timeout);
         _membership = new KafkaMembership(calls, DescribeClusterAsync, timeout);
         _features = new KafkaFeatures(calls, DescribeClusterAsync, timeout);
-        _users = new KafkaUsers(_metadata, calls, DescribeClusterAsync);
+        _users = new KafkaUsers(_metadata, new ControllerCalls(calls, DescribeClusterAsync));
         _health = new KafkaHealth(
             _metadata,
+            new BrokerCalls(credentials, timeout / 3),
             new BrokerCalls(credentials, timeout < MaxHealthTimeout ? timeout : MaxHealthTimeout)
         );
     }
@@ -84,50 +86,29 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         int replicationFactor,
         IReadOnlyDictionary<string, string> config,
         CancellationToken cancellationToken
-    ) => ExecuteAsync($"create topic {name}", () => _creation.CreateAsync(
-                new TopicSpecification
-                {
-                    Name = name,
-                    NumPartitions = partitions,
-                    ReplicationFactor = checked((short)replicationFactor),
-                    Configs = new(config),
-                },
-                cancellationToken
-            ));
+    ) =>
+        _topicWrites.CreateAsync(
+            new TopicSpecification
+            {
+                Name = name,
+                NumPartitions = partitions,
+                ReplicationFactor = checked((short)replicationFactor),
+                Configs = new(config),
+            },
+            cancellationToken
+        );
 
     public Task AlterTopicConfigAsync(
         string name,
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
-    ) => _metadata.RequestAsync(AlterConfigsMessage.ForTopic(name, changes), cancellationToken);
+    ) => _topics.AlterConfigAsync(name, changes, cancellationToken);
 
     public Task IncreasePartitionsAsync(string name, int count, CancellationToken cancellationToken) =>
-        ExecuteAsync($"increase the partition count of topic {name} to {count}", () =>
-        {
-            var options = new CreatePartitionsOptions { RequestTimeout = _timeout, OperationTimeout = _timeout / 2 };
-            return _client
-                .CreatePartitionsAsync([new PartitionsSpecification { Topic = name, IncreaseTo = count }], options)
-                .WaitAsync(cancellationToken);
-        });
+        _topicWrites.IncreasePartitionsAsync(name, count, cancellationToken);
 
     public Task<bool> DeleteTopicAsync(string name, CancellationToken cancellationToken) =>
-        CallAsync($"delete topic {name}", async () =>
-        {
-            try
-            {
-                await _client
-                    .DeleteTopicsAsync(
-                        [name],
-                        new DeleteTopicsOptions { RequestTimeout = _timeout, OperationTimeout = _timeout / 2 }
-                    )
-                    .WaitAsync(cancellationToken);
-                return true;
-            }
-            catch (DeleteTopicsException error) when (KafkaErrors.IsNoSuchTopic(AdminClientErrors.ErrorOf(error)))
-            {
-                return false;
-            }
-        });
+        _topicWrites.DeleteAsync(name, cancellationToken);
 
     public async Task<ClusterSettingsView> DescribeBrokerConfigsAsync(CancellationToken cancellationToken)
     {
@@ -240,38 +221,14 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
 
     public Task<ImmutableDictionary<QuotaEntity, QuotaLimits>> DescribeQuotasAsync(
         CancellationToken cancellationToken
-    ) => _metadata.RequestAsync(QuotasMessage.Request, cancellationToken);
+    ) => _users.DescribeQuotasAsync(cancellationToken);
 
     public Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken) =>
-        _metadata.RequestAsync(SetQuotaMessage.Create(entity, limits), cancellationToken);
+        _users.SetQuotaAsync(entity, limits, cancellationToken);
 
-    public void Dispose() => _client.Dispose();
-
-    private async Task ExecuteAsync(string operation, Func<Task> execute) => await CallAsync(operation, async () =>
-        {
-            await execute();
-            return true;
-        });
-
-    /// <summary>
-    /// Calls Confluent's client with a timeout in addition to the request's own. If the client's thread fails on a
-    /// response, the client never completes the pending calls and rejects all later ones (confluent-kafka-dotnet issue
-    /// 2471). These cases are reported with an inner <see cref="TimeoutException"/> or
-    /// <see cref="ObjectDisposedException"/>.
-    /// </summary>
-    private async Task<T> CallAsync<T>(string operation, Func<Task<T>> call)
+    public void Dispose()
     {
-        try
-        {
-            return await call().WaitAsync(_timeout * 2);
-        }
-        catch (KafkaException error)
-        {
-            throw KafkaErrors.ToException(operation, AdminClientErrors.ErrorOf(error), error);
-        }
-        catch (Exception error) when (error is TimeoutException or ObjectDisposedException)
-        {
-            throw new KafkaAdminException(isRejection: false, $"{operation}: {error.Message}", error);
-        }
+        _pool.Dispose();
+        _client.Dispose();
     }
 }

@@ -37,6 +37,11 @@ internal static class KafkaClients
 
         // The default of 10 s would delay the first call after an outage by up to that time.
         config.ReconnectBackoffMaxMs = 2000;
+
+        // The client sends its requests to the broker that its last metadata named as the controller, even if that
+        // broker has stopped. By default, it would read the metadata again only after 5 minutes. It ignores
+        // a refresh within 10 s of the last one. Source: rd_kafka_metadata_refresh_cb in librdkafka's rdkafka.c.
+        config.TopicMetadataRefreshIntervalMs = 11_000;
         if (credentials is null)
             return config;
         config.SecurityProtocol = SecurityProtocol.Ssl;

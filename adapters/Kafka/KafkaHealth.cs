@@ -9,7 +9,12 @@ namespace GitOpsKafka.Adapters.Kafka;
 /// Reads the health of a cluster. It sends one request for all partitions, one to each live broker for its log
 /// directories, one for the quorum, and one more while partitions are under-replicated. Thread-safe.
 /// </summary>
-internal sealed class KafkaHealth(KafkaMetadata metadata, BrokerCalls calls)
+/// <param name="metadataCalls">Reads the metadata. Like <paramref name="calls"/>, it must not use a pool.</param>
+/// <param name="calls">
+/// Opens a new connection for each request. A pooled connection could lead to a broker that is no longer ready and has
+/// stale metadata, and a request could wait for a free connection during a bulk change.
+/// </param>
+internal sealed class KafkaHealth(KafkaMetadata metadata, BrokerCalls metadataCalls, BrokerCalls calls)
 {
     /// <summary>Reads the partitions, the log directories and, if requested, the quorum.</summary>
     /// <exception cref="KafkaAdminException">
@@ -17,7 +22,7 @@ internal sealed class KafkaHealth(KafkaMetadata metadata, BrokerCalls calls)
     /// </exception>
     public async Task<KafkaHealthView> DescribeAsync(bool hasQuorum, CancellationToken cancellationToken)
     {
-        var clusterMetadata = await metadata.ReadAsync(topics: null, cancellationToken);
+        var clusterMetadata = await metadata.ReadAsync(metadataCalls, topics: null, cancellationToken);
         var brokers = clusterMetadata.Cluster.Brokers;
         var logDirs = await calls.RequestEachAsync(brokers, LogDirsMessage.Request, cancellationToken);
         // A broker that just stopped stays in the metadata for a few seconds, and a hung broker uses up the whole

@@ -29,17 +29,27 @@ internal sealed class KafkaMetadata(string bootstrap, BrokerCalls calls)
     /// <exception cref="KafkaAdminException">
     /// No bootstrap server and none of the last known brokers responded.
     /// </exception>
-    public async Task<MetadataView> ReadAsync(IReadOnlyCollection<string>? topics, CancellationToken cancellationToken)
+    public Task<MetadataView> ReadAsync(IReadOnlyCollection<string>? topics, CancellationToken cancellationToken) =>
+        ReadAsync(calls, topics, cancellationToken);
+
+    /// <summary>Reads the brokers and the given topics through another client.</summary>
+    public async Task<MetadataView> ReadAsync(
+        BrokerCalls client,
+        IReadOnlyCollection<string>? topics,
+        CancellationToken cancellationToken
+    )
     {
-        var metadata = await RequestAsync(MetadataMessage.Create(topics), cancellationToken);
+        var metadata = await client.RequestAnyAsync(Candidates(), MetadataMessage.Create(topics), cancellationToken);
         _lastKnown = metadata.Cluster;
         return metadata;
     }
 
     /// <summary>Sends a request that any broker can serve.</summary>
-    /// <inheritdoc cref="ReadAsync"/>
+    /// <exception cref="KafkaAdminException">No broker responded, or the broker reported an error.</exception>
     public Task<T> RequestAsync<T>(BrokerRequest<T> request, CancellationToken cancellationToken) =>
-        calls.RequestAnyAsync(_bootstrap.AddRange(_lastKnown?.Brokers ?? []), request, cancellationToken);
+        calls.RequestAnyAsync(Candidates(), request, cancellationToken);
+
+    private ImmutableArray<BrokerView> Candidates() => _bootstrap.AddRange(_lastKnown?.Brokers ?? []);
 
     private static BrokerView ParseServer(string server)
     {

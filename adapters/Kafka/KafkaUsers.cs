@@ -6,58 +6,64 @@ using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka;
 
-/// <summary>Reads and alters SCRAM credentials and ACLs. Thread-safe.</summary>
-internal sealed class KafkaUsers(
-    KafkaMetadata metadata,
-    BrokerCalls calls,
-    Func<CancellationToken, Task<KafkaView>> describeCluster
-) : IKafkaUsers
+/// <summary>
+/// Reads and alters SCRAM credentials, ACLs and quotas, and combines concurrent calls into one request. The requests
+/// are shared, so no caller can cancel them. Each has a timeout. Thread-safe.
+/// </summary>
+internal sealed class KafkaUsers : IKafkaUsers, IKafkaQuotas
 {
-    /// <summary>In ZooKeeper mode, only the controller accepts changes to SCRAM credentials.</summary>
-    private readonly ControllerCalls _controller = new(calls, describeCluster);
+    private readonly KafkaUserReader _reader;
+    private readonly Func<CancellationToken, Task<ImmutableDictionary<QuotaEntity, QuotaLimits>>> _describeQuotas;
+    private readonly KafkaBatcher<PasswordChange, bool> _passwordChanges;
+    private readonly KafkaBatcher<AclChange, bool> _aclAdditions;
+    private readonly KafkaBatcher<AclChange, bool> _aclRemovals;
+    private readonly KafkaBatcher<QuotaChange, bool> _quotaChanges;
 
-    public async Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
-        string? name,
-        CancellationToken cancellationToken
-    )
+    /// <param name="controller">In ZooKeeper mode, only the controller accepts changes to SCRAM credentials.</param>
+    public KafkaUsers(KafkaMetadata metadata, ControllerCalls controller)
     {
-        var passwords = await metadata.RequestAsync(PasswordsMessage.Create(name), cancellationToken);
-        var acls = await metadata.RequestAsync(AclsMessage.Create(name), cancellationToken);
-        var quotas = (
-            await metadata.RequestAsync(
-                name is null ? QuotasMessage.Request : QuotasMessage.ForUser(name),
-                cancellationToken
-            )
-        )
-            .Where(quota => quota.Key is { User.Value: not null, ClientId: null })
-            .ToDictionary(quota => quota.Key.User!.Value!, quota => quota.Value, StringComparer.Ordinal);
-        return passwords
-            .Keys.Concat(acls.Keys)
-            .Concat(quotas.Keys)
-            .Distinct(StringComparer.Ordinal)
-            .ToImmutableSortedDictionary(
-                user => user,
-                user => new UserView(
-                    passwords.TryGetValue(user, out var iterations) ? iterations : null,
-                    acls.GetValueOrDefault(user, []),
-                    quotas.GetValueOrDefault(user, QuotaLimits.None)
-                ),
-                StringComparer.Ordinal
-            );
+        _reader = new KafkaUserReader(metadata);
+        _describeQuotas = KafkaBatcher.Share(() =>
+            metadata.RequestAsync(QuotasMessage.Request, CancellationToken.None)
+        );
+        _passwordChanges = KafkaBatcher.ForWrites<PasswordChange>(changes =>
+            controller.RequestAsync(SetPasswordMessage.Create(changes), CancellationToken.None)
+        );
+        _aclAdditions = KafkaBatcher.ForWrites<AclChange>(SendAclsAsync);
+        _aclRemovals = KafkaBatcher.ForWrites<AclChange>(SendAclsAsync);
+        _quotaChanges = KafkaBatcher.ForWrites<QuotaChange>(changes =>
+            metadata.RequestAsync(SetQuotaMessage.Create(changes), CancellationToken.None)
+        );
+
+        Task<IReadOnlyList<CallResult<bool>>> SendAclsAsync(IReadOnlyList<AclChange> changes) =>
+            metadata.RequestAsync(AlterAclsMessage.Create(changes), CancellationToken.None);
     }
 
+    public Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
+        string? name,
+        CancellationToken cancellationToken
+    ) => _reader.DescribeAsync(name, cancellationToken);
+
+    /// <summary>Hashes the password before the call is queued, so that concurrent callers use all CPUs.</summary>
     public Task SetPasswordAsync(string user, Password password, int iterations, CancellationToken cancellationToken) =>
-        _controller.RequestAsync(SetPasswordMessage.Set(user, password, iterations), cancellationToken);
+        _passwordChanges.RequestAsync(PasswordChange.Set(user, password, iterations), cancellationToken);
 
     public Task<bool> RemovePasswordAsync(string user, CancellationToken cancellationToken) =>
-        _controller.RequestAsync(SetPasswordMessage.Remove(user), cancellationToken);
+        _passwordChanges.RequestAsync(PasswordChange.Remove(user), cancellationToken);
 
     public Task AddAclsAsync(string user, IReadOnlyCollection<AclBinding> acls, CancellationToken cancellationToken) =>
-        metadata.RequestAsync(AlterAclsMessage.Add(user, acls), cancellationToken);
+        _aclAdditions.RequestAsync(new AclChange(user, acls, IsRemoval: false), cancellationToken);
 
     public Task RemoveAclsAsync(
         string user,
         IReadOnlyCollection<AclBinding> acls,
         CancellationToken cancellationToken
-    ) => metadata.RequestAsync(AlterAclsMessage.Remove(user, acls), cancellationToken);
+    ) => _aclRemovals.RequestAsync(new AclChange(user, acls, IsRemoval: true), cancellationToken);
+
+    public Task<ImmutableDictionary<QuotaEntity, QuotaLimits>> DescribeQuotasAsync(
+        CancellationToken cancellationToken
+    ) => _describeQuotas(cancellationToken);
+
+    public Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken) =>
+        _quotaChanges.RequestAsync(new QuotaChange(entity, limits), cancellationToken);
 }

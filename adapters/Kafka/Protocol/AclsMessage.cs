@@ -14,14 +14,22 @@ internal static class AclsMessage
     private const string Operation = "describe ACLs";
     private const short Key = 29;
 
+    private static readonly ApiRange Versions = new(Key, 2, 3);
+
     /// <param name="user">The user name; null for all users.</param>
     public static BrokerRequest<ImmutableDictionary<string, ImmutableHashSet<AclBinding>>> Create(string? user) =>
         new(
             Operation,
-            new ApiRange(Key, 2, 3),
+            Versions,
             version => Write(version, user),
-            static (_, response) => Read(response)
+            static (_, response) => Read(response, users: null).ByUser
         );
+
+    /// <summary>
+    /// Requests all ACLs, because a request has only one filter, and returns those of the given users.
+    /// </summary>
+    public static BrokerRequest<AclsResponse> ForUsers(IReadOnlySet<string> users) =>
+        new(Operation, Versions, static version => Write(version, user: null), (_, response) => Read(response, users));
 
     private static byte[] Write(short version, string? user) =>
         new FlexibleRequest(Key, version)
@@ -35,43 +43,51 @@ internal static class AclsMessage
             .NoTags()
             .ToArray();
 
-    private static ImmutableDictionary<string, ImmutableHashSet<AclBinding>> Read(ReadOnlySpan<byte> bytes)
+    /// <param name="users">The users to return; null for all.</param>
+    private static AclsResponse Read(ReadOnlySpan<byte> bytes, IReadOnlySet<string>? users)
     {
         var response = new FlexibleResponse(bytes);
         response.ReadInt32(); // throttle time
         var (error, message) = (response.ReadInt16(), response.ReadString());
         // A cluster without an authorizer has no ACLs.
         if ((ErrorCode)error == ErrorCode.SecurityDisabled)
-            return ImmutableDictionary<string, ImmutableHashSet<AclBinding>>.Empty;
+            return new AclsResponse(ImmutableDictionary<string, ImmutableHashSet<AclBinding>>.Empty, TotalCount: 0);
         KafkaErrors.ThrowIfError(Operation, error, message);
         var bindings = new List<(string User, AclBinding Acl)>();
+        var totalCount = 0;
         for (var resources = response.ReadArrayLength(); resources > 0; resources--)
-            ReadResource(ref response, bindings);
-        return bindings
+            totalCount += ReadResource(ref response, users, bindings);
+        var byUser = bindings
             .GroupBy(entry => entry.User, StringComparer.Ordinal)
             .ToImmutableDictionary(
                 user => user.Key,
                 user => user.Select(entry => entry.Acl).ToImmutableHashSet(),
                 StringComparer.Ordinal
             );
+        return new AclsResponse(byUser, totalCount);
     }
 
-    private static void ReadResource(ref FlexibleResponse response, List<(string User, AclBinding Acl)> bindings)
+    /// <returns>The number of ACLs on the resource, including those of other users.</returns>
+    private static int ReadResource(
+        ref FlexibleResponse response,
+        IReadOnlySet<string>? users,
+        List<(string User, AclBinding Acl)> bindings
+    )
     {
         var (type, name, pattern) = (response.ReadByte(), response.ReadString(), response.ReadByte());
-        for (var acls = response.ReadArrayLength(); acls > 0; acls--)
+        var count = response.ReadArrayLength();
+        for (var index = 0; index < count; index++)
         {
-            var (user, host, operation, permission) = (
-                AclFields.UserOf(response.ReadString()),
-                response.ReadString(),
-                response.ReadByte(),
-                response.ReadByte()
-            );
+            var user = AclFields.UserOf(response.ReadString());
+            var (host, operation, permission) = (response.ReadString(), response.ReadByte(), response.ReadByte());
             response.SkipTaggedFields();
-            if (user is not null && AclFields.ToBinding(type, name, pattern, host, operation, permission) is { } acl)
+            if (user is null || users?.Contains(user) == false)
+                continue;
+            if (AclFields.ToBinding(type, name, pattern, host, operation, permission) is { } acl)
                 bindings.Add((user, acl));
         }
 
         response.SkipTaggedFields();
+        return count;
     }
 }

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Observation;
+using Confluent.Kafka;
 
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
@@ -11,56 +11,66 @@ internal static class AlterAclsMessage
     private const short CreateKey = 30;
     private const short DeleteKey = 31;
 
-    public static BrokerRequest<bool> Add(string user, IReadOnlyCollection<AclBinding> acls) =>
-        Create(CreateKey, $"add ACLs for user {user}", user, acls);
-
-    /// <summary>Deletes each ACL with a filter that matches only that ACL, so all other ACLs are kept.</summary>
-    public static BrokerRequest<bool> Remove(string user, IReadOnlyCollection<AclBinding> acls) =>
-        Create(DeleteKey, $"remove ACLs for user {user}", user, acls);
-
-    private static BrokerRequest<bool> Create(
-        short key,
-        string operation,
-        string user,
-        IReadOnlyCollection<AclBinding> acls
-    ) =>
-        new(
-            operation,
-            new ApiRange(key, 2, 3),
-            version => Write(key, version, user, acls),
-            (_, response) => Read(key, operation, response)
-        );
-
-    private static byte[] Write(short key, short version, string user, IReadOnlyCollection<AclBinding> acls)
+    /// <summary>
+    /// Creates a request in which a change fails with the first error of its own ACLs. Each ACL is deleted with a
+    /// filter that matches only that ACL, so all other ACLs are kept.
+    /// </summary>
+    /// <param name="changes">At least one change. Either all or none of them are removals.</param>
+    public static BrokerRequest<IReadOnlyList<CallResult<bool>>> Create(IReadOnlyList<AclChange> changes)
     {
-        var request = new FlexibleRequest(key, version).ArrayLength(acls.Count);
-        foreach (var acl in acls)
-            AclFields.Write(request, user, acl);
+        var isRemoval = changes[0].IsRemoval;
+        var key = isRemoval ? DeleteKey : CreateKey;
+        return new(
+            WriteBatch.Describe(changes, isRemoval ? "remove ACLs" : "add ACLs"),
+            new ApiRange(key, 2, 3),
+            version => Write(key, version, changes),
+            (_, response) => Read(changes, response)
+        );
+    }
+
+    private static byte[] Write(short key, short version, IReadOnlyList<AclChange> changes)
+    {
+        var request = new FlexibleRequest(key, version).ArrayLength(changes.Sum(change => change.Acls.Count));
+        foreach (var change in changes)
+        {
+            foreach (var acl in change.Acls)
+                AclFields.Write(request, change.Name, acl);
+        }
+
         return request.NoTags().ToArray();
     }
 
-    /// <summary>Reads one result per ACL, and throws on the first error.</summary>
-    private static bool Read(short key, string operation, ReadOnlySpan<byte> bytes)
+    /// <summary>Reads one result per ACL. The results have the order of the request.</summary>
+    private static List<CallResult<bool>> Read(IReadOnlyList<AclChange> changes, ReadOnlySpan<byte> bytes)
     {
         var response = new FlexibleResponse(bytes);
         response.ReadInt32(); // throttle time
-        for (var results = response.ReadArrayLength(); results > 0; results--)
+        if (response.ReadArrayLength() != changes.Sum(change => change.Acls.Count))
+            throw new IOException("the broker's response does not contain one result per ACL");
+        var results = new List<CallResult<bool>>(changes.Count);
+        foreach (var change in changes)
         {
-            KafkaErrors.ThrowIfError(operation, response.ReadInt16(), response.ReadString());
-            if (key == DeleteKey)
-                ReadRemoved(operation, ref response);
-            response.SkipTaggedFields();
+            var error = new Error(ErrorCode.NoError);
+            for (var count = change.Acls.Count; count > 0; count--)
+            {
+                error = FirstError(error, response.ReadItemError());
+                if (change.IsRemoval)
+                    error = ReadRemoved(error, ref response);
+                response.SkipTaggedFields();
+            }
+
+            results.Add(CallResult.Of(change, error));
         }
 
-        return true;
+        return results;
     }
 
     /// <summary>Reads the ACLs that matched a filter, each with the result of its deletion.</summary>
-    private static void ReadRemoved(string operation, ref FlexibleResponse response)
+    private static Error ReadRemoved(Error error, ref FlexibleResponse response)
     {
         for (var removed = response.ReadArrayLength(); removed > 0; removed--)
         {
-            KafkaErrors.ThrowIfError(operation, response.ReadInt16(), response.ReadString());
+            error = FirstError(error, response.ReadItemError());
             response.ReadByte(); // resource type
             response.ReadString(); // resource name
             response.ReadByte(); // pattern type
@@ -70,5 +80,9 @@ internal static class AlterAclsMessage
             response.ReadByte(); // permission
             response.SkipTaggedFields();
         }
+
+        return error;
     }
+
+    private static Error FirstError(Error earlier, Error later) => earlier.IsError ? earlier : later;
 }

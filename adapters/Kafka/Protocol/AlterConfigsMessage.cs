@@ -1,3 +1,5 @@
+using Confluent.Kafka;
+
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
 /// <summary>
@@ -11,36 +13,35 @@ internal static class AlterConfigsMessage
 
     private static readonly ApiRange Versions = new(Key: 44, 1, 1);
 
-    /// <summary>Alters the configuration of a topic. Any broker forwards the request to the controller.</summary>
-    /// <param name="changes">The new values. A null value deletes the setting.</param>
-    public static BrokerRequest<bool> ForTopic(string topic, IReadOnlyDictionary<string, string?> changes) =>
-        Create($"alter the configuration of topic {topic}", ConfigsMessage.TopicResource, topic, changes);
+    /// <summary>Alters the configuration of topics. Any broker forwards the request to the controller.</summary>
+    /// <param name="topics">At most one change per topic.</param>
+    public static BrokerRequest<IReadOnlyList<CallResult<bool>>> ForTopics(IReadOnlyList<TopicConfigChange> topics) =>
+        new(
+            WriteBatch.Describe(topics, "alter topic configurations"),
+            Versions,
+            version => WriteTopics(version, topics),
+            (_, response) => ReadTopics(topics, response)
+        );
 
     /// <summary>
     /// Alters the cluster-wide default, whose resource name is empty. Any broker forwards the request to the
     /// controller.
     /// </summary>
-    /// <inheritdoc cref="ForTopic"/>
+    /// <param name="changes">The new values. A null value deletes the setting.</param>
     public static BrokerRequest<bool> ForAllBrokers(IReadOnlyDictionary<string, string?> changes) =>
-        Create("alter the cluster-wide broker configuration", ConfigsMessage.BrokerResource, "", changes);
+        Create("alter the cluster-wide broker configuration", "", changes);
 
     /// <summary>Alters the configuration of one broker. The request must be sent to that broker.</summary>
-    /// <inheritdoc cref="ForTopic"/>
+    /// <param name="changes">The new values. A null value deletes the setting.</param>
     public static BrokerRequest<bool> ForBroker(int broker, IReadOnlyDictionary<string, string?> changes) =>
-        Create(
-            $"alter the configuration of broker {broker}",
-            ConfigsMessage.BrokerResource,
-            ConfigsMessage.BrokerResourceName(broker),
-            changes
-        );
+        Create($"alter the configuration of broker {broker}", ConfigsMessage.BrokerResourceName(broker), changes);
 
     /// <summary>The request of <see cref="ForAllBrokers"/> with <c>validateOnly</c>: Kafka changes nothing.</summary>
     public static BrokerRequest<bool> ValidateForAllBrokers(IReadOnlyDictionary<string, string?> changes) =>
-        Create("validate broker configuration", ConfigsMessage.BrokerResource, "", changes, validateOnly: true);
+        Create("validate broker configuration", "", changes, validateOnly: true);
 
     private static BrokerRequest<bool> Create(
         string operation,
-        byte resourceType,
         string name,
         IReadOnlyDictionary<string, string?> changes,
         bool validateOnly = false
@@ -48,27 +49,58 @@ internal static class AlterConfigsMessage
         new(
             operation,
             Versions,
-            version => Write(version, resourceType, name, changes, validateOnly),
+            version => WriteBroker(version, name, changes, validateOnly),
             (_, response) => ReadResponse(operation, response)
         );
 
-    private static byte[] Write(
+    private static byte[] WriteBroker(
         short version,
-        byte resourceType,
         string name,
         IReadOnlyDictionary<string, string?> changes,
         bool validateOnly
     )
     {
-        var request = new FlexibleRequest(Versions.Key, version)
-            .ArrayLength(1)
-            .Byte(resourceType)
-            .Text(name)
-            .ArrayLength(changes.Count);
+        var request = new FlexibleRequest(Versions.Key, version).ArrayLength(1);
+        WriteResource(request, ConfigsMessage.BrokerResource, name, changes);
+        return request.Boolean(validateOnly).NoTags().ToArray();
+    }
+
+    private static byte[] WriteTopics(short version, IReadOnlyList<TopicConfigChange> topics)
+    {
+        var request = new FlexibleRequest(Versions.Key, version).ArrayLength(topics.Count);
+        foreach (var topic in topics)
+            WriteResource(request, ConfigsMessage.TopicResource, topic.Name, topic.Changes);
+        return request.Boolean(false).NoTags().ToArray(); // validateOnly is false
+    }
+
+    private static void WriteResource(
+        FlexibleRequest request,
+        byte resourceType,
+        string name,
+        IReadOnlyDictionary<string, string?> changes
+    )
+    {
+        request.Byte(resourceType).Text(name).ArrayLength(changes.Count);
         foreach (var (setting, value) in changes.OrderBy(change => change.Key, StringComparer.Ordinal))
             request.Text(setting).Byte(value is null ? Delete : Set).Text(value).NoTags();
+        request.NoTags();
+    }
 
-        return request.NoTags().Boolean(validateOnly).NoTags().ToArray();
+    /// <summary>Matches the results by name, because Kafka returns them in any order.</summary>
+    private static List<CallResult<bool>> ReadTopics(IReadOnlyList<TopicConfigChange> topics, ReadOnlySpan<byte> bytes)
+    {
+        var response = new FlexibleResponse(bytes);
+        response.ReadInt32(); // throttle time
+        var errors = new Dictionary<string, Error>(StringComparer.Ordinal);
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            var error = response.ReadItemError();
+            response.ReadByte(); // resource type
+            errors[response.ReadString() ?? ""] = error;
+            response.SkipTaggedFields();
+        }
+
+        return [.. topics.Select(topic => CallResult.Of(topic, errors.GetValueOrDefault(topic.Name)))];
     }
 
     private static bool ReadResponse(string operation, ReadOnlySpan<byte> bytes)

@@ -9,17 +9,39 @@ using GitOpsKafka.Platform.Ports;
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
 /// <summary>
-/// Sends individual brokers the requests that Confluent's client does not offer, with the same security as that client.
-/// Each request opens its own connection and negotiates the API version, because the broker may have been upgraded
-/// since the last request. Thread-safe.
+/// Sends individual brokers the requests that bypass Confluent's client, with the same security as that client.
+/// Thread-safe.
 /// </summary>
-/// <param name="credentials">Null for plaintext connections.</param>
-/// <param name="timeout">The timeout for one broker.</param>
-/// <param name="sasl">Null if the client authenticates with a certificate or not at all.</param>
-internal sealed class BrokerCalls(KafkaCredentials? credentials, TimeSpan timeout, SaslCredentials? sasl = null)
+internal sealed class BrokerCalls
 {
     /// <summary>The id of a broker that is known only by its address.</summary>
     public const int UnknownBrokerId = -1;
+
+    private readonly BrokerPool? _pool;
+    private readonly KafkaCredentials? _credentials;
+    private readonly SaslCredentials? _sasl;
+    private readonly TimeSpan _timeout;
+
+    /// <summary>Creates a client that opens a new connection for each request.</summary>
+    /// <param name="credentials">Null for plaintext connections.</param>
+    /// <param name="timeout">The timeout for one broker.</param>
+    /// <param name="sasl">Null if the client authenticates with a certificate or not at all.</param>
+    public BrokerCalls(KafkaCredentials? credentials, TimeSpan timeout, SaslCredentials? sasl = null)
+    {
+        _credentials = credentials;
+        _timeout = timeout;
+        _sasl = sasl;
+    }
+
+    private BrokerCalls(TimeSpan timeout, BrokerPool pool)
+    {
+        _timeout = timeout;
+        _pool = pool;
+    }
+
+    /// <summary>Creates a client that reuses connections.</summary>
+    /// <param name="timeout">The timeout for one broker, including the wait for a free connection.</param>
+    public static BrokerCalls Pooled(BrokerPool pool, TimeSpan timeout) => new(timeout, pool);
 
     /// <summary>Sends the request in the highest version that both sides support.</summary>
     /// <exception cref="KafkaAdminException">
@@ -57,7 +79,10 @@ internal sealed class BrokerCalls(KafkaCredentials? credentials, TimeSpan timeou
         }
     }
 
-    /// <summary>Tries the brokers in order until one responds.</summary>
+    /// <summary>
+    /// Tries the brokers in order until one responds. The request must be idempotent, because a broker that did not
+    /// respond may have applied it.
+    /// </summary>
     /// <param name="brokers">The live brokers.</param>
     /// <inheritdoc cref="RequestAsync{T}"/>
     public async Task<T> RequestAnyAsync<T>(
@@ -128,26 +153,17 @@ internal sealed class BrokerCalls(KafkaCredentials? credentials, TimeSpan timeou
     private async Task<T> SendAsync<T>(BrokerView broker, BrokerRequest<T> request, CancellationToken cancellationToken)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        deadline.CancelAfter(timeout);
+        deadline.CancelAfter(_timeout);
         try
         {
-            await using var connection = await BrokerConnection.OpenAsync(
-                broker.Host,
-                broker.Port,
-                credentials,
-                deadline.Token
-            );
-            if (sasl is not null)
-                await SaslAuthentication.AuthenticateAsync(connection, sasl, deadline.Token);
-            var supported = ApiVersionsMessage.ReadResponse(
-                await connection.ExchangeAsync(ApiVersionsMessage.InitialRequest, deadline.Token)
-            );
-            var version = supported.NegotiateVersion(request.Versions);
-            return request.Read(version, await connection.ExchangeAsync(request.Write(version), deadline.Token));
+            if (_pool is not null)
+                return await _pool.SendAsync(broker, request, deadline.Token);
+            using var session = await BrokerSession.OpenAsync(broker, _credentials, _sasl, deadline.Token);
+            return await session.SendAsync(request, deadline.Token);
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new TimeoutException($"no response within {timeout.TotalSeconds:0} s", exception);
+            throw new TimeoutException($"no response within {_timeout.TotalSeconds:0} s", exception);
         }
     }
 }

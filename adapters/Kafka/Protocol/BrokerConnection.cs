@@ -9,16 +9,35 @@ using GitOpsKafka.Platform.Credentials;
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
 /// <summary>A connection to one broker for requests that bypass Confluent's client. Not thread-safe.</summary>
-internal sealed class BrokerConnection : IAsyncDisposable
+internal sealed class BrokerConnection : IDisposable
 {
     private const int MaxResponseBytes = 1 << 24;
 
-    private readonly TcpClient _socket = new();
+    private readonly TcpClient _socket = new() { NoDelay = true };
 
     /// <summary>A TLS stream if the connection has credentials, and otherwise the socket's stream.</summary>
     private Stream _stream = Stream.Null;
 
     private BrokerConnection() { }
+
+    /// <summary>
+    /// Whether the broker has closed this idle connection. A broker sends nothing without a request, so a readable
+    /// socket means the end of the stream or a TLS alert.
+    /// </summary>
+    public bool IsClosed
+    {
+        get
+        {
+            try
+            {
+                return _socket.Client.Poll(0, SelectMode.SelectRead);
+            }
+            catch (SocketException)
+            {
+                return true;
+            }
+        }
+    }
 
     /// <summary>Connects to a broker.</summary>
     /// <param name="credentials">
@@ -52,7 +71,7 @@ internal sealed class BrokerConnection : IAsyncDisposable
         }
         catch
         {
-            await connection.DisposeAsync();
+            connection.Dispose();
             throw;
         }
     }
@@ -76,9 +95,9 @@ internal sealed class BrokerConnection : IAsyncDisposable
         return response;
     }
 
-    public async ValueTask DisposeAsync()
+    public void Dispose()
     {
-        await _stream.DisposeAsync();
+        _stream.Dispose();
         _socket.Dispose();
     }
 

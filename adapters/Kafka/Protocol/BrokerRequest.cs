@@ -14,4 +14,11 @@ internal sealed record BrokerRequest<T>(
     ApiRange Versions,
     Func<short, byte[]> Write,
     Func<short, byte[], T> Read
-);
+)
+{
+    /// <summary>The API keys of Metadata, ApiVersions, ListPartitionReassignments and the Describe requests.</summary>
+    private static ReadOnlySpan<short> ReadKeys => [3, 18, 29, 32, 35, 46, 48, 50, 55];
+
+    /// <summary>Whether the request changes nothing, so that it is always safe to repeat.</summary>
+    public bool IsRead => ReadKeys.Contains(Versions.Key);
+}

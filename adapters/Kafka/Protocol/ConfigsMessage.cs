@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 
@@ -29,6 +30,17 @@ internal static class ConfigsMessage
             version => Write(version, TopicResource, topics, setting, includeSynonyms: false),
             static (_, response) => ReadResponse(response)
         );
+
+    /// <summary>
+    /// Describes the settings that topics override. Kafka also returns all defaults, which are skipped.
+    /// </summary>
+    public static BrokerRequest<ImmutableArray<ConfigsResponse>> ForTopicOverrides(
+        IReadOnlyCollection<string> topics
+    ) =>
+        ForTopics(topics) with
+        {
+            Read = static (_, response) => ReadResponse(response, ConfigSource.DynamicTopicConfig),
+        };
 
     /// <summary>
     /// Describes the configuration of a broker with its synonyms, which include the values that are overridden.
@@ -67,37 +79,44 @@ internal static class ConfigsMessage
         return request.Boolean(includeSynonyms).Boolean(false).NoTags().ToArray(); // includeDocumentation is false
     }
 
-    private static ImmutableArray<ConfigsResponse> ReadResponse(ReadOnlySpan<byte> bytes)
+    /// <param name="only">The source of the settings to return; null for all.</param>
+    private static ImmutableArray<ConfigsResponse> ReadResponse(ReadOnlySpan<byte> bytes, ConfigSource? only = null)
     {
         var response = new FlexibleResponse(bytes);
         response.ReadInt32(); // throttle time
         var resources = ImmutableArray.CreateBuilder<ConfigsResponse>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
-            resources.Add(ReadResource(ref response));
+            resources.Add(ReadResource(ref response, only));
         return resources.ToImmutable();
     }
 
-    private static ConfigsResponse ReadResource(ref FlexibleResponse response)
+    private static ConfigsResponse ReadResource(ref FlexibleResponse response, ConfigSource? only)
     {
         var error = new Error((ErrorCode)response.ReadInt16(), response.ReadString() ?? "");
         response.ReadByte(); // resource type
         var (name, settings) = (response.ReadString() ?? "", ImmutableArray.CreateBuilder<SettingResponse>());
         for (var count = response.ReadArrayLength(); count > 0; count--)
-            settings.Add(ReadSetting(ref response));
+        {
+            if (ReadSetting(ref response, only) is { } setting)
+                settings.Add(setting);
+        }
+
         response.SkipTaggedFields();
         return new ConfigsResponse(name, error, settings.ToImmutable());
     }
 
-    private static SettingResponse ReadSetting(ref FlexibleResponse response)
+    private static SettingResponse? ReadSetting(ref FlexibleResponse response, ConfigSource? only)
     {
-        var (name, value) = (response.ReadString() ?? "", response.ReadString());
+        var name = response.ReadUtf8();
+        var atValue = response;
+        response.ReadUtf8(); // value, which is decoded only if the setting is returned
         response.ReadByte(); // read-only
         var source = (ConfigSource)response.ReadByte();
         response.ReadByte(); // sensitive
-        var synonyms = ImmutableArray.CreateBuilder<SettingSynonym>();
+        var synonyms = ImmutableArray<SettingSynonym>.Empty;
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {
-            synonyms.Add(
+            synonyms = synonyms.Add(
                 new SettingSynonym(
                     response.ReadString() ?? "",
                     response.ReadString(),
@@ -108,8 +127,10 @@ internal static class ConfigsMessage
         }
 
         response.ReadByte(); // type
-        response.ReadString(); // documentation
+        response.ReadUtf8(); // documentation
         response.SkipTaggedFields();
-        return new SettingResponse(name, value, source, synonyms.ToImmutable());
+        if (only is not null && source != only)
+            return null;
+        return new SettingResponse(Encoding.UTF8.GetString(name), atValue.ReadString(), source, synonyms);
     }
 }

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Text;
+using Confluent.Kafka;
 
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
@@ -45,8 +46,19 @@ internal ref struct FlexibleResponse
     public string? ReadString() =>
         ReadVarInt() is var length && length == 0 ? null : Encoding.UTF8.GetString(Take(length - 1));
 
+    /// <summary>Reads a string without decoding it. A null string is returned as empty.</summary>
+    public ReadOnlySpan<byte> ReadUtf8() => Take(Math.Max(ReadVarInt() - 1, 0));
+
     /// <summary>Reads a byte array. A null array is returned as empty.</summary>
-    public byte[] ReadBytes() => Take(Math.Max(ReadVarInt() - 1, 0)).ToArray();
+    public byte[] ReadBytes() => ReadUtf8().ToArray();
+
+    /// <summary>Reads the error code and the message of one item of a write.</summary>
+    /// <exception cref="NotControllerException">The whole request must be sent to another broker.</exception>
+    public Error ReadItemError()
+    {
+        var error = new Error((ErrorCode)ReadInt16(), ReadString() ?? "");
+        return error.Code == ErrorCode.NotController ? throw new NotControllerException() : error;
+    }
 
     public Guid ReadUuid() => new(Take(16), bigEndian: true);
 

@@ -16,22 +16,24 @@ internal static class PasswordsMessage
     private const string Operation = "describe SCRAM credentials";
     private const short Key = 50;
 
-    /// <param name="user">The user name; null for all users.</param>
-    public static BrokerRequest<ImmutableDictionary<string, int>> Create(string? user) =>
+    /// <param name="users">At least one user name, each only once; null for all users.</param>
+    public static BrokerRequest<ImmutableDictionary<string, int>> Create(IReadOnlyCollection<string>? users) =>
         new(
             Operation,
             new ApiRange(Key, 0, 0),
-            version => Write(version, user),
+            version => Write(version, users),
             static (_, response) => Read(response)
         );
 
-    private static byte[] Write(short version, string? user)
+    private static byte[] Write(short version, IReadOnlyCollection<string>? users)
     {
         var request = new FlexibleRequest(Key, version);
-        if (user is null)
+        if (users is null)
             request.Null();
         else
-            request.ArrayLength(1).Text(user).NoTags();
+            request.ArrayLength(users.Count);
+        foreach (var user in users ?? [])
+            request.Text(user).NoTags();
         return request.NoTags().ToArray();
     }
 

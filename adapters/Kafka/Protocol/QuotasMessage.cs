@@ -69,7 +69,8 @@ internal static class QuotasMessage
         return quotas.ToImmutable();
     }
 
-    private static QuotaEntity ReadEntity(ref FlexibleResponse response)
+    /// <summary>Reads an entity, which has the same encoding in the response to a change.</summary>
+    public static QuotaEntity ReadEntity(ref FlexibleResponse response)
     {
         var entity = new QuotaEntity();
         for (var count = response.ReadArrayLength(); count > 0; count--)

@@ -1,44 +1,40 @@
+using Confluent.Kafka;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
 /// <summary>
-/// AlterClientQuotas, version 1 (Kafka 2.8 and later), for one entity. Any broker forwards it to the controller. Pure.
-/// Source: KIP-546 and https://kafka.apache.org/protocol#The_Messages_AlterClientQuotas.
+/// AlterClientQuotas, version 1 (Kafka 2.8 and later). Any broker forwards it to the controller. Pure. Source: KIP-546
+/// and https://kafka.apache.org/protocol#The_Messages_AlterClientQuotas.
 /// </summary>
 internal static class SetQuotaMessage
 {
     private const short Key = 49;
 
-    /// <param name="limits">The new limits. A null limit is removed.</param>
-    public static BrokerRequest<bool> Create(QuotaEntity entity, QuotaLimits limits)
-    {
-        var parts = EntityParts(entity);
-        var operation =
-            $"set the quota for {string.Join(", ", parts.Select(part => $"{part.Type} {part.Name ?? "(default)"}"))}";
-        return new(
-            operation,
+    /// <param name="changes">At most one change per entity.</param>
+    public static BrokerRequest<IReadOnlyList<CallResult<bool>>> Create(IReadOnlyList<QuotaChange> changes) =>
+        new(
+            WriteBatch.Describe(changes, "set quotas"),
             new ApiRange(Key, 1, 1),
-            version => Write(version, parts, limits),
-            (_, response) => ReadResponse(operation, response)
+            version => Write(version, changes),
+            (_, response) => Read(changes, response)
         );
+
+    private static byte[] Write(short version, IReadOnlyList<QuotaChange> changes)
+    {
+        var request = new FlexibleRequest(Key, version).ArrayLength(changes.Count);
+        foreach (var change in changes)
+            WriteEntry(request, change.EntityParts(), change.Limits);
+        return request.Boolean(false).NoTags().ToArray(); // validateOnly is false
     }
 
-    private static List<(string Type, string? Name)> EntityParts(QuotaEntity entity)
+    private static void WriteEntry(
+        FlexibleRequest request,
+        List<(string Type, string? Name)> entity,
+        QuotaLimits limits
+    )
     {
-        var parts = new List<(string Type, string? Name)>();
-        if (entity.User is { } user)
-            parts.Add((QuotasMessage.User, user.Value));
-        if (entity.ClientId is { } client)
-            parts.Add((QuotasMessage.ClientId, client.Value));
-        if (entity.Ip is { } address)
-            parts.Add((QuotasMessage.Ip, address.Value));
-        return parts;
-    }
-
-    private static byte[] Write(short version, List<(string Type, string? Name)> entity, QuotaLimits limits)
-    {
-        var request = new FlexibleRequest(Key, version).ArrayLength(1).ArrayLength(entity.Count);
+        request.ArrayLength(entity.Count);
         foreach (var (type, name) in entity)
             request.Text(type).Text(name).NoTags();
         (string Name, double? Value)[] entries =
@@ -53,13 +49,22 @@ internal static class SetQuotaMessage
         // Kafka accepts the removal of a limit that is not set or that does not apply to the entity.
         foreach (var (limit, value) in entries)
             request.Text(limit).Float64(value ?? 0).Boolean(value is null).NoTags();
-        return request.NoTags().Boolean(false).NoTags().ToArray(); // validateOnly is false
+        request.NoTags();
     }
 
-    private static bool ReadResponse(string operation, ReadOnlySpan<byte> bytes)
+    /// <summary>Matches the results by entity, because Kafka returns them in any order.</summary>
+    private static List<CallResult<bool>> Read(IReadOnlyList<QuotaChange> changes, ReadOnlySpan<byte> bytes)
     {
-        var response = FlexibleResponse.AtSingleResult(bytes);
-        KafkaErrors.ThrowIfError(operation, response.ReadInt16(), response.ReadString());
-        return true;
+        var response = new FlexibleResponse(bytes);
+        response.ReadInt32(); // throttle time
+        var errors = new Dictionary<QuotaEntity, Error>();
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            var error = response.ReadItemError();
+            errors[QuotasMessage.ReadEntity(ref response)] = error;
+            response.SkipTaggedFields();
+        }
+
+        return [.. changes.Select(change => CallResult.Of(change, errors.GetValueOrDefault(change.Entity)))];
     }
 }

@@ -29,7 +29,7 @@ public sealed class KafkaErrorsTests
 
         var error = KafkaErrors.ToException(
             "increase the partition count of topic orders to 3",
-            AdminClientErrors.ErrorOf(new CreatePartitionsException([report]))
+            AdminClientErrors.ByTopic(new CreatePartitionsException([report]))("orders")
         );
 
         Assert.True(error.IsRejection);

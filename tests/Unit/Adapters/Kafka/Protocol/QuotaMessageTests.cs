@@ -89,26 +89,31 @@ public sealed class QuotaMessageTests
               00 00 00
             """,
             SetQuotaMessage
-                .Create(
-                    new() { User = new("anna"), ClientId = QuotaName.Default },
-                    new() { ProducerByteRate = 1000, RequestPercentage = 12.5 }
-                )
+                .Create([
+                    new QuotaChange(
+                        new() { User = new("anna"), ClientId = QuotaName.Default },
+                        new() { ProducerByteRate = 1000, RequestPercentage = 12.5 }
+                    ),
+                ])
                 .Write(1)
         );
 
     [Fact]
     public void Rejected_quota_is_reported_with_its_entity()
     {
-        var request = SetQuotaMessage.Create(
-            new() { User = new("anna"), ClientId = QuotaName.Default },
-            QuotaLimits.None
-        );
+        var request = SetQuotaMessage.Create([
+            new QuotaChange(new() { User = new("anna"), ClientId = QuotaName.Default }, QuotaLimits.None),
+        ]);
 
         Assert.True(
-            request.Read(1, Bytes($"00000000 00 00000000 02 0000 00 03 {User} {Anna} 00 {ClientId} 00 00 00 00"))
+            request
+                .Read(1, Bytes($"00000000 00 00000000 02 0000 00 03 {User} {Anna} 00 {ClientId} 00 00 00 00"))[0]
+                .GetOrThrow()
         );
         var failure = Assert.Throws<KafkaAdminException>(() =>
-            request.Read(1, Bytes($"00000000 00 00000000 02 002a 03 6e6f 03 {User} {Anna} 00 {ClientId} 00 00 00 00"))
+            request
+                .Read(1, Bytes($"00000000 00 00000000 02 002a 03 6e6f 03 {User} {Anna} 00 {ClientId} 00 00 00 00"))[0]
+                .GetOrThrow()
         );
 
         Assert.Equal(

@@ -18,7 +18,7 @@ internal sealed class ScriptedBroker : IAsyncDisposable
     /// <summary>Starts the broker.</summary>
     /// <param name="respond">
     /// Maps an API key and version to the response without its size prefix, in hexadecimal. If it returns null, the
-    /// broker does not respond.
+    /// broker does not respond. If it throws an <see cref="IOException"/>, the broker closes the connection.
     /// </param>
     public ScriptedBroker(int id, Func<short, short, string?> respond)
     {
@@ -32,6 +32,9 @@ internal sealed class ScriptedBroker : IAsyncDisposable
 
     /// <summary>The requests that the broker received, except ApiVersions.</summary>
     public List<(short Key, short Version)> Requests { get; } = [];
+
+    /// <summary>The number of connections that the broker accepted.</summary>
+    public int ConnectionCount { get; private set; }
 
     public async ValueTask DisposeAsync()
     {
@@ -48,6 +51,7 @@ internal sealed class ScriptedBroker : IAsyncDisposable
             try
             {
                 using var connection = await _listener.AcceptTcpClientAsync(_stop.Token);
+                ConnectionCount++;
                 while (true)
                     await RespondAsync(connection.GetStream());
             }

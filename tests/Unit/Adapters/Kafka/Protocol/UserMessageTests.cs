@@ -75,26 +75,31 @@ public sealed class UserMessageTests
     {
         AssertBytes(
             $"0000 0031 001e 0003 00000000 {Client} 00 02 02 {Orders} 04 {UserAnna} 02 2a 04 03 00 00",
-            AlterAclsMessage.Add("anna", [WriteAcl]).Write(3)
+            AlterAclsMessage.Create([new("anna", [WriteAcl], IsRemoval: false)]).Write(3)
         );
         AssertBytes(
             $"0000 002c 001f 0003 00000000 {Client} 00 02 05 03 7478 03 {UserAnna} 02 2a 08 02 00 00",
-            AlterAclsMessage.Remove("anna", [DescribeAcl]).Write(3)
+            AlterAclsMessage.Create([new("anna", [DescribeAcl], IsRemoval: true)]).Write(3)
         );
     }
 
     [Fact]
-    public void First_rejected_ACL_fails_the_whole_request()
+    public void First_rejected_ACL_fails_the_change()
     {
         Assert.True(
             AlterAclsMessage
-                .Remove("anna", [DescribeAcl])
-                .Read(3, Bytes($"{ResponseHeader} 02 0000 00 02 0000 00 05 03 7478 03 {UserAnna} 02 2a 08 02 00 00 00"))
+                .Create([new("anna", [DescribeAcl], IsRemoval: true)])
+                .Read(
+                    3,
+                    Bytes($"{ResponseHeader} 02 0000 00 02 0000 00 05 03 7478 03 {UserAnna} 02 2a 08 02 00 00 00")
+                )[0]
+                .GetOrThrow()
         );
         var failure = Assert.Throws<KafkaAdminException>(() =>
             AlterAclsMessage
-                .Add("anna", [WriteAcl, DescribeAcl])
-                .Read(3, Bytes($"{ResponseHeader} 03 0000 00 00 002a 03 6e6f 00 00"))
+                .Create([new("anna", [WriteAcl, DescribeAcl], IsRemoval: false)])
+                .Read(3, Bytes($"{ResponseHeader} 03 0000 00 00 002a 03 6e6f 00 00"))[0]
+                .GetOrThrow()
         );
 
         Assert.Equal(("add ACLs for user anna: InvalidRequest: no", true), (failure.Message, failure.IsRejection));
@@ -105,7 +110,7 @@ public sealed class UserMessageTests
     {
         AssertBytes(
             $"0000 001e 0032 0000 00000000 {Client} 00 02 {Anna} 00 00",
-            PasswordsMessage.Create("anna").Write(0)
+            PasswordsMessage.Create(["anna"]).Write(0)
         );
         // The first user has SCRAM-SHA-256, which no listener accepts, and SCRAM-SHA-512. The second user has no
         // credentials.
@@ -125,7 +130,7 @@ public sealed class UserMessageTests
     [Fact]
     public void Password_is_sent_as_a_salted_hash()
     {
-        var request = SetPasswordMessage.Set("anna", new Password("pencil"), 4096);
+        var request = SetPasswordMessage.Create([PasswordChange.Set("anna", new Password("pencil"), 4096)]);
 
         var bytes = request.Write(0);
         Assert.DoesNotContain(
@@ -138,20 +143,72 @@ public sealed class UserMessageTests
             Convert.ToHexStringLower(bytes.AsSpan(4)),
             StringComparison.Ordinal
         );
-        Assert.True(request.Read(0, Bytes($"{ResponseHeader} 02 {Anna} 0000 00 00 00")));
+        Assert.True(request.Read(0, Bytes($"{ResponseHeader} 02 {Anna} 0000 00 00 00"))[0].GetOrThrow());
         Assert.True(
             Assert
-                .Throws<KafkaAdminException>(() => request.Read(0, Bytes($"{ResponseHeader} 02 {Anna} 005d 00 00 00")))
+                .Throws<KafkaAdminException>(() =>
+                    request.Read(0, Bytes($"{ResponseHeader} 02 {Anna} 005d 00 00 00"))[0].GetOrThrow()
+                )
                 .IsRejection
         );
     }
 
     [Fact]
+    public void Rejected_ACL_does_not_fail_the_change_of_another_user()
+    {
+        var results = AlterAclsMessage
+            .Create([new("anna", [WriteAcl, DescribeAcl], IsRemoval: false), new("bob", [WriteAcl], IsRemoval: false)])
+            .Read(3, Bytes($"{ResponseHeader} 04 0000 00 00 002a 03 6e6f 00 0000 00 00 00"));
+
+        Assert.Equal(
+            ["add ACLs for user anna: InvalidRequest: no", null],
+            results.Select(result => result.Failure?.Message)
+        );
+    }
+
+    [Fact]
+    public void ACLs_of_users_that_were_not_requested_are_counted_and_skipped()
+    {
+        const string UserB = "07 557365723a62"; // User:b
+        var response = AclsMessage
+            .ForUsers(new HashSet<string>(StringComparer.Ordinal) { "anna" })
+            .Read(
+                3,
+                Bytes(
+                    $"{ResponseHeader} 0000 00 02 02 {Orders} 04 03 {UserB} 02 2a 04 03 00 {UserAnna} 02 2a 04 03 00 00 00"
+                )
+            );
+
+        Assert.Equal(["anna"], response.ByUser.Keys);
+        Assert.Equal(2, response.TotalCount);
+    }
+
+    [Fact]
+    public void Password_results_are_matched_by_name_and_a_missing_result_is_retriable()
+    {
+        var results = SetPasswordMessage
+            .Create([PasswordChange.Remove("anna"), PasswordChange.Remove("b"), PasswordChange.Remove("c")])
+            .Read(0, Bytes($"{ResponseHeader} 03 02 62 005b 00 00 {Anna} 0000 00 00 00"));
+
+        Assert.True(results[0].GetOrThrow());
+        Assert.False(results[1].GetOrThrow());
+        Assert.False(Assert.Throws<KafkaAdminException>(() => results[2].GetOrThrow()).IsRejection);
+    }
+
+    [Fact]
+    public void Password_is_hashed_once_even_if_the_request_is_repeated()
+    {
+        var change = PasswordChange.Set("anna", new Password("pencil"), 4096);
+
+        Assert.Equal(SetPasswordMessage.Create([change]).Write(0), SetPasswordMessage.Create([change]).Write(0));
+    }
+
+    [Fact]
     public void Removing_a_missing_password_is_not_an_error()
     {
-        var request = SetPasswordMessage.Remove("anna");
+        var request = SetPasswordMessage.Create([PasswordChange.Remove("anna")]);
 
         AssertBytes($"0000 0020 0033 0000 00000000 {Client} 00 02 {Anna} 02 00 01 00", request.Write(0));
-        Assert.False(request.Read(0, Bytes($"{ResponseHeader} 02 {Anna} 005b 00 00 00")));
+        Assert.False(request.Read(0, Bytes($"{ResponseHeader} 02 {Anna} 005b 00 00 00"))[0].GetOrThrow());
     }
 }

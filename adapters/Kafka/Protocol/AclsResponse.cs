@@ -1,0 +1,8 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Adapters.Kafka.Protocol;
+
+/// <summary>The ACLs of the requested users. Immutable.</summary>
+/// <param name="TotalCount">The number of ACLs that the broker sent, including those of other principals.</param>
+internal sealed record AclsResponse(ImmutableDictionary<string, ImmutableHashSet<AclBinding>> ByUser, int TotalCount);
