@@ -1,5 +1,6 @@
+using System.Buffers;
 using System.Runtime.InteropServices;
-using System.Text;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 
@@ -8,6 +9,9 @@ namespace GitOpsKafka.Adapters.Kubernetes;
 /// <summary>Builds request bodies as UTF-8 JSON. Thread-safe.</summary>
 internal static class ApiBodies
 {
+    /// <summary>Holds a typical status. A writer that runs out of space adds at least 4 KiB.</summary>
+    private const int InitialBufferBytes = 2048;
+
     /// <summary>Builds the body that creates or applies an object.</summary>
     /// <param name="served">The object's type in the version that the server serves.</param>
     public static byte[] ForObject(KubeObject desired, ResourceType served) =>
@@ -18,17 +22,22 @@ internal static class ApiBodies
     /// field.
     /// </summary>
     public static byte[] ForStatus(KubeObject desired, ResourceType served) =>
-        ToUtf8(
-            new JsonObject
-            {
-                ["apiVersion"] = served.ApiVersion,
-                ["kind"] = desired.Key.Type.Kind,
-                ["metadata"] = new JsonObject { ["name"] = desired.Key.Name, ["namespace"] = desired.Key.Namespace },
-                ["status"] = desired.At("status") is { } status
-                    ? JsonNode.Parse(status.GetRawText())
-                    : new JsonObject(),
-            }
-        );
+        Write(writer =>
+        {
+            writer.WriteStartObject();
+            writer.WriteString("apiVersion"u8, served.ApiVersion);
+            writer.WriteString("kind"u8, desired.Key.Type.Kind);
+            writer.WriteStartObject("metadata"u8);
+            writer.WriteString("name"u8, desired.Key.Name);
+            writer.WriteString("namespace"u8, desired.Key.Namespace);
+            writer.WriteEndObject();
+            writer.WritePropertyName("status"u8);
+            if (desired.At("status") is { } status)
+                status.WriteTo(writer);
+            else
+                writer.WriteRawValue("{}"u8);
+            writer.WriteEndObject();
+        });
 
     /// <summary>Builds the DeleteOptions.</summary>
     /// <param name="orphanDependents">Whether to keep the objects that the deleted object owns.</param>
@@ -78,5 +87,13 @@ internal static class ApiBodies
             }
         );
 
-    private static byte[] ToUtf8(JsonObject body) => Encoding.UTF8.GetBytes(body.ToJsonString());
+    private static byte[] ToUtf8(JsonObject body) => Write(writer => body.WriteTo(writer));
+
+    private static byte[] Write(Action<Utf8JsonWriter> write)
+    {
+        var buffer = new ArrayBufferWriter<byte>(InitialBufferBytes);
+        using (var writer = new Utf8JsonWriter(buffer))
+            write(writer);
+        return buffer.WrittenSpan.ToArray();
+    }
 }

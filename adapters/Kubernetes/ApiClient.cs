@@ -5,12 +5,19 @@ using GitOpsKafka.Platform.Ports;
 namespace GitOpsKafka.Adapters.Kubernetes;
 
 /// <summary>
-/// Sends and counts requests, limits their duration and response size, and converts every failure to a
+/// Sends and counts requests, limits their concurrency, duration and response size, and converts every failure to a
 /// <see cref="KubernetesApiException"/>. Retries a request that was throttled or had an expired credential.
 /// Thread-safe.
 /// </summary>
 internal sealed class ApiClient(ApiServerTarget target, TimeSpan timeout, TimeProvider time) : IDisposable
 {
+    /// <summary>
+    /// The maximum number of reads in flight, and separately of writes. Watches do not count. The server rejects a
+    /// request if its flow's queues are full, so a burst waits here instead (decision 0035). The limits are separate,
+    /// so that writes that wait for a slow admission webhook delay no read.
+    /// </summary>
+    public const int MaxConcurrentRequests = 32;
+
     /// <summary>
     /// A page of 500 objects at etcd's size limit (1.5 MiB) would be 750 MiB, but real pages are only a few MiB.
     /// </summary>
@@ -19,6 +26,10 @@ internal sealed class ApiClient(ApiServerTarget target, TimeSpan timeout, TimePr
     private readonly CredentialSource _credentials = new(target, time);
     private readonly KubernetesConnection _connection = new(target);
     private readonly ApiMeter _meter = new();
+
+    // The semaphores are not disposed of, because a request may end after the client. They hold no wait handle.
+    private readonly SemaphoreSlim _readSlots = new(MaxConcurrentRequests);
+    private readonly SemaphoreSlim _writeSlots = new(MaxConcurrentRequests);
 
     public long RequestCount => _meter.SentCount;
 
@@ -92,7 +103,8 @@ internal sealed class ApiClient(ApiServerTarget target, TimeSpan timeout, TimePr
     }
 
     /// <summary>
-    /// The timeout applies to each attempt. It excludes Retry-After and a login in a credential plugin.
+    /// The timeout applies to each attempt, and includes the wait for a free slot. It excludes Retry-After and a login
+    /// in a credential plugin.
     /// </summary>
     private async Task<HttpResponseMessage> SendAndBufferAsync(
         ApiRequest request,
@@ -102,16 +114,23 @@ internal sealed class ApiClient(ApiServerTarget target, TimeSpan timeout, TimePr
     {
         using var deadline = new CancellationTokenSource(timeout, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var response = await SendOnceAsync(request, credential, linked.Token);
+        var slots = request.Method == HttpMethod.Get ? _readSlots : _writeSlots;
+        await slots.WaitAsync(linked.Token);
+        HttpResponseMessage? response = null;
         try
         {
+            response = await SendOnceAsync(request, credential, linked.Token);
             await response.Content.LoadIntoBufferAsync(MaxResponseBytes, linked.Token);
             return response;
         }
         catch
         {
-            response.Dispose();
+            response?.Dispose();
             throw;
+        }
+        finally
+        {
+            slots.Release();
         }
     }
 

@@ -1,4 +1,3 @@
-using System.Net.Http.Headers;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Adapters.Kubernetes;
@@ -26,9 +25,8 @@ internal sealed record ApiRequest(string Verb, HttpMethod Method, ResourceType T
         {
             Content = Body is null ? null : new ByteArrayContent(Body),
         };
-        message.Headers.Accept.Add(new MediaTypeWithQualityHeaderValue(Json));
-        if (message.Content is { } content)
-            content.Headers.ContentType = new MediaTypeHeaderValue(MediaType);
+        message.Headers.TryAddWithoutValidation("Accept", Json);
+        message.Content?.Headers.TryAddWithoutValidation("Content-Type", MediaType);
         return message;
     }
 }

@@ -93,6 +93,7 @@ internal sealed class KubernetesConnection(ApiServerTarget target) : IDisposable
             SslOptions = ApiServerTls.Create(target, credential),
             Proxy = target.Proxy,
             UseProxy = target.Proxy is not null,
+            UseCookies = false,
             ConnectTimeout = TimeSpan.FromSeconds(10),
             EnableMultipleHttp2Connections = true,
             // A watch can be idle for minutes. Pings detect a connection that was lost without a reset.

@@ -22,12 +22,7 @@ internal sealed record ObjectPage(ImmutableArray<KubeObject> Items, string Resou
     // Older API servers serialize an empty list as null.
     private static ImmutableArray<KubeObject> ReadItems(ResourceType type, JsonElement list) =>
         list.TryGetProperty("items", out var items) && items.ValueKind == JsonValueKind.Array
-            ?
-            [
-                .. items
-                    .EnumerateArray()
-                    .Select(item => KubeObject.Of(type, ApiVersions.WithApiVersion(item.Clone(), type))),
-            ]
+            ? [.. items.EnumerateArray().Select(item => ListedObjects.Copy(type, item))]
             : [];
 
     private static string ReadString(JsonElement owner, string name) =>

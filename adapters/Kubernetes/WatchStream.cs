@@ -12,7 +12,13 @@ internal sealed class WatchStream(ResourceType type, Stream stream) : IAsyncDisp
     /// <summary>Five times etcd's size limit for one object. An API server never sends a longer line.</summary>
     public const int MaxLineBytes = 8 << 20;
 
-    private readonly PipeReader _reader = PipeReader.Create(stream);
+    /// <summary>Holds about 15 events, so that a burst needs few reads and few events span two buffers.</summary>
+    private const int BufferBytes = 32 << 10;
+
+    private readonly PipeReader _reader = PipeReader.Create(
+        stream,
+        new StreamPipeReaderOptions(bufferSize: BufferBytes)
+    );
 
     /// <summary>Reads the next event.</summary>
     /// <returns>Null at the end of the watch.</returns>
@@ -20,11 +26,12 @@ internal sealed class WatchStream(ResourceType type, Stream stream) : IAsyncDisp
     /// <exception cref="IOException">The stream was interrupted.</exception>
     public async Task<WatchEvent?> ReadAsync(CancellationToken cancellationToken)
     {
+        var searched = 0L;
         while (true)
         {
             var result = await _reader.ReadAsync(cancellationToken);
             var buffer = result.Buffer;
-            if (buffer.PositionOf((byte)'\n') is { } end)
+            if (buffer.Slice(searched).PositionOf((byte)'\n') is { } end)
                 return ConsumeLine(buffer.Slice(0, end), buffer.GetPosition(1, end));
             if (buffer.Length > MaxLineBytes)
                 throw new IOException($"a watch event is longer than {MaxLineBytes} bytes");
@@ -32,6 +39,7 @@ internal sealed class WatchStream(ResourceType type, Stream stream) : IAsyncDisp
                 return buffer.IsEmpty
                     ? null
                     : throw new IOException("the watch stream ended in the middle of an event");
+            searched = buffer.Length;
             _reader.AdvanceTo(buffer.Start, buffer.End);
         }
     }
@@ -66,7 +74,7 @@ internal sealed class WatchStream(ResourceType type, Stream stream) : IAsyncDisp
 
     private WatchEvent CreateEvent(WatchEventType eventType, JsonElement body)
     {
-        var changed = KubeObject.Of(type, ApiVersions.WithApiVersion(body.Clone(), type));
+        var changed = ListedObjects.Copy(type, body);
         return new WatchEvent(eventType, changed, changed.ResourceVersion);
     }
 }

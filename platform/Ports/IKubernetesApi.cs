@@ -11,7 +11,8 @@ public interface IKubernetesApi
 {
     /// <summary>
     /// Lists the objects of a type in one namespace, or in all namespaces if the namespace is null. The result includes
-    /// the resource version from which to start a watch.
+    /// the resource version from which to start a watch. In lists and watches, a GitOpsKafka resource may lack the
+    /// <c>managedFields</c> entries of its status.
     /// </summary>
     Task<ObjectList> ListAsync(
         ResourceType type,

@@ -75,6 +75,45 @@ public sealed class ThrottlingTests
         Assert.Equal((HttpStatusCode.TooManyRequests, 11), (failure.Status, server.Requests.Count));
     }
 
+    [Fact]
+    public async Task Burst_of_writes_is_limited_and_delays_no_read()
+    {
+        var allSlotsUsed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var release = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var received = 0;
+        await using var server = await ApiServerFake.StartAsync(
+            async (request, response) =>
+            {
+                if (request.Method == "DELETE")
+                {
+                    if (Interlocked.Increment(ref received) == ApiClient.MaxConcurrentRequests)
+                        allSlotsUsed.SetResult();
+                    await release.Task;
+                }
+
+                await response.WriteAsync(Secret);
+            }
+        );
+        using var api = server.Connect();
+        using var cancellation = new CancellationTokenSource();
+        var writes = Enumerable
+            .Range(0, ApiClient.MaxConcurrentRequests * 2)
+            .Select(_ => api.DeleteAsync(Key, "uid-1", CancellationToken.None))
+            .ToList();
+        var canceled = api.DeleteAsync(Key, "uid-2", cancellation.Token);
+
+        await allSlotsUsed.Task;
+        var read = await api.GetAsync(Key, CancellationToken.None);
+        var sent = api.RequestCount;
+        await cancellation.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => canceled);
+        release.SetResult();
+
+        Assert.DoesNotContain(false, await Task.WhenAll(writes));
+        Assert.Equal((Key, ApiClient.MaxConcurrentRequests + 1L), (read!.Key, sent));
+        Assert.Equal(writes.Count, received);
+    }
+
     private static Task<ApiServerFake> ThrottleAsync(int times, string retryAfter, string body) =>
         ApiServerFake.StartAsync(
             (_, response) =>

@@ -42,6 +42,18 @@ public sealed class WatchTests
     }
 
     [Fact]
+    public async Task Watch_reads_an_event_that_is_larger_than_its_buffer()
+    {
+        var large = Added.Replace("uid-orders", new string('u', 200_000), StringComparison.Ordinal);
+        await using var server = await ApiServerFake.StartAsync((200, Added + large + Added));
+        using var api = server.Connect();
+
+        var changes = await ReadAsync(api);
+
+        Assert.Equal([10, 200_000, 10], changes.Select(change => change.Object!.Uid.Length));
+    }
+
+    [Fact]
     public async Task Watch_yields_each_event_as_it_arrives()
     {
         var release = new TaskCompletionSource();
