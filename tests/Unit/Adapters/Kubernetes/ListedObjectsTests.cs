@@ -28,7 +28,7 @@ public sealed class ListedObjectsTests
     public void Generated_object_keeps_all_entries() =>
         Assert.Equal(Text($"[{StatusEntry}]"), Copy(ResourceType.StatefulSets, $"[{StatusEntry}]").Json.GetRawText());
 
-    /// <summary>Copies the object from the middle of a document, which is disposed of before the copy is read.</summary>
+    /// <summary>Copies the object from the middle of a document, and disposes of that document.</summary>
     private static KubeObject Copy(ResourceType type, string entries)
     {
         using var document = JsonDocument.Parse($"[0,{Text(entries)},1]");

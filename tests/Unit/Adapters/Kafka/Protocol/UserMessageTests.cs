@@ -175,7 +175,8 @@ public sealed class UserMessageTests
             .Read(
                 3,
                 Bytes(
-                    $"{ResponseHeader} 0000 00 02 02 {Orders} 04 03 {UserB} 02 2a 04 03 00 {UserAnna} 02 2a 04 03 00 00 00"
+                    $"{ResponseHeader} 0000 00 02 02 {Orders} 04 03 {UserB} 02 2a 04 03 00 "
+                        + $"{UserAnna} 02 2a 04 03 00 00 00"
                 )
             );
 
