@@ -24,8 +24,6 @@ using GitOpsKafka.Controllers.Users;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Worker.Consuming;
-using MassTransit;
-using MassTransit.Mediator;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 
@@ -46,7 +44,7 @@ public static class WorkerServices
         services.AddCertificates(configuration.GetSection(CertificateOptions.Section));
         services.AddHealthChecking(configuration.GetSection(HealthOptions.Section));
         services.AddChangeHandling();
-        services.AddMediator(mediator => mediator.AddConsumer<ChangeConsumer>());
+        services.AddSingleton<ChangeConsumer>();
         services.AddEventPump(configuration.GetSection("Pump"), CreateDeliveryHandler);
         services.TryAddSingleton<LoopSupervisor>();
         services.AddSingleton<ClusterStatusLoop>();
@@ -164,9 +162,6 @@ public static class WorkerServices
             Assignment = provider.GetRequiredService<WorkerAssignment>(),
         };
 
-    private static Func<ChangeDelivery, CancellationToken, Task> CreateDeliveryHandler(IServiceProvider provider)
-    {
-        var mediator = provider.GetRequiredService<IMediator>();
-        return (delivery, cancellationToken) => mediator.Send(new HandleChange(delivery), cancellationToken);
-    }
+    private static Func<ChangeDelivery, CancellationToken, Task> CreateDeliveryHandler(IServiceProvider provider) =>
+        provider.GetRequiredService<ChangeConsumer>().ConsumeAsync;
 }

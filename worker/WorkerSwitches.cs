@@ -21,8 +21,8 @@ internal static class WorkerSwitches
                 new(
                     "--concurrency",
                     "Pump:Concurrency",
-                    "The number of concurrent changes per Kafka cluster, schema registry or Connect cluster. "
-                        + "Defaults to 16.",
+                    "The maximum number of concurrent changes per Kafka cluster, schema registry or Connect cluster. "
+                        + "Defaults to 256.",
                     "COUNT"
                 ),
                 SharedSwitches.SettingsDirectory,

@@ -23,8 +23,11 @@ internal sealed class AssignedPartition(int partition)
 
     public OffsetTracker Offsets { get; } = new();
 
-    /// <summary>The event queues by key. The first event of each queue is the one that is being handled.</summary>
-    public Dictionary<string, Queue<ChangeDelivery>> Queues { get; } = [];
+    /// <summary>The unfinished events by key.</summary>
+    public Dictionary<string, DeliveryQueue> Queues { get; } = [];
+
+    /// <summary>The memory that the events in <see cref="Queues"/> use.</summary>
+    public long BufferedBytes { get; set; }
 
     /// <summary>Canceled when no further handler may start.</summary>
     public CancellationToken Stopping => _stopping.Token;
@@ -51,13 +54,13 @@ internal sealed class AssignedPartition(int partition)
 
     public bool WaitUntilIdle(TimeSpan timeout) => _idle.Wait(timeout < TimeSpan.Zero ? TimeSpan.Zero : timeout);
 
-    public void OnQueueStarted()
+    public void OnDeliveryStarted()
     {
         if (++_running == 1)
             _idle.Reset();
     }
 
-    public void OnQueueFinished()
+    public void OnDeliveryFinished()
     {
         if (--_running == 0)
             _idle.Set();

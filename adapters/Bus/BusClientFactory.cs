@@ -57,6 +57,8 @@ internal sealed class BusClientFactory(BusOptions options, ILogger logger)
         {
             ["bootstrap.servers"] = options.BootstrapServers,
             ["client.id"] = options.Kafka.GetValueOrDefault("client.id", "gitopskafka"),
+            // Nagle's algorithm would hold back a small request until the previous one is acknowledged.
+            ["socket.nagle.disable"] = options.Kafka.GetValueOrDefault("socket.nagle.disable", "true"),
         };
 
     private void LogError(Error error)

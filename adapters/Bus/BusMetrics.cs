@@ -15,6 +15,7 @@ public sealed class BusMetrics
     private readonly Counter<long> _undecodable;
     private readonly Counter<long> _retried;
     private readonly Histogram<double> _confirmationDuration;
+    private readonly Histogram<double> _attemptDuration;
     private Func<int> _pending = static () => 0;
     private Func<int> _open = static () => 0;
 
@@ -47,6 +48,12 @@ public sealed class BusMetrics
             "s",
             "Time from publishing an event until Kafka confirms it"
         );
+        _attemptDuration = meter.CreateHistogram(
+            "gitopskafka.bus.attempt.duration",
+            "s",
+            "Duration of one attempt to handle an event",
+            advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = [0.01, 0.1, 0.5, 1, 5, 30, 120, 1800] }
+        );
         meter.CreateObservableGauge(
             "gitopskafka.bus.pending",
             () => _pending(),
@@ -76,6 +83,8 @@ public sealed class BusMetrics
     internal void RecordUndecodable() => _undecodable.Add(1);
 
     internal void RecordRetry() => _retried.Add(1);
+
+    internal void RecordAttempt(TimeSpan elapsed) => _attemptDuration.Record(elapsed.TotalSeconds);
 
     internal void ObservePending(Func<int> pending) => _pending = pending;
 

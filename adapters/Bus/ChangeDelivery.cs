@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Adapters.Bus;
 
@@ -11,12 +12,30 @@ namespace GitOpsKafka.Adapters.Bus;
 )]
 public sealed class ChangeDelivery
 {
+    /// <summary>The approximate size of this object, its key and its entries in the queues.</summary>
+    private const int BookkeepingBytes = 512;
+
     private readonly CancellationTokenSource _superseded = new();
+    private readonly ReadOnlyMemory<byte> _bytes;
 
-    internal ChangeDelivery(EventEnvelope envelope, int partition, long offset) =>
-        (Envelope, Partition, Offset) = (envelope, partition, offset);
+    // Null for a blocked or unblocked event.
+    private readonly (ResourceKey Source, long Sequence)? _commit;
+    private EventEnvelope? _envelope;
+    private volatile ChangeDelivery? _supersededBy;
 
-    public EventEnvelope Envelope { get; }
+    internal ChangeDelivery(AuditLogRecord record, EventEnvelope envelope)
+    {
+        _bytes = record.Bytes;
+        _envelope = envelope;
+        Partition = record.Partition;
+        Offset = record.Offset;
+        Lane = LaneKey.Of(envelope.Data);
+        if (envelope.Data is PlatformEvent.ChangeRequested { Cause.Commit: var commit })
+            _commit = (commit.Source, commit.Sequence);
+    }
+
+    /// <summary>The event. After <see cref="ReleaseEnvelope"/>, the first access decodes it again.</summary>
+    public EventEnvelope Envelope => _envelope ??= ((DecodedEvent.Known)EventCodec.Decode(_bytes)).Envelope;
 
     public int Partition { get; }
 
@@ -33,25 +52,30 @@ public sealed class ChangeDelivery
     public CancellationToken Superseded => _superseded.Token;
 
     /// <summary>The newer event that is queued behind this one; null if there is none.</summary>
-    public EventEnvelope? SupersededBy { get; private set; }
+    public EventEnvelope? SupersededBy => _supersededBy?.Envelope;
 
-    internal void Supersede(EventEnvelope newer)
+    internal LaneKey Lane { get; }
+
+    /// <summary>The memory that the event uses while it waits.</summary>
+    internal int BufferedBytes => _bytes.Length + BookkeepingBytes;
+
+    /// <summary>Keeps only the encoded event, which is several times smaller, until a handler needs it.</summary>
+    internal void ReleaseEnvelope() => _envelope = null;
+
+    internal void Supersede(ChangeDelivery newer)
     {
-        if (!IsOlder(Envelope, newer) || (SupersededBy is { } current && !IsOlder(current, newer)))
+        if (!IsOlderThan(newer) || _supersededBy?.IsOlderThan(newer) == false)
             return;
-        SupersededBy = newer;
+        _supersededBy = newer;
         _superseded.Cancel();
     }
 
     // Commit sequences of different repositories are not comparable.
-    private static bool IsOlder(EventEnvelope left, EventEnvelope right) =>
-        (left.Data, right.Data) switch
+    private bool IsOlderThan(ChangeDelivery other) =>
+        (_commit, other._commit) switch
         {
-            (
-                PlatformEvent.ChangeRequested { Cause.Commit: var older },
-                PlatformEvent.ChangeRequested { Cause.Commit: var newer }
-            ) => older.Source == newer.Source && older.Sequence < newer.Sequence,
-            (not PlatformEvent.ChangeRequested, not PlatformEvent.ChangeRequested) => true,
+            ({ } older, { } newer) => older.Source == newer.Source && older.Sequence < newer.Sequence,
+            (null, null) => true,
             _ => false,
         };
 }

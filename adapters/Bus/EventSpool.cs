@@ -97,14 +97,16 @@ internal sealed class EventSpool : IDisposable
     public PendingEvent? FindPending(long sequence) => _state.Pending.GetValueOrDefault(sequence);
 
     /// <summary>
-    /// Records that Kafka has stored an event. The record is not flushed, because recovery reads the topic again after
-    /// a crash.
+    /// Records that Kafka has stored an event. The record is written with later ones and is not flushed, because
+    /// recovery reads the topic again after a crash.
     /// </summary>
     public void Confirm(long sequence, int partition, long offset)
     {
         lock (_sync)
         {
-            ApplyWithoutFlush(new SpoolRecord.Confirmed(sequence, partition, offset));
+            ApplyDeferred(new SpoolRecord.Confirmed(sequence, partition, offset));
+            if (_state.Pending.IsEmpty)
+                _file.WriteDeferred();
             _waiters.Release(_state.Oldest?.Sequence);
         }
     }
@@ -113,7 +115,11 @@ internal sealed class EventSpool : IDisposable
     public void RecordScan(IReadOnlyDictionary<int, long> endOffsets)
     {
         lock (_sync)
-            ApplyWithoutFlush(new SpoolRecord.Scanned(endOffsets.ToImmutableDictionary()));
+        {
+            ApplyDeferred(new SpoolRecord.Scanned(endOffsets.ToImmutableDictionary()));
+            _file.WriteDeferred();
+        }
+
         IsUnused = false;
     }
 
@@ -156,7 +162,8 @@ internal sealed class EventSpool : IDisposable
 
     public void Dispose()
     {
-        _file.Dispose();
+        lock (_sync)
+            _file.Dispose();
         _directoryLock.Dispose();
         _flush.Dispose();
     }
@@ -174,10 +181,10 @@ internal sealed class EventSpool : IDisposable
         _state = records.Aggregate(_state, (state, record) => state.With(record));
     }
 
-    private void ApplyWithoutFlush(SpoolRecord record)
+    private void ApplyDeferred(SpoolRecord record)
     {
         _state = _state.With(record);
-        _file.TryAppend(record);
+        _file.Defer(record);
     }
 
     private void Flush()

@@ -120,15 +120,14 @@ internal static partial class Log
     [LoggerMessage(
         4034,
         LogLevel.Warning,
-        "Attempt {Attempt} to handle event {EventId} of {ResourceKey} failed; retrying in {PauseMs} ms"
+        "Attempt {Attempt} to handle event {EventId} of {ResourceKey} failed and will be retried"
     )]
     public static partial void HandlingFailed(
         this ILogger logger,
         Exception exception,
         int attempt,
         string eventId,
-        string resourceKey,
-        long pauseMs
+        string resourceKey
     );
 
     [LoggerMessage(4035, LogLevel.Warning, "The event consumer failed; restarting it in {PauseMs} ms")]

@@ -9,6 +9,8 @@ namespace GitOpsKafka.Adapters.Bus;
 /// </summary>
 internal static class ProducerSettings
 {
+    private const int MinQueueBytes = 8 << 20;
+
     /// <summary>
     /// Returns the user's configuration with defaults and required values added. A user's value that a required value
     /// replaces is logged as a warning.
@@ -24,6 +26,9 @@ internal static class ProducerSettings
         var settings = new Dictionary<string, string>(configured, StringComparer.Ordinal);
         SetDefault("lz4", "compression.type", "compression.codec");
         SetDefault("1", "linger.ms", "queue.buffering.max.ms");
+        // The spool already holds the events in memory. With its default of 1 GB, librdkafka would copy all of them.
+        var queueBytes = Math.Max(MinQueueBytes, 2 * EventSizeLimit.RequiredBy(options));
+        settings.TryAdd("queue.buffering.max.kbytes", (queueBytes / 1024).ToString(CultureInfo.InvariantCulture));
 
         Require("all", "acks");
         Require("true", "enable.idempotence");

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using GitOpsKafka.Platform.Events;
 using Microsoft.Extensions.Logging;
 
@@ -9,11 +8,10 @@ namespace GitOpsKafka.Adapters.Bus;
 /// retried indefinitely and delays only its own key. Blocked and unblocked events have a separate queue, so they
 /// neither wait for a change of their resource nor delay it. Thread-safe.
 /// </summary>
-[SuppressMessage(
-    "Design",
-    "CA1001",
-    Justification = "The token sources have no timers or wait handles to free, and handlers may keep the token."
-)]
+/// <remarks>
+/// All clusters share the partitions, so the pump must read past the events of a slow cluster to reach the others.
+/// Those events wait in their <see cref="DeliveryLane"/> in encoded form.
+/// </remarks>
 internal sealed class PumpDispatcher(
     PumpOptions options,
     Func<ChangeDelivery, CancellationToken, Task> handler,
@@ -24,7 +22,9 @@ internal sealed class PumpDispatcher(
 {
     private readonly Lock _sync = new();
     private readonly Dictionary<int, AssignedPartition> _partitions = [];
-    private readonly HandlerInvoker _invoker = new(options, handler, time, metrics, logger);
+    private readonly DeliveryLanes _lanes = new(options);
+    private readonly EventTypeFilter _types = new(options.EventTypes);
+    private readonly DeliveryPipeline _pipeline = new(options, handler, time, metrics, logger);
 
     /// <summary>The number of accepted events that are not complete, over all partitions.</summary>
     public int OpenCount
@@ -33,6 +33,16 @@ internal sealed class PumpDispatcher(
         {
             lock (_sync)
                 return _partitions.Values.Sum(assigned => assigned.Offsets.OpenCount);
+        }
+    }
+
+    /// <summary>The memory that the accepted events use until they are complete, over all partitions.</summary>
+    public long BufferedBytes
+    {
+        get
+        {
+            lock (_sync)
+                return _partitions.Values.Sum(assigned => assigned.BufferedBytes);
         }
     }
 
@@ -48,24 +58,27 @@ internal sealed class PumpDispatcher(
     public void Accept(AuditLogRecord record)
     {
         metrics.RecordConsumed();
-        var delivery = CreateDelivery(record);
+        var envelope = Decode(record);
+        ChangeDelivery delivery;
+        ChangeDelivery[] earlier;
         lock (_sync)
         {
-            if (
-                !_partitions.TryGetValue(record.Partition, out var assigned)
-                || assigned.Stopping.IsCancellationRequested
-                || !assigned.Offsets.Accept(record.Offset)
-            )
+            if (!_partitions.TryGetValue(record.Partition, out var assigned) || !assigned.Offsets.Accept(record.Offset))
                 return;
-            if (delivery is null)
+            if (envelope is null)
+            {
                 assigned.Offsets.Complete(record.Offset);
-            else
-                Enqueue(
-                    assigned,
-                    delivery.Envelope.Data is PlatformEvent.ChangeRequested ? record.Key : $"{record.Key} blocks",
-                    delivery
-                );
+                return;
+            }
+
+            delivery = new ChangeDelivery(record, envelope);
+            var key = envelope.Data is PlatformEvent.ChangeRequested ? record.Key : $"{record.Key} blocks";
+            earlier = Enqueue(assigned, key, delivery);
         }
+
+        // Cancel outside the lock, because cancellation runs the handlers' callbacks.
+        foreach (var older in earlier)
+            older.Supersede(delivery);
     }
 
     /// <summary>Returns the low-water marks that have changed since the last call.</summary>
@@ -120,6 +133,9 @@ internal sealed class PumpDispatcher(
                 if (_partitions.Remove(partition, out var assigned))
                     removed.Add(assigned);
             }
+
+            foreach (var lane in _lanes.All)
+                lane.RemoveWaiting(removed);
         }
 
         // Cancel outside the lock, because cancellation runs the handlers' callbacks.
@@ -127,14 +143,15 @@ internal sealed class PumpDispatcher(
         return removed;
     }
 
-    private ChangeDelivery? CreateDelivery(AuditLogRecord record)
+    /// <summary>Returns the event, or null if the record needs no handler.</summary>
+    private EventEnvelope? Decode(AuditLogRecord record)
     {
+        if (_types.CanSkip(record.Bytes.Span))
+            return null;
         switch (EventCodec.Decode(record.Bytes))
         {
             case DecodedEvent.Known { Envelope: var envelope }:
-                return options.EventTypes.Contains(envelope.Data.EventType)
-                    ? new ChangeDelivery(envelope, record.Partition, record.Offset)
-                    : null;
+                return _types.Includes(envelope.Data.EventType) ? envelope : null;
             case DecodedEvent.Malformed { Reason: var reason }:
                 metrics.RecordUndecodable();
                 logger.EventUndecodable(record.Partition, record.Offset, reason);
@@ -144,47 +161,64 @@ internal sealed class PumpDispatcher(
         }
     }
 
-    private void Enqueue(AssignedPartition assigned, string key, ChangeDelivery delivery)
+    /// <returns>The unfinished events of the same key.</returns>
+    private ChangeDelivery[] Enqueue(AssignedPartition assigned, string key, ChangeDelivery delivery)
     {
         if (!assigned.Queues.TryGetValue(key, out var queue))
-            assigned.Queues[key] = queue = new Queue<ChangeDelivery>();
-        foreach (var older in queue)
-            older.Supersede(delivery.Envelope);
-        queue.Enqueue(delivery);
-        if (queue.Count > 1)
+            assigned.Queues[key] = queue = new DeliveryQueue(assigned, key);
+        var earlier = queue.Deliveries.ToArray();
+        if (earlier.Length > 0)
+            delivery.ReleaseEnvelope();
+        queue.Deliveries.Enqueue(delivery);
+        assigned.BufferedBytes += delivery.BufferedBytes;
+        if (earlier.Length == 0)
+            Schedule(queue);
+        return earlier;
+    }
+
+    /// <summary>Adds the first event of the queue to its lane. The caller holds the lock.</summary>
+    private void Schedule(DeliveryQueue queue)
+    {
+        var delivery = queue.Deliveries.Peek();
+        var lane = _lanes.GetOrAdd(delivery.Lane);
+        if (lane.IsBusy)
+            delivery.ReleaseEnvelope();
+        lane.Add(queue);
+        StartNext(lane);
+    }
+
+    private void StartNext(DeliveryLane lane)
+    {
+        if (lane.StartNext() is not { } queue)
             return;
-        assigned.OnQueueStarted();
-        _ = Task.Run(() => DrainAsync(assigned, key, queue), CancellationToken.None);
+        var delivery = queue.Deliveries.Peek();
+        queue.Partition.OnDeliveryStarted();
+        _ = Task.Run(() => DeliverAsync(lane, queue, delivery), CancellationToken.None);
     }
 
-    /// <summary>
-    /// Handles the events of one queue. It never throws, because the partition counts the running queues and waits for
-    /// them on revocation.
-    /// </summary>
-    private async Task DrainAsync(AssignedPartition assigned, string key, Queue<ChangeDelivery> queue)
+    private async Task DeliverAsync(DeliveryLane lane, DeliveryQueue queue, ChangeDelivery delivery)
     {
-        var next = queue.Peek();
-        while (next is not null && await _invoker.HandleAsync(assigned, next))
-            next = Complete(assigned, key, queue, next);
-        lock (_sync)
-            assigned.OnQueueFinished();
-    }
-
-    private ChangeDelivery? Complete(
-        AssignedPartition assigned,
-        string key,
-        Queue<ChangeDelivery> queue,
-        ChangeDelivery completed
-    )
-    {
+        var isHandled = await _pipeline.HandleAsync(queue.Partition, delivery, lane.Slots);
         lock (_sync)
         {
-            assigned.Offsets.Complete(completed.Offset);
-            queue.Dequeue();
-            if (queue.TryPeek(out var next))
-                return next;
-            assigned.Queues.Remove(key);
-            return null;
+            lane.OnFinished();
+            StartNext(lane);
+            _lanes.RemoveIfIdle(lane);
+            if (isHandled)
+                Complete(queue);
+            queue.Partition.OnDeliveryFinished();
         }
+    }
+
+    private void Complete(DeliveryQueue queue)
+    {
+        var assigned = queue.Partition;
+        var completed = queue.Deliveries.Dequeue();
+        assigned.Offsets.Complete(completed.Offset);
+        assigned.BufferedBytes -= completed.BufferedBytes;
+        if (queue.Deliveries.Count == 0)
+            assigned.Queues.Remove(queue.Key);
+        else if (_partitions.GetValueOrDefault(assigned.Partition) == assigned)
+            Schedule(queue);
     }
 }

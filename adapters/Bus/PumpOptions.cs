@@ -29,11 +29,29 @@ public sealed class PumpOptions
         PlatformEvent.ChangeUnblocked.TypeName,
     ];
 
-    /// <value>
-    /// Concurrent changes per Kafka cluster, registry or Connect cluster, except those counted below. Default 16.
-    /// </value>
+    /// <summary>
+    /// The maximum number of concurrent changes per Kafka cluster, schema registry or Connect cluster. Rolling restarts
+    /// and replication factor changes have their own limits.
+    /// </summary>
+    /// <value>Default 256.</value>
     [Range(1, 1024)]
-    public int Concurrency { get; set; } = 16;
+    public int Concurrency { get; set; } = 256;
+
+    /// <summary>
+    /// The number of concurrent changes that the Kafka clusters with unfinished changes divide equally. Each cluster
+    /// gets a share of at least 16.
+    /// </summary>
+    /// <value>Default 512.</value>
+    [Range(16, 65_536)]
+    public int SharedConcurrency { get; set; } = 512;
+
+    /// <summary>
+    /// The maximum number of concurrent changes per schema registry or Connect cluster. These servers need separate
+    /// requests for each change.
+    /// </summary>
+    /// <value>Default 16.</value>
+    [Range(1, 1024)]
+    public int UnbatchedConcurrency { get; set; } = 16;
 
     /// <summary>
     /// The maximum number of concurrent KafkaCluster changes. These changes mostly wait for nodes, for data or for the
@@ -44,17 +62,25 @@ public sealed class PumpOptions
     public int ClusterConcurrency { get; set; } = 64;
 
     /// <summary>
-    /// The maximum number of concurrent replication factor changes. Each may copy replicas for hours, and queries all
-    /// partitions of its cluster every second.
+    /// The maximum number of concurrent replication factor changes per Kafka cluster. Each may copy replicas for hours,
+    /// and queries all partitions of its cluster every second.
     /// </summary>
     /// <value>Default 4.</value>
     [Range(1, 1024)]
     public int MoveConcurrency { get; set; } = 4;
 
-    /// <summary>The number of incomplete events in memory at which fetching pauses.</summary>
+    /// <summary>
+    /// The maximum number of started events under each of the concurrency limits, including those that wait for a slot
+    /// or a retry. Further events wait in a queue and do not delay other clusters.
+    /// </summary>
     /// <value>Default 1000.</value>
     [Range(1, 1_000_000)]
     public int MaxBuffered { get; set; } = 1000;
+
+    /// <summary>The total size in bytes of the unfinished events at which fetching pauses for all clusters.</summary>
+    /// <value>Default 32 MiB.</value>
+    [Range(1024, int.MaxValue)]
+    public int MaxBufferedBytes { get; set; } = 32 << 20;
 
     /// <summary>
     /// How long running handlers may continue after their partition is revoked or the process begins to stop. They are
@@ -64,7 +90,7 @@ public sealed class PumpOptions
     [DurationRange("0s", "4m")]
     public TimeSpan RevokeTimeout { get; set; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>The delay after the first failure of a handler. It doubles with each failure.</summary>
+    /// <summary>The average delay after the first failure of a handler. It doubles with each failure.</summary>
     /// <value>Default 250 ms.</value>
     [DurationRange("1ms", "1m")]
     public TimeSpan InitialBackoff { get; set; } = TimeSpan.FromMilliseconds(250);

@@ -5,11 +5,14 @@ namespace GitOpsKafka.Adapters.Bus;
 
 /// <summary>
 /// Runs one consumer on a dedicated thread, because <c>Consume</c> blocks. All calls to the consumer happen on this
-/// thread. It polls continuously, so that the group never evicts it, and pauses fetching while too many events are
-/// incomplete.
+/// thread. It polls continuously, so that the group never evicts it, and pauses fetching while the unfinished events
+/// use too much memory.
 /// </summary>
 internal sealed class PumpThread
 {
+    /// <summary>The number of records after which offsets are stored, even if more records are available.</summary>
+    private const int MaxRecordsPerPoll = 256;
+
     private static readonly TimeSpan PollTimeout = TimeSpan.FromMilliseconds(50);
 
     private readonly TaskCompletionSource _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -39,6 +42,10 @@ internal sealed class PumpThread
         config.AutoCommitIntervalMs = 1000;
         config.EnableAutoOffsetStore = false;
         config.PartitionAssignmentStrategy = PartitionAssignmentStrategy.CooperativeSticky;
+        // The dispatcher buffers the events, so librdkafka needs only a small queue instead of its default of 64 MB. It
+        // must then resume fetching soon after the queue was full; the default is one second.
+        config.QueuedMaxMessagesKbytes ??= 2048;
+        config.FetchQueueBackoffMs ??= 10;
         _consumer = clients
             .CreateConsumerBuilder(config)
             .SetPartitionsAssignedHandler((_, partitions) => OnPartitionsAssigned(partitions))
@@ -94,13 +101,24 @@ internal sealed class PumpThread
 
     private void PollOnce()
     {
-        if (Consume() is { } consumed)
-            _dispatcher.Accept(AuditLogReadThread.ToRecord(consumed));
+        AcceptAvailableRecords();
         StoreOffsets(_dispatcher.TakeCommittableOffsets());
         ApplyBackpressure();
-        _assignment.IsBacklogged = _paused.Count > 0 && _dispatcher.OpenCount > _options.MaxBuffered / 2;
         if (_hasAssignmentChanged)
             UpdateAssignment();
+    }
+
+    /// <summary>Waits for one record, and then takes the records that are already fetched.</summary>
+    private void AcceptAvailableRecords()
+    {
+        for (var count = 0; count < MaxRecordsPerPoll; count++)
+        {
+            if (Consume(count == 0 ? PollTimeout : TimeSpan.Zero) is not { } consumed)
+                return;
+            _dispatcher.Accept(AuditLogReadThread.ToRecord(consumed));
+            if (_hasAssignmentChanged || _dispatcher.BufferedBytes >= _options.MaxBufferedBytes)
+                return;
+        }
     }
 
     /// <summary>
@@ -123,11 +141,11 @@ internal sealed class PumpThread
         }
     }
 
-    private ConsumeResult<string, byte[]>? Consume()
+    private ConsumeResult<string, byte[]>? Consume(TimeSpan timeout)
     {
         try
         {
-            return _consumer.Consume(PollTimeout);
+            return _consumer.Consume(timeout);
         }
         catch (ConsumeException exception) when (!exception.Error.IsFatal)
         {
@@ -154,22 +172,24 @@ internal sealed class PumpThread
 
     private void ApplyBackpressure()
     {
-        var openCount = _dispatcher.OpenCount;
-        var assigned = _consumer.Assignment;
-        if (openCount >= _options.MaxBuffered)
+        var bufferedBytes = _dispatcher.BufferedBytes;
+        var resumeAt = _options.MaxBufferedBytes / 2;
+        if (bufferedBytes >= _options.MaxBufferedBytes)
         {
-            var toPause = assigned.Where(partition => _paused.Add(partition.Partition.Value)).ToList();
+            var toPause = _consumer.Assignment.FindAll(partition => _paused.Add(partition.Partition.Value));
             if (toPause.Count > 0)
                 _consumer.Pause(toPause);
         }
-        else if (_paused.Count > 0 && openCount <= _options.MaxBuffered / 2)
+        else if (_paused.Count > 0 && bufferedBytes <= resumeAt)
         {
             // A partition that moved to another process stays in the set, because the client still has it paused when
             // it returns.
-            var toResume = assigned.Where(partition => _paused.Remove(partition.Partition.Value)).ToList();
+            var toResume = _consumer.Assignment.FindAll(partition => _paused.Remove(partition.Partition.Value));
             if (toResume.Count > 0)
                 _consumer.Resume(toResume);
         }
+
+        _assignment.IsBacklogged = _paused.Count > 0 && bufferedBytes > resumeAt;
     }
 
     private void OnPartitionsAssigned(List<TopicPartition> partitions)

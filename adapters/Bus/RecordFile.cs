@@ -14,6 +14,9 @@ internal sealed class RecordFile : IDisposable
 {
     private const int HeaderBytes = 8;
 
+    /// <summary>A large batch is written in chunks of about this size, so that it is not copied as a whole.</summary>
+    private const int ChunkBytes = 32 << 10;
+
     private readonly SafeFileHandle _handle;
 
     private RecordFile(SafeFileHandle handle, long length) => (_handle, Length) = (handle, length);
@@ -27,18 +30,26 @@ internal sealed class RecordFile : IDisposable
     /// </param>
     public static RecordFile Open(string path, out List<SpoolRecord> records, out long tornBytes)
     {
-        var bytes = File.Exists(path) ? File.ReadAllBytes(path) : [];
         records = [];
-        var length = 0;
-        while (TryRead(bytes.AsSpan(length), out var payload))
+        var length = 0L;
+        using (var stream = new FileStream(path, FileMode.OpenOrCreate, FileAccess.Read, FileShare.ReadWrite))
         {
-            records.Add(SpoolRecord.Read(payload));
-            length += HeaderBytes + payload.Length;
+            var fileLength = stream.Length;
+            while (ReadPayload(stream, fileLength - length) is { } payload)
+            {
+                records.Add(SpoolRecord.Read(payload));
+                length += HeaderBytes + payload.Length;
+            }
+
+            tornBytes = fileLength - length;
+            if (tornBytes > 0)
+            {
+                using var torn = File.Create(path + ".torn");
+                stream.Position = length;
+                stream.CopyTo(torn);
+            }
         }
 
-        tornBytes = bytes.Length - length;
-        if (tornBytes > 0)
-            File.WriteAllBytes(path + ".torn", bytes[length..]);
         var handle = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read);
         RandomAccess.SetLength(handle, length);
         return new RecordFile(handle, length);
@@ -50,11 +61,18 @@ internal sealed class RecordFile : IDisposable
     public void Append(params ReadOnlySpan<SpoolRecord> records)
     {
         var frames = new ArrayBufferWriter<byte>();
-        foreach (var record in records)
-            WriteFrame(record.ToBytes(), frames);
+        var end = Length;
         try
         {
-            RandomAccess.Write(_handle, frames.WrittenSpan, Length);
+            for (var i = 0; i < records.Length; i++)
+            {
+                WriteFrame(records[i].ToBytes(), frames);
+                if (frames.WrittenCount < ChunkBytes && i < records.Length - 1)
+                    continue;
+                RandomAccess.Write(_handle, frames.WrittenSpan, end);
+                end += frames.WrittenCount;
+                frames.ResetWrittenCount();
+            }
         }
         catch
         {
@@ -63,7 +81,7 @@ internal sealed class RecordFile : IDisposable
             throw;
         }
 
-        Length += frames.WrittenCount;
+        Length = end;
     }
 
     /// <summary>Returns when all appended records are on disk.</summary>
@@ -80,20 +98,20 @@ internal sealed class RecordFile : IDisposable
         output.Write(payload);
     }
 
-    private static bool TryRead(ReadOnlySpan<byte> bytes, out byte[] payload)
+    /// <summary>Reads the next record. Returns null if it is missing, incomplete or damaged.</summary>
+    private static byte[]? ReadPayload(FileStream stream, long remainingBytes)
     {
-        payload = [];
-        if (bytes.Length < HeaderBytes)
-            return false;
-        var length = BinaryPrimitives.ReadInt32LittleEndian(bytes);
+        if (remainingBytes < HeaderBytes)
+            return null;
+        Span<byte> header = stackalloc byte[HeaderBytes];
+        stream.ReadExactly(header);
+        var length = BinaryPrimitives.ReadInt32LittleEndian(header);
         // A file system may leave zeros after a power failure, and the checksum of an empty payload is 0.
-        if (length <= 0 || length > bytes.Length - HeaderBytes)
-            return false;
-        var body = bytes.Slice(HeaderBytes, length);
-        if (Checksum(body) != BinaryPrimitives.ReadUInt32LittleEndian(bytes[4..]))
-            return false;
-        payload = body.ToArray();
-        return true;
+        if (length <= 0 || length > remainingBytes - HeaderBytes)
+            return null;
+        var payload = new byte[length];
+        stream.ReadExactly(payload);
+        return Checksum(payload) == BinaryPrimitives.ReadUInt32LittleEndian(header[4..]) ? payload : null;
     }
 
     private static uint Checksum(ReadOnlySpan<byte> bytes)

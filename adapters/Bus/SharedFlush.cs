@@ -3,11 +3,17 @@ using System.Runtime.ExceptionServices;
 namespace GitOpsKafka.Adapters.Bus;
 
 /// <summary>
-/// Implements group commit: one flush covers all batches that were appended before it started. Thread-safe.
+/// Implements group commit: one flush covers all batches that were appended before it started, and their callers
+/// continue together. Thread-safe.
 /// </summary>
 internal sealed class SharedFlush : IDisposable
 {
-    private readonly SemaphoreSlim _mutex = new(1, 1);
+    private readonly Lock _sync = new();
+
+    // No wait for this mutex is cancelable. The events are already appended and will be sent, so their callers must
+    // receive the result.
+    private readonly SemaphoreSlim _fileMutex = new(1, 1);
+    private TaskCompletionSource? _nextFlush;
     private long _lastAppended;
     private long _lastFlushed;
     private ExceptionDispatchInfo? _failure;
@@ -20,12 +26,75 @@ internal sealed class SharedFlush : IDisposable
     /// Returns when the batch is on disk, through this caller's flush or another caller's. After a flush has failed,
     /// every call that needs a flush rethrows that exception.
     /// </summary>
-    public Task FlushThroughAsync(long batch, Action flush) => RunExclusiveAsync(batch, () => FlushUnlessFailed(flush));
+    public Task FlushThroughAsync(long batch, Action flush)
+    {
+        TaskCompletionSource completion;
+        lock (_sync)
+        {
+            if (Volatile.Read(ref _lastFlushed) >= batch)
+                return Task.CompletedTask;
+            if (_nextFlush is not null)
+                return _nextFlush.Task;
+            _nextFlush = completion = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        }
+
+        return FlushForGroupAsync(completion, flush);
+    }
 
     /// <summary>Runs an action that writes all appended batches to a new file, while no flush is in progress.</summary>
-    public Task ReplaceAsync(Action replace) => RunExclusiveAsync(long.MaxValue, replace);
+    public async Task ReplaceAsync(Action replace)
+    {
+        await _fileMutex.WaitAsync(CancellationToken.None);
+        try
+        {
+            var appended = Volatile.Read(ref _lastAppended);
+            replace();
+            Volatile.Write(ref _lastFlushed, appended);
+        }
+        finally
+        {
+            _fileMutex.Release();
+        }
+    }
 
-    public void Dispose() => _mutex.Dispose();
+    public void Dispose() => _fileMutex.Dispose();
+
+    /// <summary>Flushes for this caller and for all that arrive before the flush starts.</summary>
+    private async Task FlushForGroupAsync(TaskCompletionSource completion, Action flush)
+    {
+        try
+        {
+            await FlushExclusiveAsync(flush);
+            completion.SetResult();
+        }
+        catch (Exception exception)
+        {
+            completion.SetException(exception);
+        }
+
+        await completion.Task;
+    }
+
+    private async Task FlushExclusiveAsync(Action flush)
+    {
+        // Let the work that is already queued in the thread pool append first. In a burst, it then shares this flush.
+        await Task.Yield();
+        await _fileMutex.WaitAsync(CancellationToken.None);
+        try
+        {
+            lock (_sync)
+                _nextFlush = null;
+            var appended = Volatile.Read(ref _lastAppended);
+            if (_lastFlushed >= appended)
+                return;
+            FlushUnlessFailed(flush);
+            Volatile.Write(ref _lastFlushed, appended);
+        }
+        finally
+        {
+            _fileMutex.Release();
+        }
+    }
 
     /// <summary>
     /// Flushes, unless an earlier flush failed. A second attempt could falsely report success to the callers that
@@ -42,25 +111,6 @@ internal sealed class SharedFlush : IDisposable
         {
             _failure = ExceptionDispatchInfo.Capture(exception);
             throw;
-        }
-    }
-
-    private async Task RunExclusiveAsync(long batch, Action write)
-    {
-        // The wait is not cancelable. The events are already appended and will be sent, so the caller must receive the
-        // result.
-        await _mutex.WaitAsync(CancellationToken.None);
-        try
-        {
-            if (_lastFlushed >= batch)
-                return;
-            var appended = Volatile.Read(ref _lastAppended);
-            write();
-            _lastFlushed = appended;
-        }
-        finally
-        {
-            _mutex.Release();
         }
     }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Adapters.Bus;
@@ -8,7 +9,10 @@ namespace GitOpsKafka.Adapters.Bus;
 /// </summary>
 internal sealed class SpoolFile : IDisposable
 {
+    private const int MaxDeferredRecords = 256;
+
     private readonly string _path;
+    private readonly List<SpoolRecord> _deferred = [];
     private RecordFile _file;
     private volatile Exception? _flushFailure;
     private bool _hasSkippedRecord;
@@ -62,22 +66,33 @@ internal sealed class SpoolFile : IDisposable
     }
 
     /// <summary>
-    /// Appends a record that recovery can rebuild from the event topic, and ignores a full disk. After one such record
-    /// is skipped, all later ones are skipped until the file is replaced. They would otherwise claim that the topic was
-    /// read further than it was.
+    /// Adds a record that recovery can rebuild from the event topic. Such records are written in batches, in their
+    /// order, so a crash loses only the newest ones.
     /// </summary>
-    public void TryAppend(SpoolRecord record)
+    public void Defer(SpoolRecord record)
     {
-        if (_hasSkippedRecord)
-            return;
+        _deferred.Add(record);
+        if (_deferred.Count >= MaxDeferredRecords)
+            WriteDeferred();
+    }
+
+    /// <summary>
+    /// Appends the deferred records, and ignores a full disk. After one such record is skipped, all later ones are
+    /// skipped until the file is replaced. They would otherwise claim that the topic was read further than it was.
+    /// </summary>
+    public void WriteDeferred()
+    {
         try
         {
-            _file.Append(record);
+            if (!_hasSkippedRecord)
+                _file.Append(CollectionsMarshal.AsSpan(_deferred));
         }
         catch (IOException)
         {
             _hasSkippedRecord = true;
         }
+
+        _deferred.Clear();
     }
 
     /// <exception cref="SpoolException">The flush failed, and the content of the disk is unknown.</exception>
@@ -123,7 +138,14 @@ internal sealed class SpoolFile : IDisposable
 
         _file.Dispose();
         (_file, _hasSkippedRecord) = (file, false);
+        _deferred.Clear();
     }
 
-    public void Dispose() => _file.Dispose();
+    public void Dispose()
+    {
+        WriteDeferred();
+        // A confirmation can still arrive from the producer's thread. Recovery finds that event in the topic.
+        _hasSkippedRecord = true;
+        _file.Dispose();
+    }
 }

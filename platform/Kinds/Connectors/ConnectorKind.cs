@@ -64,7 +64,7 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>
             .. ConnectorLoopRules.All,
         ];
 
-    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
+    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ParentOf(live) is { } parent && observed.Connectors.ContainsKey(parent);

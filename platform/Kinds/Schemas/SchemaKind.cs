@@ -57,7 +57,7 @@ public sealed class SchemaKind : KindDefinition<Schema>
             .. SchemaSourceRules.All,
         ];
 
-    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
+    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ParentOf(live) is { } parent && observed.Registries.ContainsKey(parent);

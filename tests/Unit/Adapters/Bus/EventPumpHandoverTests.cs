@@ -111,7 +111,7 @@ public sealed class EventPumpHandoverTests(MockBusFixture bus) : IClassFixture<M
                 await released.Task.WaitAsync(cancellationToken);
                 await seen.Writer.WriteAsync(delivery.Envelope.Subject, cancellationToken);
             },
-            maxBuffered: 2
+            maxBufferedBytes: (await MockBusFixture.ReadAllAsync(options)).Sum(record => record.Bytes.Length)
         );
         var assignment = new WorkerAssignment();
         assignment.Changed += () =>

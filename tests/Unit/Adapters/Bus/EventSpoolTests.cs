@@ -118,6 +118,24 @@ public sealed class EventSpoolTests : IDisposable
     }
 
     [Fact]
+    public async Task Crash_loses_only_the_newest_confirmations()
+    {
+        using var spool = EventSpool.Open(_folder.Path, "reconciler", 64 << 20, NullLogger.Instance);
+        await spool.AppendAsync(Seal(300));
+        for (var sequence = 1; sequence < 300; sequence++)
+            spool.Confirm(sequence, 0, sequence - 1);
+        using var duringBurst = _folder.Snapshot();
+        spool.Confirm(300, 0, 299);
+        using var afterBurst = _folder.Snapshot();
+
+        using var first = EventSpool.Open(duringBurst.Path, "reconciler", 64 << 20, NullLogger.Instance);
+        using var second = EventSpool.Open(afterBurst.Path, "reconciler", 64 << 20, NullLogger.Instance);
+
+        Assert.Equal((44, 256L), (first.PendingCount, first.Positions[0]));
+        Assert.Equal((0, 300L), (second.PendingCount, second.Positions[0]));
+    }
+
+    [Fact]
     public async Task File_shrinks_when_most_events_are_confirmed()
     {
         using var spool = EventSpool.Open(_folder.Path, "reconciler", 64 << 20, NullLogger.Instance);

@@ -44,7 +44,7 @@ public sealed class MockBusFixture : IDisposable
         BusOptions options,
         Func<ChangeDelivery, CancellationToken, Task> handler,
         WorkerAssignment? assignment = null,
-        int maxBuffered = 1000
+        int? maxBufferedBytes = null
     ) =>
         new(
             options,
@@ -52,7 +52,7 @@ public sealed class MockBusFixture : IDisposable
             {
                 GroupId = options.Topic,
                 RevokeTimeout = TimeSpan.FromSeconds(1),
-                MaxBuffered = maxBuffered,
+                MaxBufferedBytes = maxBufferedBytes ?? new PumpOptions().MaxBufferedBytes,
             },
             handler,
             TimeProvider.System,

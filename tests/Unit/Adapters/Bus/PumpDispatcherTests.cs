@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
@@ -188,6 +189,27 @@ public sealed class PumpDispatcherTests(MockBusFixture bus) : IClassFixture<Mock
     }
 
     [Fact]
+    public async Task Replication_factor_change_does_not_wait_for_one_in_another_cluster()
+    {
+        var dispatcher = CreateDispatcher(new PumpOptions { MoveConcurrency = 1 });
+        Accept(dispatcher, 0, Move("returns", "unreachable"));
+        await GateOf("returns").Entered;
+
+        Accept(dispatcher, 1, Move("orders", "healthy"));
+        await GateOf("orders").Entered;
+
+        Assert.Equal(2, dispatcher.OpenCount);
+        dispatcher.Abort([0]);
+
+        static PlatformEvent Move(string topic, string cluster) =>
+            SampleEvents.Requested(topic, SampleEvents.Topic(topic)) with
+            {
+                Manifest = SampleEvents.Json($$"""{"spec": {"clusterRef": {"name": "{{cluster}}"} } }"""),
+                Deltas = [new FieldDelta("spec.replicationFactor", SampleEvents.Json("1"), SampleEvents.Json("3"))],
+            };
+    }
+
+    [Fact]
     public async Task Failing_event_is_retried_while_other_keys_continue()
     {
         var attempts = new ConcurrentQueue<int>();
@@ -216,6 +238,112 @@ public sealed class PumpDispatcherTests(MockBusFixture bus) : IClassFixture<Mock
 
         Assert.Equal(Enumerable.Range(1, attempts.Count), attempts);
         Assert.True(attempts.Count >= 3);
+    }
+
+    [Fact]
+    public async Task Revocation_ends_the_wait_for_a_retry_and_leaves_the_event_unfinished()
+    {
+        var failed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var minute = TimeSpan.FromMinutes(1);
+        var options = new PumpOptions
+        {
+            InitialBackoff = minute,
+            MaxBackoff = minute,
+            RevokeTimeout = minute,
+        };
+        var dispatcher = CreateDispatcher(options, (_, _) =>
+        {
+            failed.SetResult();
+            throw new InvalidOperationException("no broker answered");
+        });
+        Accept(dispatcher, 0, "orders", 1);
+        await failed.Task.WaitAsync(WaitTimeout);
+
+        Assert.Equal((0, 0), Assert.Single(await Task.Run(() => dispatcher.Revoke([0])).WaitAsync(WaitTimeout)));
+    }
+
+    [Fact]
+    public async Task Timeout_in_the_handler_is_retried_with_the_shortest_allowed_delay()
+    {
+        var millisecond = TimeSpan.FromMilliseconds(1);
+        var lastAttempt = 0;
+        var dispatcher = CreateDispatcher(new PumpOptions { InitialBackoff = millisecond }, (delivery, _) =>
+        {
+            lastAttempt = delivery.Attempt;
+            return lastAttempt < 3 ? throw new TaskCanceledException() : Task.CompletedTask;
+        });
+
+        Accept(dispatcher, 0, "orders", 1);
+        await WaitUntilAsync(() => dispatcher.OpenCount == 0);
+
+        Assert.Equal(3, lastAttempt);
+    }
+
+    [Fact]
+    public async Task Waiting_change_is_superseded_and_keeps_its_place_before_the_newer_change()
+    {
+        var handled = new ConcurrentQueue<(long Offset, bool IsSuperseded)>();
+        var dispatcher = CreateDispatcher(new PumpOptions { MaxBuffered = 1 }, async (delivery, cancellationToken) =>
+        {
+            await GateOf("all").PassAsync(cancellationToken);
+            handled.Enqueue((delivery.Offset, delivery.Superseded.IsCancellationRequested));
+        });
+        Accept(dispatcher, 0, "bills", 7);
+        Accept(dispatcher, 1, "orders", 7);
+        Accept(dispatcher, 2, "orders", 8);
+
+        GateOf("all").Open();
+        await WaitUntilAsync(() => dispatcher.OpenCount == 0);
+
+        Assert.Equal([(0L, false), (1L, true), (2L, false)], handled);
+        Assert.Equal(0, dispatcher.BufferedBytes);
+    }
+
+    [Fact]
+    public async Task Waiting_events_of_a_lost_partition_are_dropped_and_do_not_block_their_lane()
+    {
+        var dispatcher = CreateDispatcher(new PumpOptions { MaxBuffered = 1 });
+        Accept(dispatcher, 0, "orders", 1);
+        Accept(dispatcher, 1, "bills", 1);
+        await GateOf("orders").Entered;
+
+        dispatcher.Abort([0]);
+        dispatcher.Assign([0]);
+        GateOf("returns").Open();
+        Accept(dispatcher, 2, "returns", 1);
+
+        await GateOf("returns").Exited;
+        Assert.Equal(0, GateOf("bills").Count);
+    }
+
+    [Fact]
+    public async Task Handler_continues_the_trace_of_its_event()
+    {
+        const string TraceId = "0af7651916cd43dd8448eb211c80319c";
+        const string SpanId = "b7ad6b7169203331";
+        using var listener = new ActivityListener
+        {
+            ShouldListenTo = source => source.Name == BusMetrics.Name,
+            SampleUsingParentId = (ref activity) =>
+                activity.Parent.Contains(TraceId, StringComparison.Ordinal)
+                    ? ActivitySamplingResult.AllData
+                    : ActivitySamplingResult.None,
+        };
+        ActivitySource.AddActivityListener(listener);
+        var span = new TaskCompletionSource<Activity?>();
+        var dispatcher = CreateDispatcher(new PumpOptions(), (_, _) =>
+        {
+            span.SetResult(Activity.Current);
+            return Task.CompletedTask;
+        });
+        var request = SampleEvents.Requested("c0", SampleEvents.Topic("orders"));
+        var link = EventChain.Seal(request, SampleEvents.Noon, "/r", _head, $"00-{TraceId}-{SpanId}-01");
+
+        dispatcher.Accept(SampleAuditLog.Record(link, 0, 0));
+
+        var current = await span.Task.WaitAsync(WaitTimeout);
+        Assert.NotNull(current);
+        Assert.Equal((TraceId, SpanId), (current.TraceId.ToString(), current.ParentSpanId.ToString()));
     }
 
     private static async Task WaitUntilAsync(Func<bool> condition)

@@ -30,6 +30,22 @@ public sealed class SharedFlushTests : IDisposable
     }
 
     [Fact]
+    public async Task Batches_appended_during_a_flush_share_the_next_flush()
+    {
+        var waiting = new List<Task>();
+        await _flush.FlushThroughAsync(_flush.RecordAppend(), () =>
+        {
+            for (var i = 0; i < 100; i++)
+                waiting.Add(_flush.FlushThroughAsync(_flush.RecordAppend(), CountFlush));
+            Assert.DoesNotContain(waiting, task => task.IsCompleted);
+        });
+
+        await Task.WhenAll(waiting);
+
+        Assert.Equal(1, _flushCount);
+    }
+
+    [Fact]
     public async Task Batches_waiting_behind_a_failed_flush_also_fail()
     {
         var (first, second) = (_flush.RecordAppend(), _flush.RecordAppend());
