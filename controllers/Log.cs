@@ -243,4 +243,12 @@ internal static partial class Log
         Exception exception,
         ResourceKey resourceKey
     );
+
+    [LoggerMessage(
+        2055,
+        LogLevel.Warning,
+        "Cannot reconcile the user Secrets of {ResourceKey}: {Explanation}; "
+            + "retrying (a repeated error is logged once per hour)"
+    )]
+    public static partial void UserSecretsWaiting(this ILogger logger, ResourceKey resourceKey, string explanation);
 }

@@ -62,6 +62,9 @@ public sealed class WatchCache(
 
     internal DeletionTracker Deletions { get; init; } = new();
 
+    /// <inheritdoc cref="WatchCaches.ObjectChanged"/>
+    internal Action<ObjectKey>? OnObjectChanged { get; init; }
+
     /// <summary>Completes when the snapshot is newer than the given version.</summary>
     public Task<long> WaitForChangeAsync(long afterVersion, CancellationToken cancellationToken) =>
         Changes.WaitAsync(afterVersion, cancellationToken);
@@ -120,9 +123,12 @@ public sealed class WatchCache(
         var isFirst = !_isSynced;
         if (isFirst)
             logger.CacheSynced(scope, list.Items.Length);
-        var next = _snapshot.Replace(list.Items);
-        Deletions.Record(_snapshot, next);
+        var previous = _snapshot;
+        var next = previous.Replace(list.Items);
+        Deletions.Record(previous, next);
         Publish(next, isFirst);
+        foreach (var key in Snapshots.ChangedKeys(previous, next))
+            OnObjectChanged?.Invoke(key);
     }
 
     private async Task WatchAsync(string resourceVersion, CancellationToken cancellationToken)
@@ -145,7 +151,10 @@ public sealed class WatchCache(
             // Record the deletion before publishing the snapshot, so that a reader that misses the object also finds
             // its deletion.
             Deletions.Record(change);
-            Publish(_snapshot.With(change), isFirst: false);
+            var previous = _snapshot;
+            Publish(previous.With(change), isFirst: false);
+            if (!ReferenceEquals(previous, _snapshot))
+                OnObjectChanged?.Invoke(change.Object!.Key);
         }
 
         if (!hasReceivedEvent && time.GetElapsedTime(startedAt) < MinWatchDuration)

@@ -15,6 +15,7 @@ namespace GitOpsKafka.Adapters.Kubernetes;
 public sealed class WatchCaches
 {
     private readonly ChangeSignal _changes = new();
+    private readonly ChangeSignal _workloadChanges;
     private readonly DeletionTracker _deletions = new();
     private readonly ImmutableArray<WatchCache> _caches;
 
@@ -32,16 +33,24 @@ public sealed class WatchCaches
     )
     {
         var logger = loggers.CreateLogger<WatchCache>();
+        _workloadChanges = new ChangeSignal(_changes);
         // Random is not thread-safe, so each cache gets its own instance.
         _caches =
         [
             .. scopes.Select(scope => new WatchCache(api, scope, time, new Random(random.Next()), logger)
             {
-                Changes = new ChangeSignal(_changes),
+                Changes = new ChangeSignal(IsWorkloadType(scope.Type) ? _workloadChanges : _changes),
                 Deletions = _deletions,
+                OnObjectChanged = key => ObjectChanged?.Invoke(key),
             }),
         ];
     }
+
+    /// <summary>
+    /// Raised for each object that was added, changed or removed, after the snapshot shows it. A handler runs on the
+    /// thread of the watch, so it must be fast and must not throw.
+    /// </summary>
+    public event Action<ObjectKey>? ObjectChanged;
 
     /// <summary>Whether every cache has completed its first list.</summary>
     public bool IsSynced => _caches.All(cache => cache.IsSynced);
@@ -62,11 +71,26 @@ public sealed class WatchCaches
     /// <summary>A number that increases with every change of any type. Read it before <see cref="Observe"/>.</summary>
     public long Version => _changes.Version;
 
+    /// <summary>Like <see cref="Version"/>, but only for the types of <see cref="IsWorkloadType"/>.</summary>
+    public long WorkloadVersion => _workloadChanges.Version;
+
+    /// <summary>
+    /// Returns false for the kinds that exist in a server, such as topics. They change by the thousand, and work on
+    /// pods does not depend on them.
+    /// </summary>
+    public static bool IsWorkloadType(ResourceType type) => !Dependencies.IsAppliedInParent(type.Kind);
+
+    /// <summary>Completes when <see cref="WorkloadVersion"/> has passed the given version.</summary>
+    public Task<long> WaitForWorkloadChangeAsync(long afterVersion, CancellationToken cancellationToken) =>
+        _workloadChanges.WaitAsync(afterVersion, cancellationToken);
+
     /// <summary>Returns the cache of a type.</summary>
     /// <exception cref="ArgumentException">The type is not watched.</exception>
     public WatchCache Of(ResourceType type) =>
-        _caches.FirstOrDefault(cache => cache.Scope.Type == type)
-        ?? throw new ArgumentException($"{type} is not watched", nameof(type));
+        Find(type) ?? throw new ArgumentException($"{type} is not watched", nameof(type));
+
+    /// <summary>Returns the cache of a type, or null if the type is not watched.</summary>
+    public WatchCache? Find(ResourceType type) => _caches.FirstOrDefault(cache => cache.Scope.Type == type);
 
     /// <summary>Completes when any cache has changed after the given version.</summary>
     public Task<long> WaitForChangeAsync(long afterVersion, CancellationToken cancellationToken) =>

@@ -81,8 +81,7 @@ internal sealed class ApplyObjectsStep(
         foreach (var effect in writes)
         {
             var isPlanCurrent = await writer.WriteAndContinueAsync(effect, cancellationToken);
-            if (!run.CompletedSteps.Contains(effect.Describe()))
-                run.CompletedSteps.Add(effect.Describe());
+            run.RecordOnce(effect);
             if (!isPlanCurrent)
                 return;
             if (

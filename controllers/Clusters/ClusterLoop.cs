@@ -7,7 +7,8 @@ using GitOpsKafka.Platform.Planning;
 namespace GitOpsKafka.Controllers.Clusters;
 
 /// <summary>
-/// Reconciles every KafkaCluster that can be parsed. It runs after each watch event, and again shortly after a failure.
+/// Reconciles every KafkaCluster that can be parsed. It runs after each watch event of a workload, and again shortly
+/// after a failure.
 /// </summary>
 internal abstract class ClusterLoop(WatchCaches caches, TimeProvider time) : ILoop
 {
@@ -18,9 +19,9 @@ internal abstract class ClusterLoop(WatchCaches caches, TimeProvider time) : ILo
         await caches.WaitForSyncAsync(cancellationToken);
         while (!cancellationToken.IsCancellationRequested)
         {
-            var observedVersion = caches.Version;
+            var observedVersion = caches.WorkloadVersion;
             if (await ReconcileAsync(cancellationToken))
-                await caches.WaitForChangeAsync(observedVersion, cancellationToken);
+                await caches.WaitForWorkloadChangeAsync(observedVersion, cancellationToken);
             else
                 await Task.Delay(RetryDelay, time, cancellationToken);
         }

@@ -1,12 +1,11 @@
 using GitOpsKafka.Controllers.Clusters.Scaling;
-using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Controllers.Clusters;
 
 /// <summary>Observes a cluster and plans the remaining change. Thread-safe.</summary>
-internal sealed class ClusterPlanner(UncachedObserver observer)
+internal sealed class ClusterPlanner(ClusterReader observer)
 {
     public async Task<ClusterSnapshot> ObserveAsync(ClusterRun run, CancellationToken cancellationToken)
     {

@@ -1,10 +1,10 @@
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Controllers.Clusters;
@@ -13,15 +13,15 @@ namespace GitOpsKafka.Controllers.Clusters;
 /// The state of one attempt to apply a change to a KafkaCluster, from its start to its outcome. Not thread-safe; held
 /// only in memory.
 /// </summary>
-internal sealed class ClusterRun(
-    PlatformEvent.ChangeRequested request,
-    DesiredResource desired,
-    ProgressDeadline deadline
-) : ChangeRun(request, desired)
+internal sealed class ClusterRun(RunContext context, DesiredResource desired) : ChangeRun(context, desired)
 {
     public KafkaCluster Cluster { get; } = (KafkaCluster)desired.Value;
 
-    public ProgressDeadline Deadline => deadline;
+    /// <summary>The maximum time without progress.</summary>
+    public TimeSpan ProgressTimeout => DurationText.Parse(Cluster.Spec.Rolling.DeadlinePerNode);
+
+    /// <summary>The observation of the last step; null before the first step.</summary>
+    public ClusterSnapshot? LastSnapshot { get; set; }
 
     /// <summary>The highest number of nodes that this run has seen in its rolling restart.</summary>
     public int RestartTotal { get; set; }
@@ -38,8 +38,8 @@ internal sealed class ClusterRun(
     /// a setting that only the nodes report.
     /// </summary>
     public bool AffectsDynamicSettings { get; } =
-        request is { Operation: ChangeOperation.Update, Deltas.IsEmpty: true }
-        || request.Deltas.Any(delta =>
+        context.Request is { Operation: ChangeOperation.Update, Deltas.IsEmpty: true }
+        || context.Request.Deltas.Any(delta =>
             delta.Path.StartsWith("kafka.", StringComparison.Ordinal)
             || IsDynamicSettingPath(delta.Path, (KafkaCluster)desired.Value)
         );
@@ -54,9 +54,6 @@ internal sealed class ClusterRun(
 
     /// <summary>Whether the run has finished the election of the preferred leaders.</summary>
     public bool IsLeaderElectionDone { get; set; }
-
-    /// <summary>The timestamp at which the reason for waiting was last reported in the status.</summary>
-    public long WaitReportedAt { get; set; }
 
     /// <summary>Kafka accepted the changed configuration, or the run continues without its validation.</summary>
     public bool IsValidationDone { get; set; }
@@ -102,18 +99,15 @@ internal sealed class ClusterRun(
     /// Whether the run may end in favor of a newer change. Otherwise the newer change would be planned against an
     /// outdated state.
     /// </summary>
-    public bool CanBeSuperseded => !IsRecreatingStatefulSet && !IsFinalizing;
+    public override bool CanBeSuperseded => !IsRecreatingStatefulSet && !IsFinalizing;
 
     private static bool IsDynamicSettingPath(string path, KafkaCluster cluster) =>
         path.StartsWith("spec.config[", StringComparison.Ordinal)
             ? cluster.HasDynamicSetting(path["spec.config[".Length..^1])
             : path == "spec.config";
 
-    /// <summary>Returns the outcome of a run that has reached the desired state.</summary>
-    public Outcome Complete(ObservedState observed) =>
-        observed.Find(Desired.Manifest.Key) is var live
-        && CompletedSteps.Count == 0
-        && FinalizePlanning.IsDone(Request.Deltas, live)
-            ? new Outcome.Applied([], IsResumed: true)
-            : SuccessOutcome.For(Request.ChangeId, CompletedSteps, live);
+    public override StepResult Complete(ObservedState observed) =>
+        CompletedSteps.Count == 0 && FinalizePlanning.IsDone(Request.Deltas, observed.Find(Resource.Key))
+            ? new StepResult.Done(new Outcome.Applied([], IsResumed: true))
+            : base.Complete(observed);
 }

@@ -1,7 +1,7 @@
 namespace GitOpsKafka.Controllers.Clusters;
 
 /// <summary>
-/// One step in the reconciliation of a KafkaCluster. Steps run in the order of their registration. Each step decides
+/// One step in the reconciliation of a KafkaCluster. <see cref="ClusterSteps"/> defines their order. Each step decides
 /// only from the observed state, performs one small action and returns, so the work can be killed and restarted at any
 /// point. Thread-safe.
 /// </summary>

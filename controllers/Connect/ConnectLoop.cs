@@ -25,7 +25,7 @@ internal sealed class ConnectLoop(
     WorkerAssignment assignment,
     WorkTracker workTracker,
     IConnectApiProvider connects,
-    ConnectorController connectors,
+    ConnectorMonitor connectors,
     StatusWriter status,
     TimeProvider time,
     ILogger<ConnectLoop> logger
@@ -58,7 +58,6 @@ internal sealed class ConnectLoop(
                 _plugins.TryRemove(removed, out _);
             // Process the Connect clusters concurrently, so that an unreachable one does not delay the others.
             await Task.WhenAll(owned.Select(live => ReconcileAsync(live, observed, cancellationToken)));
-            await connectors.ReportOrphansAsync(observed, cancellationToken);
             await Task.Delay(Interval, time, cancellationToken);
         }
     }

@@ -1,4 +1,5 @@
 using System.Net;
+using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
@@ -11,14 +12,14 @@ namespace GitOpsKafka.Controllers.Connectors;
 /// Decides whether Connect's rejection of a connector is final. A Connect worker validates with its own plugins and
 /// Secrets, so during a rollout an old worker rejects what the new ones accept. Thread-safe.
 /// </summary>
-internal sealed class ConnectRejections(UncachedObserver observer, TimeProvider time)
+internal sealed class ConnectRejections(UncachedObserver observer, ConnectObjectReader connects, TimeProvider time)
 {
     /// <summary>How long the KafkaConnect of the same commit may take to be applied and to begin its rollout.</summary>
     private static readonly TimeSpan MissingPluginGrace = TimeSpan.FromSeconds(10);
 
     /// <summary>Returns the reason to wait and try again, or null if the rejection is final.</summary>
-    public async Task<NotReadyException?> FindReasonToWaitAsync(
-        ChangeRun run,
+    public async Task<StepResult.Requeue?> FindReasonToWaitAsync(
+        ConnectorRun run,
         ResourceKey connect,
         KafkaAdminException rejection,
         CancellationToken cancellationToken
@@ -31,13 +32,13 @@ internal sealed class ConnectRejections(UncachedObserver observer, TimeProvider 
             // An old worker may reject the connector just before the rollout ends, so the grace period starts again.
             run.RejectedAt = null;
             var message = $"waiting for the rollout of {connect} to finish: {rejection.Message}";
-            return new NotReadyException("ConnectRollingOut", message, rejection);
+            return new StepResult.Requeue("ConnectRollingOut", message);
         }
 
         run.RejectedAt ??= time.GetTimestamp();
         var isWithinGrace = time.GetElapsedTime(run.RejectedAt.Value) < MissingPluginGrace;
         return isWithinGrace && NamesMissingClass(rejection.Message)
-            ? new NotReadyException("PluginNotFound", rejection.Message, rejection)
+            ? new StepResult.Requeue("PluginNotFound", rejection.Message)
             : null;
     }
 
@@ -51,7 +52,7 @@ internal sealed class ConnectRejections(UncachedObserver observer, TimeProvider 
             return false;
         }
 
-        var observed = await observer.ObserveConnectAsync(connect, cancellationToken);
+        var observed = await connects.ObserveConnectAsync(connect, cancellationToken);
         var isStatusBehind = connect.Status is { } status && status.ObservedGeneration != live.Generation;
         return isStatusBehind
             || !ConnectStatus.AreRolledOut(connect, observed.Find(ConnectRenderer.StatefulSetKeyOf(key)));

@@ -1,144 +1,138 @@
+using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Connectors;
 
 /// <summary>
-/// Reports the state of each connector's tasks, and restarts failed connectors and tasks if the manifest enables that.
-/// The first restart is immediate, and later ones use exponential backoff. Not thread-safe for the connectors of one
-/// KafkaConnect.
+/// Reconciles a KafkaConnector. It applies the resource and then configures the connector in Kafka Connect.
+/// <see cref="ConnectLoop"/> reports the state of its tasks afterward.
 /// </summary>
-internal sealed class ConnectorController(StatusWriter status, TimeProvider time, ILogger<ConnectorController> logger)
+internal sealed class ConnectorController(
+    ResourceApplier resources,
+    CachedReader cache,
+    DependentDeleter deleter,
+    StatusWriter status,
+    IConnectApiProvider connects,
+    ConnectRejections rejections
+) : DependentController(resources, cache)
 {
-    /// <summary>The backoff after more than six consecutive restarts.</summary>
-    private static readonly TimeSpan MaxRestartBackoff = TimeSpan.FromHours(1);
+    public override string Kind => KafkaConnector.KindName;
 
-    private readonly MessageDeduplicator _statusFailures = new(time);
+    public override ChangeRun CreateRun(RunContext context, DesiredResource desired) =>
+        new ConnectorRun(context, desired);
 
-    private readonly MessageDeduplicator _restartFailures = new(time);
+    public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaConnector)desired.Value).ConnectKey;
 
-    /// <param name="connect">The KafkaConnect whose connectors are reconciled.</param>
-    /// <exception cref="KafkaAdminException">The request to the Connect workers failed.</exception>
-    public async Task ReconcileAsync(
-        ResourceKey connect,
-        IConnectApi api,
+    public override Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
+        deleter.DeleteWithFinalizerAsync(run, cancellationToken);
+
+    public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
+        status.WriteAsync(run.Resource, live => ConnectorStatus.Of(live, health, status.Now), cancellationToken);
+
+    public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
+        ConnectorStatus.WithoutConnect(live, observed, now);
+
+    protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var connect = ParentOf(run.Desired);
+        var views = await connects.For(connect).DescribeConnectorsAsync(cancellationToken);
+        return run.Resource.ToObservedState().WithView(connect, views);
+    }
+
+    protected override async Task<StepResult> ReconcileAsync(
+        ChangeRun run,
         ObservedState observed,
         CancellationToken cancellationToken
     )
     {
-        var liveConnectors = observed
-            .OfType(ResourceKinds.Connectors)
-            .Values.Where(live => !live.IsTerminating && ResourceKinds.ParentOf(live) == connect)
-            .ToList();
-        if (liveConnectors.Count == 0)
-            return;
-        var views = await api.DescribeConnectorsAsync(cancellationToken);
-        foreach (var live in liveConnectors)
+        var connector = (KafkaConnector)run.Desired.Value;
+        var connect = connects.For(connector.ConnectKey);
+        var change = run.Plan(observed);
+        if (change?.Blocked is { } blocked)
+            return new StepResult.Failed(blocked);
+        try
         {
-            // Skip a connector that differs from its resource. The reconciler detects that drift and requests a change.
-            if (
-                ResourceJson.TryRead<KafkaConnector>(live.Json) is { } connector
-                && views.GetValueOrDefault(connector.ConnectorName) is { } view
-                && ConnectorConfig.IsApplied(connector, view)
+            foreach (var effect in change?.Effects ?? [])
+            {
+                if (await WriteAsync(connect, effect, cancellationToken))
+                    run.CompletedSteps.Add(effect.Describe());
+            }
+        }
+        catch (KafkaAdminException rejection) when (rejection.IsRejection)
+        {
+            var wait = await rejections.FindReasonToWaitAsync(
+                (ConnectorRun)run,
+                connector.ConnectKey,
+                rejection,
+                cancellationToken
+            );
+            if (wait is null)
+                throw;
+            return wait;
+        }
+
+        observed = await ObserveAsync(run, cancellationToken);
+        if (
+            observed.Connectors[connector.ConnectKey].GetValueOrDefault(connector.ConnectorName) is not { } view
+            || !ConnectorConfig.IsApplied(connector, view)
+        )
+            return new StepResult.Requeue(
+                "ConnectorNotTaken",
+                $"the workers of {connector.ConnectKey} have not applied the connector configuration yet"
             )
-                await ReconcileAsync(live, connector, view, api, cancellationToken);
-        }
-    }
-
-    /// <summary>
-    /// Updates the status of the connectors whose KafkaConnect does not exist, because no query covers them.
-    /// </summary>
-    public async Task ReportOrphansAsync(ObservedState observed, CancellationToken cancellationToken)
-    {
-        foreach (var live in observed.OfType(ResourceKinds.Connectors).Values)
-        {
-            if (ConnectorStatus.WithoutConnect(live, observed, time.GetUtcNow()) is { } desiredStatus)
-                await WriteStatusAsync(live, desiredStatus, cancellationToken);
-        }
-    }
-
-    private async Task ReconcileAsync(
-        KubeObject live,
-        KafkaConnector connector,
-        ConnectorView view,
-        IConnectApi api,
-        CancellationToken cancellationToken
-    )
-    {
-        var restarts =
-            view.IsSettled && TimeSinceTransition(live) > MaxRestartBackoff ? 0 : connector.Status?.Restarts ?? 0;
-        var willRestart =
-            connector.Spec.AutoRestart is { } autoRestart && restarts < (autoRestart.MaxRestarts ?? int.MaxValue);
-        var isRestarted =
-            view.Failure is not null
-            && willRestart
-            && (restarts == 0 || TimeSinceTransition(live) > BackoffAfter(restarts))
-            && await RestartAsync(connector, restarts + 1, api, cancellationToken);
-        await WriteStatusAsync(
-            live,
-            isRestarted
-                ? ConnectorStatus.Restarted(live, view, restarts + 1, time.GetUtcNow())
-                : ConnectorStatus.FromView(live, view, restarts, willRestart, time.GetUtcNow()),
+            {
+                Progress = "submitted",
+            };
+        var restartRequest = observed.Find(run.Desired.Manifest.Key)?.Annotation(NodeAnnotations.RestartReason);
+        await status.WriteAsync(
+            run.Resource,
+            live =>
+                ConnectorStatus.FromView(
+                    live,
+                    view,
+                    restarts: 0,
+                    connector.Spec.AutoRestart is not null,
+                    status.Now
+                ) with
+                {
+                    RestartedFor = restartRequest,
+                },
             cancellationToken
         );
+        return run.Complete(observed);
     }
 
-    /// <returns>
-    /// False if the Connect workers did not accept the restart. The other connectors must not wait for it.
-    /// </returns>
-    private async Task<bool> RestartAsync(
-        KafkaConnector connector,
-        int restarts,
-        IConnectApi api,
-        CancellationToken cancellationToken
-    )
+    /// <returns>False if the effect is not a connector effect.</returns>
+    private static async Task<bool> WriteAsync(IConnectApi connect, Effect effect, CancellationToken cancellationToken)
     {
-        try
+        var call = effect switch
         {
-            await api.RestartFailedAsync(connector.ConnectorName, cancellationToken);
-            _restartFailures.Clear(ResourceKinds.ObjectOf(connector.Key));
-            logger.ConnectorRestarted(connector.Key, restarts);
-            return true;
-        }
-        catch (KafkaAdminException exception)
-        {
-            if (_restartFailures.IsNew(ResourceKinds.ObjectOf(connector.Key), exception.Message))
-                logger.ConnectorRestartFailed(exception, connector.Key);
-            return false;
-        }
-    }
-
-    /// <summary>
-    /// Returns the time since the connector started running, stopped running, or failed again after a restart.
-    /// </summary>
-    private TimeSpan TimeSinceTransition(KubeObject live) =>
-        time.GetUtcNow() - (live.ConditionSince("Ready") ?? DateTimeOffset.MinValue);
-
-    /// <summary>Returns the backoff of 1, 2, 4, … minutes.</summary>
-    private static TimeSpan BackoffAfter(int restarts) =>
-        restarts > 6 ? MaxRestartBackoff : TimeSpan.FromMinutes(1 << (restarts - 1));
-
-    private async Task WriteStatusAsync(
-        KubeObject live,
-        KafkaConnectorStatus desiredStatus,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            await status.WriteAsync(live, desiredStatus, cancellationToken);
-            _statusFailures.Clear(live);
-        }
-        catch (KubernetesApiException exception)
-        {
-            if (_statusFailures.IsNew(live, exception.Message))
-                logger.StatusUpdateFailed(exception, $"{live}");
-        }
+            ConnectorEffect.CreateConnector create => connect.CreateConnectorAsync(
+                create.Connector,
+                create.State,
+                create.Config,
+                cancellationToken
+            ),
+            ConnectorEffect.ConfigureConnector configure => connect.ConfigureConnectorAsync(
+                configure.Connector,
+                configure.Config,
+                cancellationToken
+            ),
+            ConnectorEffect.SetConnectorState set => connect.SetStateAsync(set.Connector, set.State, cancellationToken),
+            ConnectorEffect.RestartConnector restart => connect.RestartFailedAsync(
+                restart.Connector,
+                cancellationToken
+            ),
+            _ => null,
+        };
+        await (call ?? Task.CompletedTask);
+        return call is not null;
     }
 }

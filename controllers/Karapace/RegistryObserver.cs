@@ -62,23 +62,11 @@ internal sealed class RegistryObserver(IKubernetesApi kubernetes, IKafkaAdminPro
             await kafka.ForRegistry(schema.RegistryKey).FindAsync(schema, cancellationToken)
         );
 
-    /// <summary>
-    /// Adds the state of a registry, or leaves it unknown if the registry does not respond, because its pods may not
-    /// exist yet.
-    /// </summary>
-    public async Task<ObservedState> WithRegistryIfKnownAsync(
+    /// <summary>Adds the state of a registry.</summary>
+    /// <exception cref="KafkaAdminException">The request to the registry failed.</exception>
+    public async Task<ObservedState> WithRegistryAsync(
         ObservedState observed,
         ResourceKey registry,
         CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            return observed.WithView(registry, await kafka.ForRegistry(registry).DescribeAsync([], cancellationToken));
-        }
-        catch (KafkaAdminException)
-        {
-            return observed;
-        }
-    }
+    ) => observed.WithView(registry, await kafka.ForRegistry(registry).DescribeAsync([], cancellationToken));
 }

@@ -13,8 +13,10 @@ namespace GitOpsKafka.Controllers.Runner;
 /// </summary>
 internal sealed class ChangeHandler(
     IKubernetesApi kubernetes,
-    RetryingApplier applier,
-    DeleteHandler deleteHandler,
+    CachedReader cache,
+    KindControllers controllers,
+    ChangeRunner runner,
+    EventBudget eventBudget,
     OutcomeReporter reporter,
     ILogger<ChangeHandler> logger
 )
@@ -40,78 +42,86 @@ internal sealed class ChangeHandler(
             request.ChangeId
         );
         var key = ResourceKinds.ObjectOf(request.Resource);
-        var live = await kubernetes.GetAsync(key, stoppingToken);
-        if (
-            LastAppliedSequence(live, request.Cause.Commit.SourceLabel) is var liveSequence
-            && liveSequence > request.Cause.Commit.Sequence
-        )
+        var manifest = KubeObject.Of(key.Type, request.Manifest);
+        var isDelete = request.Operation == ChangeOperation.Delete;
+        var resource = await FindResourceAsync(request, key, stoppingToken);
+        var hasEvents = HasNormalEvents(manifest);
+        var superseded = resource.FindNewerCommit(request);
+        // During a replay of older events, a resource that was deleted since must not be recreated, even briefly.
+        if (superseded is null && supersededToken.IsCancellationRequested)
+            superseded = new Outcome.Superseded(0);
+        if (superseded is not null)
         {
-            await reporter.ReportOutcomeAsync(request, new Outcome.Superseded(liveSequence), live, stoppingToken);
+            await reporter.ReportOutcomeAsync(request, superseded, hasEvents ? resource.Live : null, stoppingToken);
             return;
         }
 
-        if (supersededToken.IsCancellationRequested)
-        {
-            // During a replay of older events, a resource that was deleted since must not be recreated, even briefly.
-            await reporter.ReportOutcomeAsync(request, new Outcome.Superseded(0), live, stoppingToken);
-            return;
-        }
-
-        await reporter.ReportStartedAsync(request, attempt, live, stoppingToken);
-        var outcome = await ApplyAsync(request, live, supersededToken, stoppingToken);
-        // The change has run, so report its outcome even if the process is stopping. Otherwise the audit log would lack
-        // it until redelivery.
-        await reporter.ReportOutcomeAsync(
-            request,
-            outcome,
-            await kubernetes.GetAsync(key, CancellationToken.None),
-            CancellationToken.None
-        );
-    }
-
-    private async Task<Outcome> ApplyAsync(
-        PlatformEvent.ChangeRequested request,
-        KubeObject? live,
-        CancellationToken supersededToken,
-        CancellationToken stoppingToken
-    )
-    {
-        try
-        {
-            if (request.Operation == ChangeOperation.Delete)
-                return await deleteHandler.DeleteAsync(request, supersededToken, stoppingToken);
-            var desired = DesiredResource.FromManifest(
-                KubeObject.Of(ResourceKinds.Get(request.Resource.Kind).Type, request.Manifest)
-            ) with
-            {
-                IsUnmanaged = request.Cause.IsHandApplied,
-                IsReleased = request.Cause.IsLetGo,
-            };
-            return await applier.ApplyAsync(
+        await reporter.ReportStartedAsync(request, attempt, hasEvents ? resource.Live : null, stoppingToken);
+        var outcome = isDelete
+            ? await runner.DeleteAsync(request, supersededToken, stoppingToken)
+            : await runner.ApplyAsync(
                 request,
-                Autoscaling.AdoptLiveReplicas(desired, live),
-                live,
+                DesiredOf(request, manifest, resource),
+                resource,
                 supersededToken,
                 stoppingToken
             );
-        }
-        catch (KubernetesApiException rejection) when (rejection.IsRejection)
-        {
-            return new Outcome.Failed(rejection.Reason, rejection.Message, IsRetried: false);
-        }
-        catch (KafkaAdminException rejection) when (rejection.IsRejection)
-        {
-            return new Outcome.Failed($"RefusedBy{rejection.Server}", rejection.Message, IsRetried: false);
-        }
+        // The change has run, so report its outcome even if the process is stopping. Otherwise the audit log would lack
+        // it until redelivery.
+        var eventSubject =
+            hasEvents || outcome is Outcome.Failed ? await FindEventSubjectAsync(request, resource) : null;
+        await reporter.ReportOutcomeAsync(request, outcome, eventSubject, CancellationToken.None);
     }
 
     /// <summary>
-    /// Returns the sequence number of the last applied commit, or 0 if that commit is from another source, whose
-    /// numbers are not comparable.
+    /// Returns the resource before the change. The result is an assumption even if it was read, because time passes
+    /// before the first write. The cache is used only if the controller verifies it, and never to discard a change.
     /// </summary>
-    private static long LastAppliedSequence(KubeObject? live, string source) =>
-        (live?.Label(MetadataKeys.Source) ?? source) == source
-        && long.TryParse(live?.Annotation(MetadataKeys.Sequence), out var sequence)
-            ? sequence
-            : 0;
+    private async Task<TrackedResource> FindResourceAsync(
+        PlatformEvent.ChangeRequested request,
+        ObjectKey key,
+        CancellationToken cancellationToken
+    )
+    {
+        var resource = new TrackedResource(key);
+        if (StartsFromCache(request) && cache.TryGet(key, out var cached))
+        {
+            resource.Assume(cached);
+            if (resource.FindNewerCommit(request) is null)
+                return resource;
+        }
+
+        resource.Assume(await kubernetes.GetAsync(key, cancellationToken));
+        return resource;
+    }
+
+    /// <summary>Returns the object for the Kubernetes event about the outcome; null if it does not exist.</summary>
+    private async Task<KubeObject?> FindEventSubjectAsync(
+        PlatformEvent.ChangeRequested request,
+        TrackedResource resource
+    ) =>
+        StartsFromCache(request) && !resource.IsAssumed
+            ? resource.Live
+            : await kubernetes.GetAsync(resource.Key, CancellationToken.None);
+
+    private bool StartsFromCache(PlatformEvent.ChangeRequested request) =>
+        request.Operation != ChangeOperation.Delete && controllers.Get(request.Resource.Kind).StartsFromCache;
+
+    /// <summary>Returns whether the change gets Normal events. Only resources with a parent change in bulk.</summary>
+    private bool HasNormalEvents(KubeObject manifest) =>
+        ResourceKinds.ParentOf(manifest) is not { } parent || eventBudget.TryTake(parent, manifest.Key.Type.Kind);
+
+    private static DesiredResource DesiredOf(
+        PlatformEvent.ChangeRequested request,
+        KubeObject manifest,
+        TrackedResource resource
+    )
+    {
+        var desired = DesiredResource.FromManifest(manifest) with
+        {
+            IsUnmanaged = request.Cause.IsHandApplied,
+            IsReleased = request.Cause.IsLetGo,
+        };
+        return Autoscaling.AdoptLiveReplicas(desired, resource.Live);
+    }
 }

@@ -1,28 +1,20 @@
 using GitOpsKafka.Adapters.Kafka.Moving;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Controllers.Runner;
 
-/// <summary>
-/// The state of one attempt to apply a change, from its start to its outcome. Not thread-safe; held only in memory.
-/// </summary>
-internal class ChangeRun(PlatformEvent.ChangeRequested request, DesiredResource desired)
+/// <summary>The state of one attempt to apply a resource. Not thread-safe; held only in memory.</summary>
+internal class ChangeRun(RunContext context, DesiredResource desired) : Run(context)
 {
     private string _lastWrites = "";
 
-    public PlatformEvent.ChangeRequested Request => request;
-
     public DesiredResource Desired => desired;
 
-    /// <summary>The steps that this run has completed, one line each.</summary>
-    public List<string> CompletedSteps { get; } = [];
+    /// <summary>Whether the resource is applied and the servers of its parent did not respond afterward.</summary>
+    public bool IsAwaitingServers { get; set; }
 
-    /// <summary>The reason for waiting that was last written to the status, and the time of that write.</summary>
-    public (string Reason, DateTimeOffset At) LastReport { get; set; }
-
-    /// <summary>When Connect first rejected the connector outside a rollout; null if it has not.</summary>
-    public long? RejectedAt { get; set; }
+    /// <summary>The timestamp at which the reason for waiting was last reported in the status.</summary>
+    public long WaitReportedAt { get; set; }
 
     public MoveProgress Moves { get; } = new();
 
@@ -31,7 +23,12 @@ internal class ChangeRun(PlatformEvent.ChangeRequested request, DesiredResource 
 
     /// <returns>The remaining change; null if the live state matches the desired state.</returns>
     public Change? Plan(ObservedState observed) =>
-        Planner.PlanOne(desired, request.Cause.Commit, observed, request.ChangeId);
+        Planner.PlanOne(desired, Request.Cause.Commit, observed, Request.ChangeId);
+
+    /// <summary>Returns the result of a run that has reached the desired state.</summary>
+    /// <param name="observed">Contains the live resource.</param>
+    public virtual StepResult Complete(ObservedState observed) =>
+        new StepResult.Done(SuccessOutcome.For(Request.ChangeId, CompletedSteps, observed.Find(Resource.Key)));
 
     /// <summary>
     /// Records the writes of one pass. Identical writes in the next pass mean that something reverts them, such as a

@@ -24,6 +24,8 @@ internal sealed class DependencyOutage(TimeProvider time, TimeSpan timeout, Work
 
     private readonly Lock _gate = new();
     private int _longWaits;
+    private int _waiters;
+    private long _successes;
     private long? _failingSince;
     private long _renewedAt;
     private long _failedAt;
@@ -53,6 +55,16 @@ internal sealed class DependencyOutage(TimeProvider time, TimeSpan timeout, Work
                 return _timedOut is { } last && time.GetElapsedTime(last.At) < TimeoutValidity ? last.Failure : null;
         }
     }
+
+    /// <summary>Whether so many changes wait for the dependency that most of them must poll less often.</summary>
+    public bool IsCrowded => Volatile.Read(ref _waiters) > MaxLongWaits;
+
+    /// <summary>The number of changes that have succeeded. A new success shows that the dependency works.</summary>
+    public long Successes => Interlocked.Read(ref _successes);
+
+    public void AddWaiter() => Interlocked.Increment(ref _waiters);
+
+    public void RemoveWaiter() => Interlocked.Decrement(ref _waiters);
 
     /// <returns>False if the maximum number of changes already wait for their own timeout.</returns>
     public bool TryBeginLongWait()
@@ -92,6 +104,7 @@ internal sealed class DependencyOutage(TimeProvider time, TimeSpan timeout, Work
 
     public void RecordSuccess()
     {
+        Interlocked.Increment(ref _successes);
         lock (_gate)
         {
             _failingSince = null;

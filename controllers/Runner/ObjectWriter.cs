@@ -47,7 +47,7 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes)
     /// <exception cref="KubernetesApiException">
     /// The API server rejected the object, or another owner has an object with that name.
     /// </exception>
-    /// <exception cref="NotReadyException">
+    /// <exception cref="AdmissionDeniedException">
     /// The object is a GitOpsKafka resource that admission does not allow yet.
     /// </exception>
     public async Task<KubeObject> ApplyAsync(Effect.ApplyObject effect, CancellationToken cancellationToken)
@@ -70,10 +70,28 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes)
                 && effect.Desired.Key.Type.Group == ResourceKinds.Group
             )
         {
-            // The commit as a whole is valid. The webhook validates each resource against the live ones, and other
-            // resources of the same commit may not be applied yet.
-            throw new NotReadyException(rejection.Reason, rejection.Message, rejection);
+            throw new AdmissionDeniedException(rejection);
         }
+    }
+
+    /// <summary>Deletes the Kubernetes object of a resource, unless the run has already done so.</summary>
+    /// <exception cref="AdmissionDeniedException">Admission does not allow the deletion yet.</exception>
+    public async Task DeleteResourceAsync(DeleteRun run, CancellationToken cancellationToken)
+    {
+        if (run.IsObjectDeleted)
+            return;
+        var effect = run.Change.Effects.OfType<Effect.DeleteObject>().Single();
+        try
+        {
+            await kubernetes.DeleteAsync(effect.Key, effect.Uid, cancellationToken);
+        }
+        catch (KubernetesApiException rejection) when (rejection.Status == HttpStatusCode.UnprocessableEntity)
+        {
+            throw new AdmissionDeniedException(rejection);
+        }
+
+        run.RecordOnce(effect);
+        run.IsObjectDeleted = true;
     }
 
     /// <summary>

@@ -1,4 +1,3 @@
-using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -112,12 +111,12 @@ internal sealed class OutcomeReporter(
     /// <summary>
     /// Returns whether the progress of a run may be reported again. Measuring it is only worthwhile then.
     /// </summary>
-    public bool IsReportDue(ClusterRun run) => time.GetElapsedTime(run.WaitReportedAt) >= MinReportInterval;
+    public bool IsReportDue(ChangeRun run) => time.GetElapsedTime(run.WaitReportedAt) >= MinReportInterval;
 
     /// <summary>
     /// Reports in the status what a run is waiting for. The audit log records only the steps that were taken.
     /// </summary>
-    public void ReportWaiting(ClusterRun run, string reason)
+    public void ReportWaiting(ChangeRun run, string reason)
     {
         if (workTracker.Get(run.Request.Resource) is not { Failure: null } work)
             return;

@@ -18,7 +18,8 @@ internal sealed class ProgressDeadline(
     private long _lastProgressAt = time.GetTimestamp();
     private long _observedVersion;
 
-    public TimeSpan Timeout => timeout;
+    /// <summary>The maximum time without progress.</summary>
+    public TimeSpan Timeout { get; set; } = timeout;
 
     /// <summary>
     /// Whether the deadline cannot expire, because another component limits the work in progress. The time still
@@ -40,11 +41,18 @@ internal sealed class ProgressDeadline(
     /// <returns>False if the deadline has expired.</returns>
     public async Task<bool> WaitAsync(string fingerprint, CancellationToken cancellationToken)
     {
-        if (fingerprint != _fingerprint)
-            (_fingerprint, _lastProgressAt) = (fingerprint, time.GetTimestamp());
-        if (!IsSuspended && time.GetElapsedTime(_lastProgressAt) > timeout)
+        if (HasExpired(fingerprint))
             return false;
         await waitForChange(_observedVersion, cancellationToken);
         return true;
+    }
+
+    /// <summary>Records the progress and returns whether the deadline has expired.</summary>
+    /// <param name="fingerprint">A value that changes when the work makes progress.</param>
+    public bool HasExpired(string fingerprint)
+    {
+        if (fingerprint != _fingerprint)
+            (_fingerprint, _lastProgressAt) = (fingerprint, time.GetTimestamp());
+        return !IsSuspended && time.GetElapsedTime(_lastProgressAt) > Timeout;
     }
 }

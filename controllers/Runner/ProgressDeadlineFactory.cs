@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Runner;
@@ -33,20 +34,49 @@ internal sealed class ProgressDeadlineFactory(TimeProvider time, WatchCaches cac
     public WorkerAssignment? Assignment { get; init; }
 
     /// <summary>Starts the wait of one change for its Kafka cluster, registry or Connect cluster.</summary>
-    public DependencyWait StartDependencyWait(ResourceKey dependency)
+    /// <param name="watched">
+    /// The type whose watch events end a wait early. The events of other types do not, so that a bulk change does not
+    /// wake the changes that wait for another cluster.
+    /// </param>
+    /// <param name="supersededToken">Canceled when a newer change of the same resource is queued.</param>
+    public DependencyWait StartDependencyWait(
+        ResourceKey dependency,
+        ResourceType watched,
+        CancellationToken supersededToken
+    )
     {
         var outage = _outages.GetOrAdd(dependency, _ => new DependencyOutage(time, DependencyTimeout, Assignment));
-        return new DependencyWait(Start(DependencyTimeout), outage, time);
+        var deadline = caches.Find(watched) is { } cache
+            ? Start(DependencyTimeout, () => cache.Version, cache.WaitForChangeAsync)
+            : Start(DependencyTimeout);
+        return new DependencyWait(deadline, outage, time, WaitForPollIntervalAsync)
+        {
+            SupersededToken = supersededToken,
+        };
     }
 
-    /// <summary>Starts a progress deadline.</summary>
+    /// <summary>Starts a progress deadline whose waits end early after any watch event.</summary>
     /// <param name="timeout">The maximum time without progress.</param>
-    public ProgressDeadline Start(TimeSpan timeout) => new(time, timeout, () => caches.Version, WaitForChangeAsync);
+    public ProgressDeadline Start(TimeSpan timeout) => Start(timeout, () => caches.Version, caches.WaitForChangeAsync);
 
-    private async Task WaitForChangeAsync(long observedVersion, CancellationToken cancellationToken)
+    /// <summary>Starts the deadline of a wait for pods. A bulk change of topics does not end its waits early.</summary>
+    public ProgressDeadline StartRollout() =>
+        Start(DependencyTimeout, () => caches.WorkloadVersion, caches.WaitForWorkloadChangeAsync);
+
+    private ProgressDeadline Start(
+        TimeSpan timeout,
+        Func<long> getVersion,
+        Func<long, CancellationToken, Task> waitForChange
+    ) => new(time, timeout, getVersion, (version, token) => WaitForChangeAsync(waitForChange, version, token));
+
+    private async Task WaitForChangeAsync(
+        Func<long, CancellationToken, Task> waitForChange,
+        long observedVersion,
+        CancellationToken cancellationToken
+    )
     {
         using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var change = caches.WaitForChangeAsync(observedVersion, cancellation.Token);
+        var change = waitForChange(observedVersion, cancellation.Token);
         var hasChanged = await Task.WhenAny(change, WaitForPollIntervalAsync(cancellation.Token)) == change;
         // CancelAsync would use the thread pool, which makes the simulation nondeterministic.
 #pragma warning disable VSTHRD103

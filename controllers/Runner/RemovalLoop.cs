@@ -9,9 +9,10 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Controllers.Runner;
 
 /// <summary>
-/// Finalizes the terminating resources of one type, regardless of who deleted them. It runs after each watch event, and
-/// again shortly after a failure. Only the worker that owns a resource finalizes it. Another worker, delayed by an
-/// unreachable broker, could remove the ACLs of a resource that was recreated in the meantime.
+/// Finalizes the terminating resources of one type, regardless of who deleted them. It checks a resource when it
+/// changes or loses its parent, and again shortly after a failure. Only the worker that owns a resource finalizes it.
+/// Another worker, delayed by an unreachable broker, could remove the ACLs of a resource that was recreated in the
+/// meantime.
 /// </summary>
 internal abstract class RemovalLoop(
     WatchCaches caches,
@@ -22,62 +23,99 @@ internal abstract class RemovalLoop(
     ILogger logger
 ) : ILoop
 {
+    /// <summary>The maximum number of concurrent removals from one parent. Their requests can share a batch.</summary>
+    private const int MaxConcurrentRemovals = 64;
+
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
 
     private readonly MessageDeduplicator _failures = new(time);
 
+    private enum RemovalResult
+    {
+        Done,
+        ResourceFailed,
+        ParentFailed,
+    }
+
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         await caches.WaitForSyncAsync(cancellationToken);
+        using var queue = new DependentQueue(caches, [type]);
         while (!cancellationToken.IsCancellationRequested)
         {
-            var observedVersion = caches.Version;
-            var terminating = caches
-                .Of(type)
-                .Snapshot.Values.Where(live => live.IsTerminating && TeardownFinalizer.IsSetOn(live))
+            await queue.WaitAsync(cancellationToken);
+            var terminating = queue
+                .Take()
+                .Where(live => live.IsTerminating && TeardownFinalizer.IsSetOn(live))
                 .ToLookup(live => assignment.Owns(ResourceKinds.ResourceOf(live.Key)));
-            // Process the clusters concurrently, so that an unreachable cluster does not delay the others.
-            var results = await Task.WhenAll(
+
+            // Process the parents concurrently, so that an unreachable parent does not delay the others.
+            var failed = await Task.WhenAll(
                 terminating[true]
                     .GroupBy(live => ResourceKinds.ParentOf(live)!)
-                    .Select(resources => RemoveAsync(resources, cancellationToken))
+                    .Select(resources => RemoveAllAsync(resources.Key, [.. resources], cancellationToken))
             );
-            // No watch event signals that another worker's resources were reassigned to this one, so poll.
-            if (results.Contains(false) || terminating.Contains(false))
+
+            // No watch event signals that another worker's resources were reassigned to this one, so poll them too.
+            var remaining = failed.SelectMany(resources => resources).Concat(terminating[false]).ToList();
+            foreach (var live in remaining)
+                queue.Add(live.Key);
+            if (remaining.Count > 0)
                 await Task.Delay(RetryDelay, time, cancellationToken);
-            else
-                await caches.WaitForChangeAsync(observedVersion, cancellationToken);
         }
     }
 
-    /// <returns>
-    /// False if a resource must be retried. If the cluster fails to remove one resource, the later ones also wait,
-    /// because they belong to the same cluster.
-    /// </returns>
-    private async Task<bool> RemoveAsync(
-        IGrouping<ResourceKey, KubeObject> resources,
+    /// <summary>
+    /// Removes the resources of one parent. The first removal runs alone, so that an unreachable parent costs one
+    /// request. If the parent fails to remove a resource, the later ones also wait.
+    /// </summary>
+    /// <returns>The resources to retry.</returns>
+    private async Task<List<KubeObject>> RemoveAllAsync(
+        ResourceKey parent,
+        KubeObject[] resources,
         CancellationToken cancellationToken
     )
     {
-        var isDone = true;
-        foreach (var live in resources)
+        var remaining = new List<KubeObject>();
+        var hasParentFailed = false;
+        foreach (var batch in resources.Skip(1).Chunk(MaxConcurrentRemovals).Prepend(resources[..1]))
         {
-            try
+            if (hasParentFailed)
             {
-                if (!await remover.RemoveAsync(live, resources.Key, cancellationToken))
-                    return false;
-                _failures.Clear(live);
+                remaining.AddRange(batch);
+                continue;
             }
-            catch (KubernetesApiException failure)
-            {
-                // This may be permanent: an older API server rejects updates to a resource that does not match the
-                // current schema. The other resources can still be removed.
-                if (_failures.IsNew(live, failure.Message))
-                    logger.ResourceRemovalFailed(failure, ResourceKinds.ResourceOf(live.Key));
-                isDone = false;
-            }
+
+            var results = await Task.WhenAll(batch.Select(live => RemoveAsync(parent, live, cancellationToken)));
+            remaining.AddRange(batch.Where((_, index) => results[index] != RemovalResult.Done));
+            hasParentFailed = results.Contains(RemovalResult.ParentFailed);
         }
 
-        return isDone;
+        // Another resource goes first next time, in case the parent rejects only this one.
+        return [.. remaining.Skip(1), .. remaining.Take(1)];
+    }
+
+    private async Task<RemovalResult> RemoveAsync(
+        ResourceKey parent,
+        KubeObject live,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            if (!await remover.RemoveAsync(live, parent, cancellationToken))
+                return RemovalResult.ParentFailed;
+
+            _failures.Clear(live);
+            return RemovalResult.Done;
+        }
+        catch (KubernetesApiException failure)
+        {
+            // This may be permanent: an older API server rejects updates to a resource that does not match the current
+            // schema. The other resources can still be removed.
+            if (_failures.IsNew(live, failure.Message))
+                logger.ResourceRemovalFailed(failure, ResourceKinds.ResourceOf(live.Key));
+            return RemovalResult.ResourceFailed;
+        }
     }
 }

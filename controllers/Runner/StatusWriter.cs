@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
@@ -12,22 +13,41 @@ internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time)
 {
     public DateTimeOffset Now => time.GetUtcNow();
 
-    /// <summary>Reads the resource and writes its status. Does nothing if the resource does not exist.</summary>
-    public async Task WriteAsync<T>(ObjectKey key, Func<KubeObject, T> status, CancellationToken cancellationToken)
+    /// <summary>
+    /// Writes the status of the resource that a change belongs to. It starts from the last known state, which is the
+    /// precondition of the write, and reads the resource only if that state is outdated. Does nothing if the resource
+    /// does not exist.
+    /// </summary>
+    public async Task WriteAsync<T>(
+        TrackedResource resource,
+        Func<KubeObject, T> status,
+        CancellationToken cancellationToken
+    )
     {
-        if (await kubernetes.GetAsync(key, cancellationToken) is { } live)
+        if (resource is { IsAssumed: false, Live: { } known })
+        {
+            try
+            {
+                resource.Confirm(
+                    await WriteIfChangedAsync(known, status(known), isConditional: true, cancellationToken)
+                );
+                return;
+            }
+            catch (KubernetesApiException outdated)
+                when (outdated.IsConflict || outdated.Status == HttpStatusCode.NotFound)
+            {
+                // The resource was changed or deleted in the meantime, so it is read below.
+            }
+        }
+
+        // The result is not recorded, so that a later step still notices that the resource has changed.
+        if (await kubernetes.GetAsync(resource.Key, cancellationToken) is { } live)
             await WriteAsync(live, status(live), cancellationToken);
     }
 
     /// <returns>False if the live status was already equal.</returns>
-    public async Task<bool> WriteAsync<T>(KubeObject live, T status, CancellationToken cancellationToken)
-    {
-        var json = JsonSerializer.SerializeToElement(status, ResourceJson.Options);
-        if (StatusWithoutBlock(live) is { } liveStatus && JsonElement.DeepEquals(liveStatus, json))
-            return false;
-        await ApplyAsync(live, json, MetadataKeys.StatusManager, cancellationToken);
-        return true;
-    }
+    public async Task<bool> WriteAsync<T>(KubeObject live, T status, CancellationToken cancellationToken) =>
+        !ReferenceEquals(await WriteIfChangedAsync(live, status, isConditional: false, cancellationToken), live);
 
     /// <summary>
     /// Writes the condition that reports a blocked change. The condition has its own field manager, so the writers of
@@ -42,13 +62,30 @@ internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time)
                 ResourceJson.Options
             ),
             MetadataKeys.BlockManager,
+            resourceVersion: null,
             cancellationToken
         );
+
+    /// <returns>The updated resource, or the given one if its status was already equal.</returns>
+    private async Task<KubeObject> WriteIfChangedAsync<T>(
+        KubeObject live,
+        T status,
+        bool isConditional,
+        CancellationToken cancellationToken
+    )
+    {
+        var json = JsonSerializer.SerializeToElement(status, ResourceJson.Options);
+        if (StatusWithoutBlock(live) is { } liveStatus && JsonElement.DeepEquals(liveStatus, json))
+            return live;
+        var resourceVersion = isConditional ? live.ResourceVersion : null;
+        return await ApplyAsync(live, json, MetadataKeys.StatusManager, resourceVersion, cancellationToken);
+    }
 
     private Task<KubeObject> ApplyAsync(
         KubeObject live,
         JsonElement status,
         string manager,
+        string? resourceVersion,
         CancellationToken cancellationToken
     )
     {
@@ -59,6 +96,8 @@ internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time)
             ["metadata"] = new JsonObject { ["name"] = live.Key.Name, ["namespace"] = live.Key.Namespace },
             ["status"] = JsonObject.Create(status),
         };
+        if (resourceVersion is not null)
+            desired["metadata"]!["resourceVersion"] = resourceVersion;
         return kubernetes.ApplyStatusAsync(
             KubeObject.Of(live.Key.Type, desired),
             new ApplyOptions(manager),

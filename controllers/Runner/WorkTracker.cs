@@ -13,7 +13,7 @@ internal sealed class WorkTracker
     private readonly ConcurrentDictionary<ResourceKey, Work> _workByResource = new();
 
     /// <summary>Raised after each update, on the thread that made the update.</summary>
-    public event Action? Changed;
+    public event Action<ResourceKey>? Changed;
 
     public Work? Get(ResourceKey key) => _workByResource.GetValueOrDefault(key);
 
@@ -24,13 +24,13 @@ internal sealed class WorkTracker
             _workByResource.TryRemove(key, out _);
         else
             _workByResource[key] = work;
-        Changed?.Invoke();
+        Changed?.Invoke(key);
     }
 
     /// <summary>Removes the entry, unless other work has replaced it.</summary>
     public void Remove(ResourceKey key, Work work)
     {
         if (_workByResource.TryRemove(KeyValuePair.Create(key, work)))
-            Changed?.Invoke();
+            Changed?.Invoke(key);
     }
 }

@@ -28,12 +28,9 @@ internal sealed class TopicReplicator(
     /// <param name="mustWaitForMoves">
     /// Whether the caller has work that must wait until no replica of the topic is moving.
     /// </param>
-    /// <returns>
-    /// True if something changed and the topic must be planned again; false if there is nothing to do.
-    /// </returns>
-    /// <exception cref="NotReadyException">Replicas are moving, or something blocks their move.</exception>
+    /// <returns>The result of the step; null if there is nothing to do.</returns>
     /// <exception cref="KafkaAdminException">A request to Kafka failed.</exception>
-    public async Task<bool> AdvanceAsync(
+    public async Task<StepResult?> AdvanceAsync(
         ChangeRun run,
         ObservedState observed,
         bool mustWaitForMoves,
@@ -45,8 +42,10 @@ internal sealed class TopicReplicator(
             observed.Topics[topic.ClusterKey].GetValueOrDefault(topic.TopicName) is not { } view
             || (!TopicReplicas.AreMoving(view) && TopicReplicas.FindMismatchedCount(topic, view) is null)
         )
-            return false;
-        var (cluster, kafka) = (await GetClusterAsync(topic, cancellationToken), admins.For(topic.ClusterKey));
+            return null;
+        if (await FindClusterAsync(topic, cancellationToken) is not { } cluster)
+            return new StepResult.Requeue("ClusterNotFound", $"{topic.ClusterKey} does not exist or cannot be parsed");
+        var kafka = admins.For(topic.ClusterKey);
         var placement = await kafka.DescribePlacementAsync(cancellationToken);
         switch (ReplicationStep.Next(topic, cluster, view, placement))
         {
@@ -57,31 +56,28 @@ internal sealed class TopicReplicator(
                 if (run.Mover is not { } mover || mover.BytesPerSecond != limit)
                     run.Mover = mover = new ReplicaMover(kafka, limit);
                 await PinMinIsrAsync(kafka, topic, placement, move.Plan, cancellationToken);
-                await MoveAsync(run, mover, observed, placement, move, cancellationToken);
-                return true;
+                return await MoveAsync(run, mover, observed, placement, move, cancellationToken);
             case ReplicationStep.Cancel obsolete:
-                await CancelMovesAsync(run, kafka, obsolete.Partitions, cancellationToken);
-                return true;
+                return await CancelMovesAsync(run, kafka, obsolete.Partitions, cancellationToken);
             case ReplicationStep.RemoveThrottle:
                 await RemoveThrottleAsync(kafka, topic, placement, cancellationToken);
-                return true;
+                return new StepResult.Replan();
             case ReplicationStep.Wait wait:
-                throw new NotReadyException(wait.Reason, wait.Explanation);
+                return new StepResult.Requeue(wait.Reason, wait.Explanation);
             case ReplicationStep.OtherMovesInProgress when mustWaitForMoves:
-                throw new NotReadyException(
+                return new StepResult.Requeue(
                     "PartitionsMoving",
                     $"waiting for the reassignment of partitions of topic {topic.TopicName} to finish"
                 );
             default:
-                return false;
+                return null;
         }
     }
 
-    private async Task<KafkaCluster> GetClusterAsync(KafkaTopic topic, CancellationToken cancellationToken) =>
+    private async Task<KafkaCluster?> FindClusterAsync(KafkaTopic topic, CancellationToken cancellationToken) =>
         await observer.GetLiveAsync(topic.ClusterKey, cancellationToken) is { } live
-        && ResourceJson.TryRead<KafkaCluster>(live.Json) is { } cluster
-            ? cluster
-            : throw new NotReadyException("ClusterNotFound", $"{topic.ClusterKey} does not exist or cannot be parsed");
+            ? ResourceJson.TryRead<KafkaCluster>(live.Json)
+            : null;
 
     /// <summary>
     /// Sets <c>min.insync.replicas</c> to 1 before a single replica is copied. Kafka counts replicas that are still
@@ -104,7 +100,7 @@ internal sealed class TopicReplicator(
             );
     }
 
-    private async Task MoveAsync(
+    private async Task<StepResult> MoveAsync(
         ChangeRun run,
         ReplicaMover mover,
         ObservedState observed,
@@ -127,7 +123,7 @@ internal sealed class TopicReplicator(
         if (moveStep is MoveStep.Begin begin)
         {
             if (errors.Length == begin.Batch.Moves.Length)
-                throw new NotReadyException(
+                return new StepResult.Requeue(
                     "PartitionsNotMoved",
                     $"Kafka rejected the reassignment of {errors[0].Partition}: {errors[0].Message}"
                 );
@@ -141,7 +137,7 @@ internal sealed class TopicReplicator(
                 begin.Batch.ExceptFailed(errors),
                 CancellationToken.None
             );
-            return;
+            return new StepResult.Replan();
         }
 
         await reporter.ReportCopyProgressAsync(run, step, statistics, cancellationToken);
@@ -149,9 +145,10 @@ internal sealed class TopicReplicator(
         var otherMovesText = move.InProgress.IsEmpty
             ? $"; waiting for other reassignments to finish: {allMoves.MovingSummary}"
             : "";
-        throw new NotReadyException("Progressing", $"{step}: {run.Moves.Describe(statistics, time)}{otherMovesText}")
+        return new StepResult.Requeue("Progressing", $"{step}: {run.Moves.Describe(statistics, time)}{otherMovesText}")
         {
             Progress = $"{allMoves.Partitions} {allMoves.Bytes}",
+            IsQueued = move.InProgress.IsEmpty,
         };
     }
 
@@ -159,7 +156,7 @@ internal sealed class TopicReplicator(
     /// Cancels obsolete reassignments. Kafka rejects the cancellation while only the new replicas are in sync. The
     /// change then waits, as it does for any other rejection.
     /// </summary>
-    private static async Task CancelMovesAsync(
+    private static async Task<StepResult> CancelMovesAsync(
         ChangeRun run,
         IKafkaAdmin kafka,
         ImmutableArray<PartitionId> obsolete,
@@ -168,11 +165,12 @@ internal sealed class TopicReplicator(
     {
         var errors = await kafka.CancelReassignmentsAsync(obsolete, cancellationToken);
         if (errors.Length == obsolete.Length)
-            throw new NotReadyException(
+            return new StepResult.Requeue(
                 "PartitionsNotMoved",
                 $"Kafka did not cancel the reassignment of {errors[0].Partition}: {errors[0].Message}"
             );
         run.CompletedSteps.Add($"cancel {Print.Count(obsolete.Length - errors.Length, "obsolete reassignment")}");
+        return new StepResult.Replan();
     }
 
     /// <summary>

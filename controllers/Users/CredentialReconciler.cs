@@ -18,7 +18,6 @@ namespace GitOpsKafka.Controllers.Users;
 internal sealed class CredentialReconciler(
     IKubernetesApi kubernetes,
     IKafkaAdminProvider kafka,
-    ClientAccessReader accessReader,
     CertificateTimes times,
     TimeProvider time
 )
@@ -29,15 +28,47 @@ internal sealed class CredentialReconciler(
     /// because a worker may have crashed between the two writes and setting it again is harmless.
     /// </summary>
     /// <param name="live">The live KafkaUser.</param>
-    /// <returns>Null if GitOpsKafka does not manage a credential for the user.</returns>
-    /// <exception cref="NotReadyException">An input of the credential does not exist yet.</exception>
-    public async Task<CredentialInfo?> ProvisionAsync(KubeObject live, CancellationToken cancellationToken)
+    /// <returns>
+    /// The credential, which is null if GitOpsKafka does not manage one for the user, or the reason to wait for one of
+    /// its inputs.
+    /// </returns>
+    public async Task<Awaited<CredentialInfo?>> ProvisionAsync(
+        KubeObject live,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
     {
         var user = ResourceJson.Read<KafkaUser>(live.Json);
-        var access = await accessReader.ReadAsync(user.ClusterKey, cancellationToken);
-        if (user.Spec.Authentication is not { } authentication)
-            return null;
+        if (user.Spec.Authentication is null)
+            return new(Value: null);
+        if (user.Status is null)
+        {
+            try
+            {
+                // A user without a status rarely has a Secret, so it is not read. The write is create-only, so it
+                // cannot replace the credential that an interrupted attempt or another owner has stored.
+                return await ProvisionAsync(live, user, secret: null, access, cancellationToken);
+            }
+            catch (KubernetesApiException exists) when (exists.IsConflict)
+            {
+                // The Secret exists, so it is read below.
+            }
+        }
+
         var secret = await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken);
+        return await ProvisionAsync(live, user, secret, access, cancellationToken);
+    }
+
+    /// <param name="secret">The user's Secret; null if it does not exist.</param>
+    private async Task<Awaited<CredentialInfo?>> ProvisionAsync(
+        KubeObject live,
+        KafkaUser user,
+        KubeObject? secret,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        var authentication = user.Spec.Authentication!;
         if (secret is not null && !UserSecrets.IsOwnedBy(user, secret))
             throw new KubernetesApiException(
                 HttpStatusCode.Forbidden,
@@ -48,12 +79,14 @@ internal sealed class CredentialReconciler(
         var previousSecret = secret ?? await FindPreviousSecretAsync(user, cancellationToken);
         var mustRotate =
             requestedRotation is not null && requestedRotation != previousSecret?.Annotation(MetadataKeys.Rotate);
-        var credential = await ResolveCredentialAsync(
+        var (credential, wait) = await ResolveCredentialAsync(
             user,
             mustRotate ? null : UserCredential.Read(previousSecret, authentication.Type),
             access,
             cancellationToken
         );
+        if (wait is not null)
+            return wait;
         var result = await WriteSecretAsync(
             live,
             user,
@@ -72,7 +105,7 @@ internal sealed class CredentialReconciler(
                     authentication.Iterations ?? UserAuthentication.DefaultIterations,
                     cancellationToken
                 );
-        return result;
+        return new(result);
     }
 
     /// <summary>
@@ -123,7 +156,7 @@ internal sealed class CredentialReconciler(
             ? previousSecret
             : null;
 
-    private async Task<UserCredential> ResolveCredentialAsync(
+    private async Task<Awaited<UserCredential>> ResolveCredentialAsync(
         KafkaUser user,
         UserCredential? existing,
         ClientAccess access,
@@ -131,20 +164,24 @@ internal sealed class CredentialReconciler(
     )
     {
         if (user.Spec.Authentication!.Type == ListenerAuthenticationType.Mtls)
-            return Renew(user, existing as UserCredential.WithCertificate, access)
-                ?? throw new NotReadyException(
-                    "AuthorityNotFound",
-                    $"{user.ClusterKey} has no clients CA yet to issue client certificates"
-                );
-        if (user.Spec.Authentication.Password is not { SecretKeyRef: var reference })
-            return existing ?? new UserCredential.WithPassword(Password.Create());
-        var passwordSecret = await kubernetes.GetAsync(UserSecrets.KeyOf(user, reference.Name), cancellationToken);
-        return SecretText.Read(passwordSecret, reference.Key) is { Length: > 0 } text
-            ? new UserCredential.WithPassword(new Password(text))
-            : throw new NotReadyException(
-                "PasswordNotFound",
-                $"the password of {user.Key} was not found in key {reference.Key} of Secret {reference.Name}"
+        {
+            if (Renew(user, existing as UserCredential.WithCertificate, access) is { } certificate)
+                return new(certificate);
+            return new StepResult.Requeue(
+                "AuthorityNotFound",
+                $"{user.ClusterKey} has no clients CA yet to issue client certificates"
             );
+        }
+
+        if (user.Spec.Authentication.Password is not { SecretKeyRef: var reference })
+            return new(existing ?? new UserCredential.WithPassword(Password.Create()));
+        var passwordSecret = await kubernetes.GetAsync(UserSecrets.KeyOf(user, reference.Name), cancellationToken);
+        if (SecretText.Read(passwordSecret, reference.Key) is { Length: > 0 } text)
+            return new(new UserCredential.WithPassword(new Password(text)));
+        return new StepResult.Requeue(
+            "PasswordNotFound",
+            $"the password of {user.Key} was not found in key {reference.Key} of Secret {reference.Name}"
+        );
     }
 
     private UserCredential.WithCertificate? Renew(
@@ -167,7 +204,8 @@ internal sealed class CredentialReconciler(
         CancellationToken cancellationToken
     )
     {
-        var secret = UserSecrets.Render(user, live.Uid, credential, access, rotation, existing?.ResourceVersion);
+        var version = existing?.ResourceVersion ?? Preconditions.CreateOnlyVersion;
+        var secret = UserSecrets.Render(user, live.Uid, credential, access, rotation, version);
         if (!ObjectDiff.Between(secret, existing, MetadataKeys.FieldManager).IsEmpty)
             await kubernetes.ApplyAsync(secret, ObjectWriter.Options, cancellationToken);
         var issued = (credential as UserCredential.WithCertificate)?.Issued;

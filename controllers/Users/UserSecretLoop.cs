@@ -23,20 +23,16 @@ internal sealed class UserSecretLoop(
     UncachedObserver observer,
     ClientAccessReader accessReader,
     CredentialReconciler credentials,
+    ReconciledSecrets reconciled,
     StatusWriter status,
     IOptions<CertificateOptions> options,
     TimeProvider time,
     ILogger<UserSecretLoop> logger
 ) : ILoop
 {
-    /// <summary>
-    /// For each user UID, the fingerprint of the Secret's inputs and the time at which the Secret must be renewed.
-    /// </summary>
-    private readonly Dictionary<string, (string Fingerprint, DateTimeOffset Until)> _reconciled = new(
-        StringComparer.Ordinal
-    );
-
     private readonly MessageDeduplicator _failures = new(time);
+
+    private readonly MessageDeduplicator _missingInputs = new(time);
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -50,31 +46,35 @@ internal sealed class UserSecretLoop(
 
     internal async Task ReconcileAllAsync(CancellationToken cancellationToken)
     {
-        var clusters = (
-            from live in caches.Of(ResourceKinds.Users).Snapshot.Values
+        var users = caches.Of(ResourceKinds.Users).Snapshot;
+        reconciled.Retain(key => users.ContainsKey(key) && assignment.Owns(ResourceKinds.ResourceOf(key)));
+        var clusters =
+            from live in users.Values
             where IsSettled(live)
-            let user = ResourceJson.TryRead<KafkaUser>(live.Json)
-            where user is not null
-            group live by user!.ClusterKey
-        ).ToList();
-        foreach (
-            var removed in _reconciled
-                .Keys.Except(clusters.SelectMany(users => users).Select(user => user.Uid), StringComparer.Ordinal)
-                .ToList()
-        )
-            _reconciled.Remove(removed);
+            let cluster = ResourceKinds.ParentOf(live)
+            where cluster is not null
+            group live by cluster!;
         await Loops.ForEachAsync(
             clusters,
-            users => TryReconcileAsync(users.Key, () => ReconcileAsync(users, cancellationToken)),
+            group => TryReconcileAsync(group.Key, () => ReconcileAsync(group, cancellationToken)),
             cancellationToken
         );
     }
 
     private async Task ReconcileAsync(IGrouping<ResourceKey, KubeObject> users, CancellationToken cancellationToken)
     {
-        var access = await accessReader.ReadAsync(users.Key, cancellationToken);
+        var (access, wait) = await accessReader.ReadAsync(users.Key, cancellationToken);
+        if (wait is not null)
+        {
+            if (_missingInputs.IsNew(ResourceKinds.ObjectOf(users.Key), wait.Message))
+                logger.UserSecretsWaiting(users.Key, wait.Message);
+            return;
+        }
+
+        _missingInputs.Clear(ResourceKinds.ObjectOf(users.Key));
+        var accessHash = ReconciledSecrets.HashOf(access);
         await Loops.ForEachAsync(
-            users,
+            users.Where(user => !reconciled.IsCurrent(user, accessHash)),
             user =>
                 TryReconcileAsync(ResourceKinds.ResourceOf(user.Key), () =>
                     ReconcileAsync(user, access, cancellationToken)
@@ -85,12 +85,7 @@ internal sealed class UserSecretLoop(
 
     private async Task ReconcileAsync(KubeObject user, ClientAccess access, CancellationToken cancellationToken)
     {
-        var fingerprint = $"{user.Generation} {access.Fingerprint}";
-        if (
-            _reconciled.TryGetValue(user.Uid, out var reconciled)
-            && reconciled.Fingerprint == fingerprint
-            && time.GetUtcNow() < reconciled.Until
-        )
+        if (ResourceJson.TryRead<KafkaUser>(user.Json) is null)
             return;
         // The cache may not reflect a change that was just applied. Its Secret would then be treated as lost, and its
         // status would be reverted.
@@ -107,7 +102,7 @@ internal sealed class UserSecretLoop(
             cancellationToken
         );
         if (credential is not null)
-            _reconciled[user.Uid] = (fingerprint, credential.RenewAt);
+            reconciled.Record(live, access, credential);
     }
 
     /// <summary>
@@ -121,7 +116,7 @@ internal sealed class UserSecretLoop(
             await reconcile();
             _failures.Clear(ResourceKinds.ObjectOf(key));
         }
-        catch (Exception failure) when (failure is KubernetesApiException or NotReadyException)
+        catch (KubernetesApiException failure)
         {
             if (_failures.IsNew(ResourceKinds.ObjectOf(key), failure.Message))
                 logger.UserSecretReconcileFailed(failure, key);

@@ -157,7 +157,8 @@ internal sealed record ResourceDifference(
 
     private bool IsNew => Live is null || (Desired.IsUnmanaged && Live.Annotation(MetadataKeys.DesiredHash) is null);
 
-    private Effect.ApplyObject ApplyEffect(string changeId) =>
+    /// <summary>Returns the effect that applies the resource itself.</summary>
+    public Effect.ApplyObject ApplyEffect(string changeId) =>
         Desired.IsUnmanaged
             ? UnmanagedResources.ApplyMetadata(Desired, Live!, changeId, Deltas)
             : new Effect.ApplyObject(WithProvenance(changeId), Live is not null, Deltas);

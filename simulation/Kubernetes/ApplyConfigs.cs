@@ -44,7 +44,8 @@ internal static class ApplyConfigs
     }
 
     /// <summary>
-    /// Checks the UID and the resource version of an applied configuration, which act as preconditions.
+    /// Checks the UID and the resource version of an applied configuration, which act as preconditions. The API server
+    /// ignores the resource version when the apply creates the object.
     /// </summary>
     public static void CheckPreconditions(KubeObject desired, KubeObject? live)
     {
@@ -53,7 +54,7 @@ internal static class ApplyConfigs
                 desired.Key,
                 $"uid mismatch: the provided object specified uid {desired.Uid}, and no existing object was found"
             );
-        if (desired.ResourceVersion.Length > 0 && desired.ResourceVersion != live?.ResourceVersion)
+        if (live is not null && desired.ResourceVersion.Length > 0 && desired.ResourceVersion != live.ResourceVersion)
             throw ApiErrors.Modified(desired.Key);
         if (desired.Uid.Length > 0 && desired.Uid != live?.Uid)
             throw ApiErrors.ImmutableUid(desired.Key, desired.Uid);

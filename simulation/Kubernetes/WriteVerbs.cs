@@ -85,8 +85,10 @@ internal sealed class WriteVerbs(
         var config = ApplyConfigs.ForStatus(desired);
         var request = new WriteRequest(options.FieldManager, "status", SimulatedUser.Operator, options.DryRun);
         return writer.Write(desired.Key, request, live =>
-            ApplyConfig(live ?? throw ApiErrors.NotFound(desired.Key), config, options, "status", traits)
-        );
+        {
+            ApplyConfigs.CheckPreconditions(desired, (live ?? throw ApiErrors.NotFound(desired.Key)).Object);
+            return ApplyConfig(live, config, options, "status", traits);
+        });
     }
 
     /// <inheritdoc cref="ObjectWriter.Delete"/>

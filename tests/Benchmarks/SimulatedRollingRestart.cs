@@ -103,9 +103,8 @@ internal sealed class SimulatedRollingRestart
             desired.Manifest.Json
         );
         var outcome = await worker
-            .GetServices<IApplier>()
-            .Single(applier => applier.Kind == KafkaCluster.KindName)
-            .ApplyAsync(request, desired, default, default);
+            .GetRequiredService<ChangeRunner>()
+            .ApplyAsync(request, desired, new TrackedResource(desired.Manifest.Key), default, default);
         if (outcome is not Outcome.Applied)
             throw new InvalidOperationException($"Failed to apply image {image} to the cluster: {outcome}");
     }

@@ -11,7 +11,7 @@ namespace GitOpsKafka.Controllers.Clusters.Configuration;
 /// <summary>Applies dynamic configuration to the running brokers, without a restart.</summary>
 internal sealed class DynamicSettingsStep(
     ClusterPlanner planner,
-    UncachedObserver observer,
+    ClusterReader observer,
     SettingWriter writer,
     SettingReverter reverter,
     PendingSettingsWriter pendingSettings,

@@ -1,4 +1,3 @@
-using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
@@ -17,7 +16,7 @@ namespace GitOpsKafka.Controllers.Clusters.Rolling;
 /// change.
 /// </summary>
 internal sealed class LeaderElectionStep(
-    UncachedObserver observer,
+    ClusterReader observer,
     IKafkaAdminProvider kafka,
     CatchUpReporter catchUpReporter,
     TimeProvider time,
@@ -49,7 +48,7 @@ internal sealed class LeaderElectionStep(
             run.SettledAt ??= time.GetTimestamp();
             if (
                 !candidates.Lagging.IsEmpty
-                && time.GetElapsedTime(run.SettledAt.Value) < Min(MaxCatchUpWait, run.Deadline.Timeout / 2)
+                && time.GetElapsedTime(run.SettledAt.Value) < Min(MaxCatchUpWait, run.ProgressTimeout / 2)
             )
                 return await WaitAsync(run, health.Value, cancellationToken);
             if (!candidates.Electable.IsEmpty)

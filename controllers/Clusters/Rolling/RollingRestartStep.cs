@@ -16,7 +16,7 @@ namespace GitOpsKafka.Controllers.Clusters.Rolling;
 /// </summary>
 internal sealed class RollingRestartStep(
     IKubernetesApi kubernetes,
-    UncachedObserver observer,
+    ClusterReader observer,
     OutcomeReporter reporter,
     CatchUpReporter catchUpReporter,
     TimeProvider time

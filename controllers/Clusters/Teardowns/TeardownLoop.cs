@@ -1,5 +1,4 @@
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -16,7 +15,7 @@ namespace GitOpsKafka.Controllers.Clusters.Teardowns;
 internal sealed class TeardownLoop(
     WatchCaches caches,
     IKubernetesApi kubernetes,
-    UncachedObserver observer,
+    ClusterReader observer,
     TeardownReporter reporter,
     TimeProvider time,
     ILogger<TeardownLoop> logger

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Observation;
@@ -13,11 +12,8 @@ namespace GitOpsKafka.Controllers.Clusters.Upgrades;
 /// The broker configuration derives from the status, so the change continues with a rolling restart, and downgrades are
 /// blocked before the first broker restarts.
 /// </summary>
-internal sealed class FinalizeProtocolStep(
-    UncachedObserver observer,
-    MetadataFactsCache metadataCache,
-    TimeProvider time
-) : IClusterStep
+internal sealed class FinalizeProtocolStep(ClusterReader observer, MetadataFactsCache metadataCache, TimeProvider time)
+    : IClusterStep
 {
     public async Task<ClusterStepResult> ExecuteAsync(
         ClusterRun run,

@@ -35,8 +35,17 @@ internal static class KarapacePlanning
             return difference.ToChange([], ExternalDifferences.None, blocked);
         var objects = KarapaceObjects.Of(identity, related, related.ListenerFor(identity)!, observed);
         var (level, levelDelta) = PlanCompatibility(difference.Desired.Value, observed);
-        if (!difference.MustApply && objects.AreUpToDate && level is null && !IsRejectionReverted(difference, observed))
+
+        // A pending level is the rest of an earlier change, not drift. Once the registry responds, a change is needed
+        // even if the level is as desired, because only a worker removes the record.
+        var isLevelPending =
+            observed.Registries.ContainsKey(difference.Desired.Key)
+            && PendingCompatibility.Exists(difference.Desired.Value, observed);
+        var isUpToDate = !difference.MustApply && objects.AreUpToDate && level is null && !isLevelPending;
+        if (isUpToDate && !IsRejectionReverted(difference, observed))
             return null;
+
+        FieldDelta[] drift = levelDelta is null || isLevelPending ? [] : [levelDelta];
         return difference.ToChange(
             [
                 .. objects.Outdated.Select(child => child.ToEffect()),
@@ -44,7 +53,7 @@ internal static class KarapacePlanning
                 .. level is null ? Array.Empty<Effect>() : [level],
             ],
             difference.IsManifestApplied
-                ? ExternalDifferences.Of(objects.Outdated, observed).With(new[] { levelDelta }.OfType<FieldDelta>())
+                ? ExternalDifferences.Of(objects.Outdated, observed).With(drift)
                 : ExternalDifferences.None,
             null
         );

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.RestProxies;
@@ -13,13 +14,6 @@ namespace GitOpsKafka.Platform.Kinds.Karapace;
 /// <summary>Computes the status of a SchemaRegistry or RestProxy from the observed state. Pure.</summary>
 public static class KarapaceStatus
 {
-    /// <summary>Returns all live SchemaRegistries and RestProxies that are not being deleted.</summary>
-    public static IEnumerable<KubeObject> LiveResources(ObservedState observed) =>
-        observed
-            .OfType(ResourceKinds.Registries)
-            .Values.Concat(observed.OfType(ResourceKinds.Proxies).Values)
-            .Where(live => !live.IsTerminating);
-
     /// <summary>Returns the current status.</summary>
     /// <param name="work">The work that a worker is doing for the resource, or null if there is none.</param>
     /// <returns>Null if the resource cannot be deserialized.</returns>
@@ -44,8 +38,9 @@ public static class KarapaceStatus
         var idleHealth = HealthWhenIdle(live, identity, observed, statefulSet, ready, previous);
         // The pods may become ready after a change has failed. The reconciler then has nothing to request, so the
         // failure must be cleared here.
+        var arePodsReady = idleHealth is Health.Ready or Health.Retrying { IsRetryPending: true };
         var health = MissingParent.HealthOf(live, observed)
-            ?? (work is null || (work.IsRetried && idleHealth is Health.Ready) ? idleHealth : HealthDuringWork(work));
+            ?? (work is null || (work.IsRetried && arePodsReady) ? idleHealth : HealthDuringWork(work));
         StatelessPodsStatus status = identity.Resource is SchemaRegistry registry
             ? new SchemaRegistryStatus { Subjects = CountSubjects(registry, observed) }
             : new RestProxyStatus();
@@ -105,12 +100,20 @@ public static class KarapaceStatus
             statefulSet is not null
             && statefulSet.At("status", "observedGeneration")?.GetInt64() == statefulSet.Generation
             && ReplicaCount(statefulSet, "updatedReplicas") == identity.Spec.Replicas;
-        return isRolledOut && ready == identity.Spec.Replicas
-            ? new Health.Ready("AllPodsReady", $"{ready} pods are ready")
-            : new Health.Progressing(
+        if (!isRolledOut || ready != identity.Spec.Replicas)
+            return new Health.Progressing(
                 ReconcileProgress.NodesNotReady,
                 $"{ready} of {identity.Spec.Replicas} pods are ready"
             );
+        if (ready > 0 && PendingCompatibility.Exists(identity.Resource, observed))
+            return new Health.Retrying(
+                PendingSettings.Reason,
+                "the registry has not applied its compatibility level yet"
+            )
+            {
+                IsRetryPending = true,
+            };
+        return new Health.Ready("AllPodsReady", $"{ready} pods are ready");
     }
 
     /// <summary>

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -90,7 +91,7 @@ public sealed class RejectedSettingTests
         Assert.Contains(MissingReporter, failed.Message, StringComparison.Ordinal);
         Assert.Equal(before, await ReadPropertiesAsync());
         var observed = await worker
-            .GetRequiredService<UncachedObserver>()
+            .GetRequiredService<ClusterReader>()
             .ObserveClusterAsync(desired.Manifest.Key, default);
         var work = worker.GetRequiredService<WorkTracker>().Get(desired.Key);
         var status = ClusterStatus.Of(observed.Find(desired.Manifest.Key)!, observed, work, DateTimeOffset.UnixEpoch);

@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Connect;
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Kinds.Connectors;
@@ -84,6 +85,10 @@ internal sealed class ConnectEnvironment : IAsyncDisposable
 
     /// <summary>Applies a resource as if it had been committed.</summary>
     public Task CommitAsync(string kind, string name, string spec) => _worker.CommitAsync(kind, name, spec);
+
+    /// <inheritdoc cref="Commits.TryCommitAsync"/>
+    internal Task<Outcome> TryCommitAsync(string kind, string name, string spec) =>
+        _worker.TryCommitAsync(kind, name, spec);
 
     /// <summary>
     /// Creates a connector in Connect as the product does, but with the local folders of the pod and without a

@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -135,15 +136,15 @@ public sealed class ConnectorTests(SharedConnect sharedConnect) : IClassFixture<
         );
         var environment = await sharedConnect.GetAsync("4.3.1");
 
-        var rejection = await Assert.ThrowsAsync<KafkaAdminException>(() =>
-            environment.CommitAsync(
+        var rejection = Assert.IsType<Outcome.Failed>(
+            await environment.TryCommitAsync(
                 KafkaConnector.KindName,
                 "stamps",
                 """{"connectRef": {"name": "shop"}, "class": "org.apache.kafka.connect.file.FileStreamSourceConnector"}"""
             )
         );
 
-        Assert.True(rejection.IsRejection);
+        Assert.Equal(("RefusedByKafka", false), (rejection.Reason, rejection.IsRetried));
         Assert.Contains("topic", rejection.Message, StringComparison.Ordinal);
         Assert.True(
             (

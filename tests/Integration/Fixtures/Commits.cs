@@ -24,7 +24,11 @@ internal static class Commits
     );
 
     /// <summary>Lets the worker apply the resource, and asserts that the outcome is <c>applied</c>.</summary>
-    public static async Task CommitAsync(this IServiceProvider worker, string kind, string name, string spec)
+    public static async Task CommitAsync(this IServiceProvider worker, string kind, string name, string spec) =>
+        Assert.IsType<Outcome.Applied>(await worker.TryCommitAsync(kind, name, spec));
+
+    /// <summary>Lets the worker apply the resource, and returns the outcome.</summary>
+    public static Task<Outcome> TryCommitAsync(this IServiceProvider worker, string kind, string name, string spec)
     {
         var desired = Desired(kind, name, spec);
         var request = new PlatformEvent.ChangeRequested(
@@ -38,7 +42,7 @@ internal static class Commits
             desired.Manifest.Json
         );
 
-        Assert.IsType<Outcome.Applied>(await worker.ApplyAsync(request, desired));
+        return worker.ApplyAsync(request, desired);
     }
 
     public static DesiredResource Desired(string kind, string name, string spec) =>

@@ -9,6 +9,7 @@ using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Controllers.Clusters.Teardowns;
 using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Connectors;
+using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Users;
 using GitOpsKafka.Platform.Planning;
@@ -74,6 +75,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
         [
             caches.RunAsync,
             provider.GetRequiredService<ClusterStatusLoop>().RunAsync,
+            provider.GetRequiredService<MissingParentLoop>().RunAsync,
             provider.GetRequiredService<TeardownLoop>().RunAsync,
             provider.GetRequiredService<HealthLoop>().RunAsync,
             provider.GetRequiredService<QuorumLoop>().RunAsync,
@@ -83,6 +85,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
         if (Outage is not null)
         {
             loops.Add(provider.GetRequiredService<UserRemovalLoop>().RunAsync);
+            loops.Add(provider.GetRequiredService<KarapaceStatusLoop>().RunAsync);
             loops.Add(provider.GetRequiredService<ConnectLoop>().RunAsync);
             loops.Add(provider.GetRequiredService<ConnectorRemovalLoop>().RunAsync);
         }

@@ -23,7 +23,7 @@ internal static class ShortLivedWorker
         return Planner.PlanOne(
             desired,
             World.Commit,
-            await provider.GetRequiredService<UncachedObserver>().ObserveClusterAsync(desired.Manifest.Key, default)
+            await provider.GetRequiredService<ClusterReader>().ObserveClusterAsync(desired.Manifest.Key, default)
         );
     }
 

@@ -26,7 +26,7 @@ internal static class TestWorkerServices
             .AddSingleton(new WatchCaches(api, null, clock, new Random(1), NullLoggerFactory.Instance))
             .AddChangeHandling();
 
-    /// <summary>Applies one change with the applier of its kind.</summary>
+    /// <summary>Applies one change with the controller of its kind.</summary>
     public static Task<Outcome> ApplyAsync(
         this IServiceProvider worker,
         PlatformEvent.ChangeRequested request,
@@ -34,7 +34,6 @@ internal static class TestWorkerServices
         CancellationToken superseded = default
     ) =>
         worker
-            .GetServices<IApplier>()
-            .Single(applier => applier.Kind == desired.Key.Kind)
-            .ApplyAsync(request, desired, superseded, default);
+            .GetRequiredService<ChangeRunner>()
+            .ApplyAsync(request, desired, new TrackedResource(desired.Manifest.Key), superseded, default);
 }

@@ -119,8 +119,8 @@ internal static class AnnotationsPage
         ],
         [
             "gitopskafka.io/pending-config",
-            "ConfigMap of the brokers",
-            "Marks a change of the dynamic configuration that timed out before the running brokers applied it.",
+            "ConfigMap of the brokers, StatefulSet of a registry",
+            "Marks a change of the dynamic configuration or the compatibility level that the running servers have not applied yet.",
         ],
         ["gitopskafka.io/rack", "Kafka pod", "The rack of the Kubernetes node that runs the pod."],
         ["gitopskafka.io/rejected-config", "ConfigMap of the brokers", "The configuration that Kafka last rejected."],

@@ -123,7 +123,7 @@ internal static partial class ReasonScanner
     private static partial Regex NamedConstants();
 
     [GeneratedRegex(
-        @"(BlockReason|NotReadyException|Failed|Health\.\w+)\(\s*(""|nameof\()(?<name>[A-Z]\w+)",
+        @"(BlockReason|Requeue|Failed|Health\.\w+)\(\s*(""|nameof\()(?<name>[A-Z]\w+)",
         RegexOptions.ExplicitCapture
     )]
     private static partial Regex FirstArguments();

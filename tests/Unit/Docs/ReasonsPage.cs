@@ -67,8 +67,8 @@ internal static class ReasonsPage
         ],
         [
             "ConfigurationPending",
-            "A change of the dynamic configuration timed out before the running brokers confirmed it.",
-            "Check that the worker can connect to the brokers. GitOpsKafka retries the change.",
+            "A change of the dynamic configuration or of a registry's compatibility level timed out before the running servers confirmed it.",
+            "Check that the worker can connect to the brokers or the registry. GitOpsKafka retries the change.",
         ],
         [
             "ConnectorFailed",

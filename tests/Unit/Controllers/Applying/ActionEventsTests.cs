@@ -57,8 +57,9 @@ public sealed class ActionEventsTests
                 after: null
             );
 
-            await Assert.ThrowsAsync<KubernetesApiException>(() =>
-                ShortLivedWorker.ApplyAsync(platform, api, platform.Kafka, Cluster(3))
+            OutcomeAssert.Rejected(
+                "Forbidden",
+                await ShortLivedWorker.ApplyAsync(platform, api, platform.Kafka, Cluster(3))
             );
 
             var kubeEvent = Assert.Single(await EventsAsync(platform));

@@ -74,7 +74,7 @@ public sealed class DeniedApplyTests
             await handler.HandleAsync(ChangeRequests.Of(RollingRestartFixture.Cluster("good")), 1, default, default);
             var desired = kind == KafkaCluster.KindName ? RollingRestartFixture.Cluster("better") : World.Connect();
             using var superseded = new CancellationTokenSource();
-            board.Changed += () => _statusMessages.Add(board.Get(desired.Key)?.Describe() ?? "");
+            board.Changed += _ => _statusMessages.Add(board.Get(desired.Key)?.Describe() ?? "");
             platform.Api.UseAdmission(review =>
             {
                 if (isSuperseded)

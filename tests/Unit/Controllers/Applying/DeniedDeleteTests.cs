@@ -63,7 +63,7 @@ public sealed class DeniedDeleteTests
                 change.Manifest
             );
 
-            check(await services.GetRequiredService<DeleteHandler>().DeleteAsync(request, superseded.Token, default));
+            check(await services.GetRequiredService<ChangeRunner>().DeleteAsync(request, superseded.Token, default));
         });
     }
 

@@ -10,6 +10,7 @@ public sealed class DependencyWaitTests
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
     private static readonly KafkaAdminException Failure = new(isRejection: false, "connection refused");
+    private static readonly StepResult.Requeue Unreachable = new("KafkaUnreachable", Failure.Message);
 
     private readonly FakeTimeProvider _time = new();
     private readonly WorkerAssignment _share = new();
@@ -70,7 +71,7 @@ public sealed class DependencyWaitTests
                 throw Failure;
             })
         );
-        Assert.False(await slow.WaitAsync(Failure, dependency: null, default));
+        Assert.False(await slow.WaitAsync(Unreachable, Failure, dependency: null, default));
         using var next = Start();
 
         var skipped = await Assert.ThrowsAsync<KafkaAdminException>(() => next.CallAsync(() => Task.FromResult(true)));
@@ -81,9 +82,11 @@ public sealed class DependencyWaitTests
     private async Task<bool> WaitsAsync()
     {
         using var wait = Start();
-        return await wait.WaitAsync(Failure, dependency: null, default);
+        return await wait.WaitAsync(Unreachable, Failure, dependency: null, default);
     }
 
     private DependencyWait Start() =>
-        new(new ProgressDeadline(_time, Timeout, () => 0, (_, _) => Task.CompletedTask), _outage, _time);
+        new(new ProgressDeadline(_time, Timeout, () => 0, (_, _) => Task.CompletedTask), _outage, _time, _ =>
+            Task.CompletedTask
+        );
 }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
@@ -79,7 +80,7 @@ public sealed class PendingSettingsTests
         await using var services = TestWorkerServices
             .Create(_platform.Api, _platform.Kafka, _platform.Clock)
             .BuildServiceProvider();
-        var observer = services.GetRequiredService<UncachedObserver>();
+        var observer = services.GetRequiredService<ClusterReader>();
         var observed = await observer.ObserveClusterAsync(desired.Manifest.Key, CancellationToken.None);
         if (isKafkaObserved)
             observed = await observer.WithSettingsAsync(observed, desired.Key, CancellationToken.None);

@@ -65,7 +65,7 @@ internal sealed class RollingRestartFixture
             .BuildServiceProvider();
         var board = worker.GetRequiredService<WorkTracker>();
         board.Set(desired.Key, new Work("update"));
-        board.Changed += () => StatusMessages.Add(board.Get(desired.Key)!.Describe());
+        board.Changed += _ => StatusMessages.Add(board.Get(desired.Key)!.Describe());
         return await worker.ApplyAsync(ChangeRequests.Of(desired) with { Deltas = [.. deltas ?? []] }, desired);
     }
 

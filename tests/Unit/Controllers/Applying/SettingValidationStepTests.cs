@@ -27,11 +27,11 @@ public sealed class SettingValidationStepTests
             var writes = new List<string>();
             var api = new InterceptingKubernetesApi(_fixture.Platform.Api, null, writes.Add);
 
-            var failure = await Assert.ThrowsAsync<KafkaAdminException>(() =>
-                _fixture.ApplyAsync(Cluster(2000, "better"), api, Failing(validate: Invalid))
+            var failure = OutcomeAssert.Rejected(
+                "RefusedByKafka",
+                await _fixture.ApplyAsync(Cluster(2000, "better"), api, Failing(validate: Invalid))
             );
 
-            Assert.True(failure.IsRejection);
             Assert.StartsWith(
                 "Kafka rejected log.cleaner.backoff.ms 1000 → 2000 (the value is too large).",
                 failure.Message,
@@ -49,12 +49,11 @@ public sealed class SettingValidationStepTests
         _fixture.Platform.Run(async () =>
         {
             await _fixture.ApplyAsync(Cluster(1000));
-            await Assert.ThrowsAsync<KafkaAdminException>(() =>
-                _fixture.ApplyAsync(Cluster(2000), kafka: Failing(Invalid))
-            );
+            OutcomeAssert.Rejected("RefusedByKafka", await _fixture.ApplyAsync(Cluster(2000), kafka: Failing(Invalid)));
 
-            var failure = await Assert.ThrowsAsync<KafkaAdminException>(() =>
-                _fixture.ApplyAsync(Cluster(2000), kafka: Failing(Unavailable))
+            var failure = OutcomeAssert.Rejected(
+                "RefusedByKafka",
+                await _fixture.ApplyAsync(Cluster(2000), kafka: Failing(Unavailable))
             );
 
             Assert.Contains("log.cleaner.backoff.ms=2000 earlier", failure.Message, StringComparison.Ordinal);
@@ -67,9 +66,7 @@ public sealed class SettingValidationStepTests
         _fixture.Platform.Run(async () =>
         {
             await _fixture.ApplyAsync(Cluster(1000));
-            await Assert.ThrowsAsync<KafkaAdminException>(() =>
-                _fixture.ApplyAsync(Cluster(2000), kafka: Failing(Invalid))
-            );
+            OutcomeAssert.Rejected("RefusedByKafka", await _fixture.ApplyAsync(Cluster(2000), kafka: Failing(Invalid)));
 
             Assert.IsType<Outcome.Applied>(await _fixture.ApplyAsync(Cluster(2000)));
 
@@ -83,8 +80,9 @@ public sealed class SettingValidationStepTests
             await _fixture.ApplyAsync(Cluster(1000));
             var before = await DataAsync();
 
-            await Assert.ThrowsAsync<KafkaAdminException>(() =>
-                _fixture.ApplyAsync(Cluster(2000), kafka: Failing(validate: Unavailable, alter: Invalid))
+            OutcomeAssert.Rejected(
+                "RefusedByKafka",
+                await _fixture.ApplyAsync(Cluster(2000), kafka: Failing(validate: Unavailable, alter: Invalid))
             );
 
             Assert.Equal(before, await DataAsync());
@@ -97,8 +95,9 @@ public sealed class SettingValidationStepTests
             await _fixture.ApplyAsync(RollingRestartFixture.Cluster("good", config: "{}"));
             var before = await DataAsync();
 
-            await Assert.ThrowsAsync<KafkaAdminException>(() =>
-                _fixture.ApplyAsync(Cluster(2000), kafka: Failing(alter: Invalid))
+            OutcomeAssert.Rejected(
+                "RefusedByKafka",
+                await _fixture.ApplyAsync(Cluster(2000), kafka: Failing(alter: Invalid))
             );
 
             Assert.Equal(before, await DataAsync());

@@ -70,7 +70,7 @@ public sealed class TopicOrderTests : IDisposable
         var change = Planner.PlanDelete(World.OrdersTopic, World.Commit, observed)!;
         Assert.IsType<Outcome.Applied>(
             await _services
-                .GetRequiredService<DeleteHandler>()
+                .GetRequiredService<ChangeRunner>()
                 .DeleteAsync(ChangeRequests.Of(World.Topic(), change.Id, ChangeOperation.Delete), default, default)
         );
 

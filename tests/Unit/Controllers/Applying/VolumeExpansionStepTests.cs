@@ -167,7 +167,7 @@ public sealed class VolumeExpansionStepTests
     {
         await using var worker = CreateWorker(platform, api);
         var tracker = worker.GetRequiredService<WorkTracker>();
-        tracker.Changed += () => _reportedSteps.Add(tracker.Get(desired.Key)?.Step ?? "");
+        tracker.Changed += _ => _reportedSteps.Add(tracker.Get(desired.Key)?.Step ?? "");
         return await worker.ApplyAsync(ChangeRequests.Of(desired), desired, superseded);
     }
 

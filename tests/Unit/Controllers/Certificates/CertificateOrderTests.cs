@@ -109,10 +109,7 @@ public sealed class CertificateOrderTests : IDisposable
         using var superseded = new CancellationTokenSource();
         await superseded.CancelAsync();
 
-        var change = services
-            .GetServices<IApplier>()
-            .Single(applier => applier.Kind == KafkaCluster.KindName)
-            .ApplyAsync(request, desired, superseded.Token, default);
+        var change = services.ApplyAsync(request, desired, superseded.Token);
         for (; !change.IsCompleted; await Task.Delay(1))
             _fixture.Clock.Advance(TimeSpan.FromSeconds(1));
 

@@ -90,6 +90,7 @@ internal sealed class ConnectFixture
         var running = Task.WhenAll(
             caches.RunAsync(stop.Token),
             services.GetRequiredService<ConnectLoop>().RunAsync(stop.Token),
+            services.GetRequiredService<MissingParentLoop>().RunAsync(stop.Token),
             services.GetRequiredService<ConnectorRemovalLoop>().RunAsync(stop.Token)
         );
         await test();

@@ -43,7 +43,7 @@ public sealed class ConnectRejectionTests
             await _fixture.WaitAsync(8);
 
             Assert.False(connector.IsCompleted);
-            Assert.True((await Assert.ThrowsAsync<KafkaAdminException>(() => connector)).IsRejection);
+            OutcomeAssert.Rejected("RefusedByKafka", await connector);
             Assert.True((await _fixture.FindAsync(ConnectFixture.Connector))!.IsConditionTrue("Stalled"));
         });
 
@@ -58,6 +58,6 @@ public sealed class ConnectRejectionTests
             await _fixture.WaitAsync(0.5);
 
             Assert.True(connector.IsCompleted);
-            Assert.True((await Assert.ThrowsAsync<KafkaAdminException>(() => connector)).IsRejection);
+            OutcomeAssert.Rejected("RefusedByKafka", await connector);
         });
 }

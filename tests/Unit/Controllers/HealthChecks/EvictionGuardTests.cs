@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -76,7 +77,7 @@ public sealed class EvictionGuardTests
             .AddSingleton<EvictionGuard>()
             .BuildServiceProvider();
         var observed = await services
-            .GetRequiredService<UncachedObserver>()
+            .GetRequiredService<ClusterReader>()
             .ObserveClusterAsync(_orders.Manifest.Key, default);
         await services
             .GetRequiredService<EvictionGuard>()

@@ -47,7 +47,7 @@ internal sealed class RegistryFixture
             await services.GetRequiredService<UncachedObserver>().ObserveResourceAsync(desired.Manifest.Key, default)
         )!;
         return await services
-            .GetRequiredService<DeleteHandler>()
+            .GetRequiredService<ChangeRunner>()
             .DeleteAsync(ChangeRequests.Of(desired, change.Id, ChangeOperation.Delete), default, default);
     }
 

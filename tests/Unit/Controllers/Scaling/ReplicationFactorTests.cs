@@ -226,10 +226,7 @@ public sealed class ReplicationFactorTests
             [],
             topic.Manifest.Json
         );
-        return await services
-            .GetServices<IApplier>()
-            .Single(applier => applier.Kind == KafkaTopic.KindName)
-            .ApplyAsync(request, topic, superseded, default);
+        return await services.ApplyAsync(request, topic, superseded);
     }
 
     private async Task<TopicView> DescribeTopicAsync() =>

@@ -77,7 +77,7 @@ internal sealed class ScalingFixture
             .AddSingleton<IEventPublisher>(Bus)
             .BuildServiceProvider();
         var tracker = worker.GetRequiredService<WorkTracker>();
-        tracker.Changed += () => ReportedSteps.Add(tracker.Get(desired.Key)?.Step ?? "");
+        tracker.Changed += _ => ReportedSteps.Add(tracker.Get(desired.Key)?.Step ?? "");
         return await worker.ApplyAsync(ChangeRequests.Of(desired), desired, superseded);
     }
 

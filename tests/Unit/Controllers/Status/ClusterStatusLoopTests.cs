@@ -121,7 +121,7 @@ public sealed class ClusterStatusLoopTests
                 await platform.WaitAsync(60);
                 Assert.Equal("Invalid", await GetReadyReasonAsync(platform, cluster.Manifest.Key));
 
-                var observer = worker.GetRequiredService<UncachedObserver>();
+                var observer = worker.GetRequiredService<ClusterReader>();
                 var change = Planner.PlanOne(
                     cluster,
                     World.Commit,

@@ -230,7 +230,7 @@ public sealed class TeardownLoopTests
     private async Task<Outcome> DeleteAsync(SimulatedPlatform platform, RunningWorker worker)
     {
         var tracker = worker.Services.GetRequiredService<WorkTracker>();
-        tracker.Changed += () => _reportedSteps.Add(tracker.Get(Cluster.Key)?.Step ?? "");
+        tracker.Changed += _ => _reportedSteps.Add(tracker.Get(Cluster.Key)?.Step ?? "");
         var live = (await platform.Api.GetAsync(Key, default))!;
         var observed = ObservedState.Unknown with
         {
@@ -241,7 +241,7 @@ public sealed class TeardownLoopTests
         };
         var change = Planner.PlanDelete(Cluster.Key, World.Commit, observed)!;
         return await worker
-            .Services.GetRequiredService<DeleteHandler>()
+            .Services.GetRequiredService<ChangeRunner>()
             .DeleteAsync(ChangeRequests.Of(Cluster, change.Id, ChangeOperation.Delete), default, default);
     }
 

@@ -122,7 +122,7 @@ internal sealed class UserFixture
             await worker.GetRequiredService<UncachedObserver>().ObserveResourceAsync(User, default)
         )!;
         return await worker
-            .GetRequiredService<DeleteHandler>()
+            .GetRequiredService<ChangeRunner>()
             .DeleteAsync(ChangeRequests.Of(World.User(), change.Id, ChangeOperation.Delete), default, default);
     }
 

@@ -178,7 +178,7 @@ public sealed class UserLifecycleTests
                 )
             );
 
-            var rejection = await Assert.ThrowsAsync<KubernetesApiException>(() => _fixture.ApplyAsync(World.User()));
+            var rejection = OutcomeAssert.Rejected("NameTaken", await _fixture.ApplyAsync(World.User()));
 
             Assert.Equal(
                 ("NameTaken", "pencil", false),

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
 
-public sealed class SourceApplierTests
+public sealed class SourceControllerTests
 {
     [Fact]
     public async Task GitSource_from_Git_is_applied_as_written_and_deleted_with_its_manifest()

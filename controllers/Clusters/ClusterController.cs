@@ -1,0 +1,122 @@
+using GitOpsKafka.Controllers.Clusters.Configuration;
+using GitOpsKafka.Controllers.Clusters.Teardowns;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Planning;
+using ResourceHealth = GitOpsKafka.Platform.Status.Health;
+
+namespace GitOpsKafka.Controllers.Clusters;
+
+/// <summary>
+/// Reconciles a KafkaCluster. Each pass observes the cluster again and executes the first step that has work to do,
+/// until no step has any. The change can therefore be killed and restarted at any point.
+/// </summary>
+internal sealed class ClusterController(
+    ClusterPlanner planner,
+    ClusterSteps steps,
+    ObjectWriter writer,
+    TeardownProgress teardowns,
+    OutcomeReporter reporter,
+    PendingSettingsWriter pendingSettings
+) : IKindController
+{
+    public string Kind => KafkaCluster.KindName;
+
+    public ChangeRun CreateRun(RunContext context, DesiredResource desired) => new ClusterRun(context, desired);
+
+    public Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken) =>
+        TakeStepAsync((ClusterRun)run, cancellationToken);
+
+    /// <summary>Deletes the resource and follows its teardown, which <see cref="TeardownLoop"/> performs.</summary>
+    public async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)
+    {
+        await writer.DeleteResourceAsync(run, cancellationToken);
+        return await teardowns.CheckAsync(run, cancellationToken);
+    }
+
+    /// <summary>
+    /// Records the wait for <see cref="ClusterStatusLoop"/>, which writes the status. If the run gives up, it also
+    /// records that the dynamic configuration is pending, so that the retry applies it.
+    /// </summary>
+    public async Task ReportAsync(Run run, ResourceHealth health, CancellationToken cancellationToken)
+    {
+        if (run is not ClusterRun { LastSnapshot: { } snapshot } clusterRun)
+            return;
+        if (health is ResourceHealth.Progressing)
+            reporter.ReportWaiting(clusterRun, health.Message);
+        else if (clusterRun.AreSettingsPending)
+            await pendingSettings.SetAsync(clusterRun, snapshot, isPending: true, cancellationToken);
+    }
+
+    private async Task<StepResult> TakeStepAsync(ClusterRun run, CancellationToken cancellationToken)
+    {
+        var snapshot = await planner.ObserveAsync(run, cancellationToken);
+        run.LastSnapshot = snapshot;
+        run.IsFinalizing &= snapshot.FindEffect<ClusterEffect.Finalize>() is not null;
+        if (UnmanagedResources.IsSuperseded(run.Desired, snapshot.Observed) && run.CanBeSuperseded)
+            return new StepResult.Done(new Outcome.Superseded(0));
+        // A blocked rebalance counts as retried. After its annotation is removed, no further change is requested that
+        // could clear the failure.
+        if (snapshot.Change is { Blocked: { } blocked } change)
+            return new StepResult.Failed(
+                blocked,
+                isRetried: blocked.Code == TerminatingResources.Code
+                    || change.Effects is [ClusterEffect.MovePartitions { Scaling: null }]
+            );
+        return await ExecuteStepsAsync(run, snapshot, cancellationToken) switch
+        {
+            ClusterStepResult.Continue completed => run.Complete(completed.Snapshot.Observed),
+            ClusterStepResult.Wait wait => ToRequeue(run, snapshot, wait),
+            _ => new StepResult.Replan(),
+        };
+    }
+
+    private static StepResult.Requeue ToRequeue(ClusterRun run, ClusterSnapshot snapshot, ClusterStepResult.Wait wait)
+    {
+        var waitingFor = wait.Reason;
+        if (run.MinIsrWaitReason is { } minIsrWait && minIsrWait != wait.Reason)
+            waitingFor = $"{wait.Reason}, and for {minIsrWait}";
+        var deadline = new RolloutDeadline(run.ProgressTimeout)
+        {
+            IsIntentional = wait.IsIntentional,
+            IsSuspended = snapshot.Nodes.Nodes.Any(node => node.Pod.IsStarting),
+        };
+        return StepResult.Requeue.ForRollout(waitingFor, $"{PodFingerprint(snapshot.Nodes)} {wait.Progress}", deadline);
+    }
+
+    private async Task<ClusterStepResult> ExecuteStepsAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        ClusterStepResult? paused = null;
+        foreach (var step in steps.InOrder)
+        {
+            switch (await step.ExecuteAsync(run, snapshot, cancellationToken))
+            {
+                case ClusterStepResult.Continue next:
+                    snapshot = next.Snapshot;
+                    break;
+                // Pausing restarts must not pause the later steps.
+                case ClusterStepResult.Wait { IsIntentional: true } wait:
+                    paused = wait;
+                    break;
+                case ClusterStepResult.Wait when paused is not null:
+                    return paused;
+                case var result:
+                    return result;
+            }
+        }
+
+        return paused
+            ?? (
+                run.MinIsrWaitReason is { } minIsrWait
+                    ? new ClusterStepResult.Wait(minIsrWait)
+                    : new ClusterStepResult.Continue(snapshot)
+            );
+    }
+
+    private static string PodFingerprint(ClusterNodes nodes) =>
+        string.Join(' ', nodes.Nodes.Select(node => $"{node.Pod.Uid}:{node.Pod.IsReady}:{node.Pod.IsTerminating}"));
+}

@@ -1,0 +1,61 @@
+using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Clusters.Configuration;
+using GitOpsKafka.Controllers.Clusters.Health;
+using GitOpsKafka.Controllers.Clusters.Nodes;
+using GitOpsKafka.Controllers.Clusters.Quorums;
+using GitOpsKafka.Controllers.Clusters.Rolling;
+using GitOpsKafka.Controllers.Clusters.Scaling;
+using GitOpsKafka.Controllers.Clusters.Teardowns;
+using GitOpsKafka.Controllers.Clusters.Upgrades;
+using GitOpsKafka.Controllers.Runner;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Controllers.Clusters;
+
+/// <summary>Registers the services that reconcile KafkaClusters.</summary>
+internal static class ClusterModule
+{
+    public static IServiceCollection AddClusterModule(this IServiceCollection services, IConfiguration configuration) =>
+        services
+            .AddKindController<ClusterController>()
+            .AddCertificates(configuration.GetSection(CertificateOptions.Section))
+            .AddCertificateReconciler()
+            .AddHealthChecking(configuration.GetSection(HealthOptions.Section))
+            .AddSingleton<ClusterReader>()
+            .AddSingleton<ClusterPlanner>()
+            .AddSingleton<ClusterSteps>()
+            .AddSingleton<DowngradeGuard>()
+            .AddSingleton<SettingValidationStep>()
+            .AddSingleton<ScalingAnnotationStep>()
+            .AddSingleton<ApplyObjectsStep>()
+            .AddSingleton<QuorumMembershipStep>()
+            .AddSingleton<VolumeExpansionStep>()
+            .AddSingleton<DynamicSettingsStep>()
+            .AddSingleton<BrokerDrainStep>()
+            .AddSingleton<RollingRestartStep>()
+            .AddSingleton<LeaderElectionStep>()
+            .AddSingleton<RebalanceStep>()
+            .AddSingleton<FinalizeUpgradeStep>()
+            .AddSingleton<FinalizeProtocolStep>()
+            .AddSingleton<CatchUpReporter>()
+            .AddSingleton<SettingWriter>()
+            .AddSingleton<SettingReverter>()
+            .AddSingleton<PendingSettingsWriter>()
+            .AddSingleton<MetadataFactsCache>()
+            .AddSingleton<VoterWriter>()
+            .AddSingleton<VoterRestorer>()
+            .AddSingleton<ScalingAnnotationWriter>()
+            .AddSingleton<PartitionReassigner>()
+            .AddSingleton<RemovedBrokerCleaner>()
+            .AddSingleton<ClusterIdCache>()
+            .AddSingleton<TeardownProgress>()
+            .AddSingleton<TeardownReporter>()
+            .AddSingleton<NodeFactsWriter>()
+            .AddLoop<ClusterStatusLoop>()
+            .AddLoop<ClusterIdLoop>()
+            .AddLoop<QuorumLoop>()
+            .AddLoop<TeardownLoop>()
+            .AddLoop<ThrottleLoop>()
+            .AddLoop<NodeFactsLoop>();
+}

@@ -1,0 +1,126 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Clusters;
+
+/// <summary>
+/// Observes a cluster directly from the servers, because a cache may lag behind this worker's own writes. Thread-safe.
+/// </summary>
+internal sealed class ClusterReader(IKubernetesApi kubernetes, IKafkaAdminProvider kafka)
+{
+    /// <summary>Observes a KafkaCluster, its generated objects and its pods. It does not query Kafka.</summary>
+    public async Task<ObservedState> ObserveClusterAsync(ObjectKey key, CancellationToken cancellationToken)
+    {
+        var types = ClusterRenderer.ObservedTypes;
+        var resourceTask = kubernetes.GetAsync(key, cancellationToken);
+        var generated = await Task.WhenAll(
+            types.Select(type =>
+                kubernetes.ListAsync(type, key.Namespace, $"{MetadataKeys.Cluster}={key.Name}", cancellationToken)
+            )
+        );
+        return UncachedObserver.ToObservedState(
+            [
+                .. await resourceTask is { } live ? [live] : Enumerable.Empty<KubeObject>(),
+                .. generated.SelectMany(list => list.Items),
+            ],
+            [key.Type, .. types]
+        );
+    }
+
+    /// <summary>Queries Kafka for the health of the quorum and of all partitions, including internal ones.</summary>
+    public async Task<Observed<KafkaHealthView>> ObserveHealthAsync(
+        KafkaCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return new Observed<KafkaHealthView>.Known(
+                await kafka
+                    .For(cluster.Key)
+                    .DescribeHealthAsync(hasQuorum: cluster.Spec.Zookeeper is null, cancellationToken)
+            );
+        }
+        catch (KafkaAdminException exception)
+        {
+            return new Observed<KafkaHealthView>.Unknown(exception.Message);
+        }
+    }
+
+    /// <summary>Adds the placement of all replicas, or leaves it unknown if Kafka does not respond.</summary>
+    /// <param name="rates">The write rates that were measured earlier; null if there are none.</param>
+    public async Task<ObservedState> WithPlacementIfKnownAsync(
+        ObservedState observed,
+        ResourceKey cluster,
+        ImmutableDictionary<PartitionId, long>? rates,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var view = await kafka.For(cluster).DescribePlacementAsync(cancellationToken);
+            return observed.WithView(cluster, view with { WriteRates = rates ?? view.WriteRates });
+        }
+        catch (KafkaAdminException)
+        {
+            return observed;
+        }
+    }
+
+    /// <summary>Adds the configuration of the running brokers.</summary>
+    /// <exception cref="KafkaAdminException">The request to Kafka failed.</exception>
+    public async Task<ObservedState> WithSettingsAsync(
+        ObservedState observed,
+        ResourceKey cluster,
+        CancellationToken cancellationToken
+    ) => observed.WithView(cluster, await kafka.For(cluster).DescribeBrokerConfigsAsync(cancellationToken));
+
+    /// <summary>
+    /// Adds the StorageClasses of the PVCs that need a larger storage request, if they exist and are readable.
+    /// </summary>
+    public async Task<ObservedState> WithStorageClassesAsync(
+        ObservedState observed,
+        ClusterEffect.ExpandVolumes expansion,
+        CancellationToken cancellationToken
+    )
+    {
+        var classes = ImmutableDictionary.CreateBuilder<ObjectKey, KubeObject>();
+        foreach (
+            var name in expansion
+                .Pvcs.Where(pvc => pvc.NeedsResizeRequest)
+                .Select(pvc => pvc.StorageClass)
+                .OfType<string>()
+                .Distinct(StringComparer.Ordinal)
+        )
+        {
+            if (await FindStorageClassAsync(name, cancellationToken) is { } found)
+                classes[found.Key] = found;
+        }
+
+        return observed with
+        {
+            Objects = observed.Objects.SetItem(ResourceType.StorageClasses, classes.ToImmutable()),
+        };
+    }
+
+    private async Task<KubeObject?> FindStorageClassAsync(string name, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await kubernetes.GetAsync(new ObjectKey(ResourceType.StorageClasses, "", name), cancellationToken);
+        }
+        catch (KubernetesApiException rejection) when (rejection.Status == System.Net.HttpStatusCode.Forbidden)
+        {
+            // StorageClasses are cluster-scoped, so the worker may lack permission to read them. Kubernetes then
+            // rejects an unsupported expansion itself.
+            return null;
+        }
+    }
+}

@@ -1,0 +1,54 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Controllers.Clusters.Configuration;
+using GitOpsKafka.Controllers.Clusters.Quorums;
+using GitOpsKafka.Controllers.Clusters.Rolling;
+using GitOpsKafka.Controllers.Clusters.Scaling;
+using GitOpsKafka.Controllers.Clusters.Upgrades;
+
+namespace GitOpsKafka.Controllers.Clusters;
+
+/// <summary>The steps of a cluster change. A step runs only when all earlier steps have nothing to do.</summary>
+internal sealed class ClusterSteps(
+    DowngradeGuard downgradeGuard,
+    SettingValidationStep validateSettings,
+    ScalingAnnotationStep recordScaling,
+    ApplyObjectsStep applyObjects,
+    QuorumMembershipStep changeVoters,
+    VolumeExpansionStep expandVolumes,
+    DynamicSettingsStep applyDynamicSettings,
+    BrokerDrainStep drainBrokers,
+    RollingRestartStep restartNodes,
+    LeaderElectionStep electLeaders,
+    RebalanceStep rebalance,
+    FinalizeUpgradeStep finalizeUpgrade,
+    FinalizeProtocolStep finalizeProtocol
+)
+{
+    public ImmutableArray<IClusterStep> InOrder { get; } =
+    [
+        // The checks come before any write, so that a rejected change leaves objects that nodes can start with.
+        downgradeGuard,
+        validateSettings,
+        // The previous broker count cannot be derived after the StatefulSet has been updated.
+        recordScaling,
+        // Every later step works toward the written objects. A write restarts no pod.
+        applyObjects,
+        // A new controller must be running before it can vote, and restarts rely on the final quorum.
+        changeVoters,
+        // A node whose volume is full cannot restart or receive replicas.
+        expandVolumes,
+        // Dynamic configuration needs no restart, so it does not wait for the slow steps.
+        applyDynamicSettings,
+        // Brokers that leave are drained first, so that they are not restarted only to be removed.
+        drainBrokers,
+        restartNodes,
+        // Restarts move the partition leaders.
+        electLeaders,
+        // Partitions move to new brokers only when all nodes are ready, so that no restart interrupts a copy.
+        rebalance,
+        // Finalizing prevents a downgrade, so it requires that every node runs the new release. Only one of these
+        // steps applies to a cluster: the first to KRaft and the second to ZooKeeper.
+        finalizeUpgrade,
+        finalizeProtocol,
+    ];
+}

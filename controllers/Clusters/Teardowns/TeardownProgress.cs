@@ -1,0 +1,64 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Objects;
+
+namespace GitOpsKafka.Controllers.Clusters.Teardowns;
+
+/// <summary>
+/// Checks whether a deleted cluster still exists, and reports the progress in the audit log. It does not matter which
+/// worker performs the teardown. Thread-safe.
+/// </summary>
+internal sealed class TeardownProgress(ClusterReader observer, OutcomeReporter reporter)
+{
+    /// <summary>
+    /// The maximum time without progress. A node may use its whole grace period, and a volume may take longer.
+    /// </summary>
+    private static readonly TimeSpan ProgressTimeout = TimeSpan.FromMinutes(15);
+
+    public async Task<StepResult> CheckAsync(DeleteRun run, CancellationToken cancellationToken)
+    {
+        var observed = await observer.ObserveClusterAsync(run.Resource.Key, cancellationToken);
+        if (observed.Find(run.Resource.Key) is not { } live || live.Uid != run.Live.Uid)
+            return run.Complete();
+        // The teardown cannot start until a user fixes the resource, as its status explains. Waiting for that would
+        // block the offset.
+        if (!ReadableClusters.Contains(live))
+            return new StepResult.Failed(
+                "Unreadable",
+                "the live resource does not match the KafkaCluster schema, so its generated objects are "
+                    + "unknown; fix its spec with kubectl to start the teardown",
+                IsRetried: false
+            );
+        var teardown = Teardown.Of(live, observed);
+        if (teardown.Stage == TeardownStage.Held)
+            return new StepResult.Failed("DeletionProtected", teardown.Description, IsRetried: false);
+        if (run.LastProgress != teardown.Description)
+            await reporter.ReportProgressAsync(
+                run.Request,
+                null,
+                [ToProgressEvent(run.Request, teardown)],
+                teardown.Description,
+                cancellationToken
+            );
+        run.LastProgress = teardown.Description;
+        var deadline = new RolloutDeadline(ProgressTimeout) { Blocker = DescribeBlocker(live, teardown) };
+        return StepResult.Requeue.ForRollout(teardown.Description, progress: teardown.Description, deadline);
+    }
+
+    private static PlatformEvent.ChangeProgressed ToProgressEvent(
+        PlatformEvent.ChangeRequested request,
+        Teardown teardown
+    ) => new(request.ChangeId, request.Resource, $"tear down {teardown.Stage}", teardown.Deleted, teardown.Total);
+
+    /// <summary>
+    /// Describes what delays the deletion. After the teardown is complete, only other controllers' finalizers can do
+    /// so.
+    /// </summary>
+    private static string DescribeBlocker(KubeObject live, Teardown teardown) =>
+        teardown.Stage == TeardownStage.Done
+            ? "held by finalizers "
+                + $"{string.Join(", ", live.FinalizersWithout("").Select(name => name!.GetValue<string>()))}"
+            : teardown.Description;
+}

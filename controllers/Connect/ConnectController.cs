@@ -1,0 +1,76 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Connect;
+
+/// <summary>
+/// Reconciles a KafkaConnect. It writes the generated objects and waits until Kubernetes has rolled out the Connect
+/// workers. Each step observes the live state again, so the change can be killed and restarted at any point.
+/// </summary>
+internal sealed class ConnectController(ConnectObjectReader observer, ObjectWriter writer, OutcomeReporter reporter)
+    : IKindController
+{
+    /// <summary>The maximum time without progress. Pulling an image and downloading plugins can take long.</summary>
+    private static readonly RolloutDeadline Deadline = new(TimeSpan.FromMinutes(10));
+
+    public string Kind => KafkaConnect.KindName;
+
+    public async Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var connect = (KafkaConnect)run.Desired.Value;
+        var observed = await observer.ObserveConnectAsync(connect, cancellationToken);
+        if (UnmanagedResources.IsSuperseded(run.Desired, observed))
+            return new StepResult.Done(new Outcome.Superseded(0));
+        var change = run.Plan(observed);
+        if (change?.Blocked is { } blocked)
+            return new StepResult.Failed(blocked, isRetried: blocked.Code == TerminatingResources.Code);
+        var writes = (change?.Effects ?? []).OfType<Effect.ApplyObject>().ToList();
+        if (writes.Count > 0)
+        {
+            await WriteAsync(run, writes, cancellationToken);
+            return run.DetectRevertedWrites(writes) is { } reverted ? WaitFor(reverted) : new StepResult.Replan();
+        }
+
+        var workers = observed.Find(ConnectRenderer.StatefulSetKeyOf(connect.Key));
+        // If the workers do not exist, one of their inputs is missing. The status names it, and the reconciler requests
+        // the change again when it exists.
+        if (workers is null || ConnectStatus.AreRolledOut(connect, workers))
+            return run.Complete(observed);
+        return WaitFor($"the Connect workers: {ConnectStatus.Describe(connect, workers)}");
+    }
+
+    public async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)
+    {
+        await writer.DeleteResourceAsync(run, cancellationToken);
+        return run.Complete();
+    }
+
+    /// <summary>Records the wait for <see cref="ConnectLoop"/>, which writes the status.</summary>
+    public Task ReportAsync(Run run, Health health, CancellationToken cancellationToken)
+    {
+        if (health is Health.Progressing)
+            reporter.ReportWaiting(run.Request.Resource, health.Message);
+        return Task.CompletedTask;
+    }
+
+    private static StepResult.Requeue WaitFor(string waitingFor) =>
+        StepResult.Requeue.ForRollout(waitingFor, progress: waitingFor, Deadline);
+
+    private async Task WriteAsync(
+        ChangeRun run,
+        IEnumerable<Effect.ApplyObject> writes,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var effect in writes)
+        {
+            var isPlanCurrent = await writer.WriteAndContinueAsync(effect, cancellationToken);
+            run.RecordOnce(effect);
+            if (!isPlanCurrent)
+                break;
+        }
+    }
+}

@@ -1,0 +1,16 @@
+using GitOpsKafka.Controllers.Runner;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Controllers.Connectors;
+
+/// <summary>Registers the services that reconcile KafkaConnectors.</summary>
+internal static class ConnectorModule
+{
+    public static IServiceCollection AddConnectorModule(this IServiceCollection services) =>
+        services
+            .AddKindController<ConnectorController>()
+            .AddSingleton<ConnectorMonitor>()
+            .AddSingleton<ConnectRejections>()
+            .AddSingleton<ConnectorRemover>()
+            .AddLoop<ConnectorRemovalLoop>();
+}

@@ -1,0 +1,115 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.Connectors;
+
+/// <summary>
+/// Reports the state of each connector's tasks, and restarts failed connectors and tasks if the manifest enables that.
+/// The first restart is immediate, and later ones use exponential backoff. Not thread-safe for the connectors of one
+/// KafkaConnect.
+/// </summary>
+internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, ILogger<ConnectorMonitor> logger)
+{
+    /// <summary>The backoff after more than six consecutive restarts.</summary>
+    private static readonly TimeSpan MaxRestartBackoff = TimeSpan.FromHours(1);
+
+    private readonly LoopStatusWriter _writer = new(status, time, logger);
+
+    private readonly MessageDeduplicator _restartFailures = new(time);
+
+    /// <param name="connect">The KafkaConnect whose connectors are reconciled.</param>
+    /// <exception cref="KafkaAdminException">The request to the Connect workers failed.</exception>
+    public async Task ReconcileAsync(
+        ResourceKey connect,
+        IConnectApi api,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var liveConnectors = observed
+            .OfType(ResourceKinds.Connectors)
+            .Values.Where(live => !live.IsTerminating && ResourceKinds.ParentOf(live) == connect)
+            .ToList();
+        if (liveConnectors.Count == 0)
+            return;
+        var views = await api.DescribeConnectorsAsync(cancellationToken);
+        foreach (var live in liveConnectors)
+        {
+            // Skip a connector that differs from its resource. The reconciler detects that drift and requests a change.
+            if (
+                ResourceJson.TryRead<KafkaConnector>(live.Json) is { } connector
+                && views.GetValueOrDefault(connector.ConnectorName) is { } view
+                && ConnectorConfig.IsApplied(connector, view)
+            )
+                await ReconcileAsync(live, connector, view, api, cancellationToken);
+        }
+    }
+
+    private async Task ReconcileAsync(
+        KubeObject live,
+        KafkaConnector connector,
+        ConnectorView view,
+        IConnectApi api,
+        CancellationToken cancellationToken
+    )
+    {
+        var restarts =
+            view.IsSettled && TimeSinceTransition(live) > MaxRestartBackoff ? 0 : connector.Status?.Restarts ?? 0;
+        var willRestart =
+            connector.Spec.AutoRestart is { } autoRestart && restarts < (autoRestart.MaxRestarts ?? int.MaxValue);
+        var isRestarted =
+            view.Failure is not null
+            && willRestart
+            && (restarts == 0 || TimeSinceTransition(live) > BackoffAfter(restarts))
+            && await RestartAsync(connector, restarts + 1, api, cancellationToken);
+        // A failed write is repeated in the next pass.
+        await _writer.TryWriteAsync(
+            live,
+            isRestarted
+                ? ConnectorStatus.Restarted(live, view, restarts + 1, time.GetUtcNow())
+                : ConnectorStatus.FromView(live, view, restarts, willRestart, time.GetUtcNow()),
+            cancellationToken
+        );
+    }
+
+    /// <returns>
+    /// False if the Connect workers did not accept the restart. The other connectors must not wait for it.
+    /// </returns>
+    private async Task<bool> RestartAsync(
+        KafkaConnector connector,
+        int restarts,
+        IConnectApi api,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await api.RestartFailedAsync(connector.ConnectorName, cancellationToken);
+            _restartFailures.Clear(ResourceKinds.ObjectOf(connector.Key));
+            logger.ConnectorRestarted(connector.Key, restarts);
+            return true;
+        }
+        catch (KafkaAdminException exception)
+        {
+            if (_restartFailures.IsNew(ResourceKinds.ObjectOf(connector.Key), exception.Message))
+                logger.ConnectorRestartFailed(exception, connector.Key);
+            return false;
+        }
+    }
+
+    /// <summary>
+    /// Returns the time since the connector started running, stopped running, or failed again after a restart.
+    /// </summary>
+    private TimeSpan TimeSinceTransition(KubeObject live) =>
+        time.GetUtcNow() - (live.ConditionSince("Ready") ?? DateTimeOffset.MinValue);
+
+    /// <summary>Returns the backoff of 1, 2, 4, … minutes.</summary>
+    private static TimeSpan BackoffAfter(int restarts) =>
+        restarts > 6 ? MaxRestartBackoff : TimeSpan.FromMinutes(1 << (restarts - 1));
+}

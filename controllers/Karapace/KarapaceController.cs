@@ -1,0 +1,117 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Schemas;
+using GitOpsKafka.Platform.Kinds.Karapace;
+using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Karapace;
+
+/// <summary>
+/// Reconciles a SchemaRegistry or RestProxy. It applies the resource and then writes the generated objects. Kubernetes
+/// starts the pods, and the status reports their progress.
+/// </summary>
+/// <typeparam name="T">SchemaRegistry or RestProxy.</typeparam>
+internal sealed class KarapaceController<T>(
+    ResourceApplier resources,
+    CachedReader cache,
+    ObjectWriter writer,
+    RegistryObserver registries,
+    SubjectWriter subjects,
+    PendingCompatibilityWriter pendingLevels,
+    WorkTracker workTracker
+) : DependentController(resources, cache)
+    where T : Resource
+{
+    public override string Kind => typeof(T).Name;
+
+    /// <summary>False, because the desired number of pods may come from the live resource.</summary>
+    public override bool StartsFromCache => false;
+
+    public override ResourceKey ParentOf(DesiredResource desired) => KarapaceRenderer.ReferencedBy(desired.Value)[0];
+
+    public override async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)
+    {
+        await writer.DeleteResourceAsync(run, cancellationToken);
+        return run.Complete();
+    }
+
+    /// <summary>
+    /// Records the message in the <see cref="WorkTracker"/>. The status loop combines it with the watched objects and
+    /// writes the status.
+    /// </summary>
+    public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken)
+    {
+        if (workTracker.Get(run.Request.Resource)?.Step != health.Message)
+            workTracker.Set(run.Request.Resource, new Work(health.Message));
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Returns null, because <see cref="KarapaceStatusLoop"/> writes the whole status.</summary>
+    public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) => null;
+
+    protected override Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken) =>
+        registries.WithRelatedObjectsAsync(run.Resource.ToObservedState(), run.Desired.Value, cancellationToken);
+
+    protected override async Task<StepResult> ReconcileAsync(
+        ChangeRun run,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var resource = run.Desired.Value;
+        var referenced = KarapaceRenderer.ReferencedBy(resource);
+        if (referenced.FirstOrDefault(key => observed.Find(ResourceKinds.ObjectOf(key)) is null) is { } missing)
+            return new StepResult.Requeue(
+                $"{missing.Kind}NotFound",
+                $"{missing} does not exist yet; the pods are created after it"
+            );
+        KafkaAdminException? outage = null;
+        try
+        {
+            if (resource is SchemaRegistry)
+                observed = await registries.WithRegistryAsync(observed, resource.Key, cancellationToken);
+        }
+        catch (KafkaAdminException failure)
+        {
+            // The objects are written anyway. The pods may not exist yet, or this change may repair them.
+            outage = failure;
+        }
+
+        var change = run.Plan(observed);
+        if (change?.Blocked is { } blocked)
+            return new StepResult.Failed(blocked);
+
+        var isLevelPending =
+            outage is not null
+            && (HasDelta(run, "spec.compatibility") || PendingCompatibility.Exists(resource, observed));
+        if (isLevelPending)
+            await pendingLevels.SetAsync(resource, observed, isPending: true, cancellationToken);
+
+        foreach (var effect in change?.Effects ?? [])
+        {
+            if (!await subjects.WriteAsync(resource.Key, null, effect, cancellationToken))
+                await writer.WriteAsync(effect, cancellationToken);
+            run.RecordOnce(effect);
+        }
+
+        if (outage is null)
+        {
+            await pendingLevels.SetAsync(resource, observed, isPending: false, cancellationToken);
+            return run.Complete(observed);
+        }
+
+        // The level is set through the registry's API, so the change is not complete before the registry responds. A
+        // registry without pods cannot respond, and gets its level from the change that scales it up.
+        var needsRegistry = isLevelPending || HasDelta(run, "registry.compatibility");
+        return needsRegistry && resource is SchemaRegistry { Spec.Replicas: > 0 }
+            ? new StepResult.Requeue($"{outage.Server}Unreachable", outage.Message)
+            : run.Complete(observed);
+    }
+
+    private static bool HasDelta(ChangeRun run, string path) => run.Request.Deltas.Any(delta => delta.Path == path);
+}

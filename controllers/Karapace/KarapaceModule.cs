@@ -1,0 +1,18 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.RestProxies;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Controllers.Karapace;
+
+/// <summary>Registers the services that reconcile SchemaRegistries and RestProxies.</summary>
+internal static class KarapaceModule
+{
+    public static IServiceCollection AddKarapaceModule(this IServiceCollection services) =>
+        services
+            .AddKindController<KarapaceController<SchemaRegistry>>()
+            .AddKindController<KarapaceController<RestProxy>>()
+            .AddSingleton<RegistryObserver>()
+            .AddSingleton<PendingCompatibilityWriter>()
+            .AddLoop<KarapaceStatusLoop>();
+}

@@ -1,0 +1,33 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Karapace;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Karapace;
+
+/// <summary>Adds and removes the annotation that <see cref="PendingCompatibility"/> reads. Thread-safe.</summary>
+internal sealed class PendingCompatibilityWriter(IKubernetesApi kubernetes)
+{
+    private static readonly ApplyOptions Options = new(MetadataKeys.PendingSettingsManager);
+
+    /// <summary>Writes nothing if the annotation is already as requested, or if the registry is new.</summary>
+    public async Task SetAsync(
+        Resource resource,
+        ObservedState observed,
+        bool isPending,
+        CancellationToken cancellationToken
+    )
+    {
+        if (PendingCompatibility.Exists(resource, observed) == isPending)
+            return;
+        if (PendingCompatibility.StatefulSetOf(resource, observed) is not { } live)
+            return;
+
+        var metadata = new JsonObject();
+        if (isPending)
+            metadata["annotations"] = new JsonObject { [PendingSettings.Annotation] = "true" };
+        await kubernetes.ApplyAsync(live.ToApplyPatch("metadata", metadata), Options, cancellationToken);
+    }
+}

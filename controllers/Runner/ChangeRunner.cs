@@ -1,0 +1,164 @@
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>
+/// Runs the steps of a change until it has an outcome. This is the only loop that retries within a change. It
+/// classifies the failures of servers, ends superseded changes, and waits between steps with <see cref="RunWaiter"/>.
+/// An exception that it does not classify makes the event pump deliver the change again. Thread-safe.
+/// </summary>
+internal sealed class ChangeRunner(
+    KindControllers controllers,
+    ProgressDeadlineFactory deadlines,
+    UncachedObserver observer,
+    CachedReader cache,
+    OutcomeReporter reporter,
+    TimeProvider time
+)
+{
+    /// <summary>Reconciles a resource to its desired state.</summary>
+    /// <param name="resource">What is known about the live resource. The run keeps it up to date.</param>
+    /// <param name="supersededToken">Canceled when a newer change of the same resource is queued.</param>
+    public async Task<Outcome> ApplyAsync(
+        PlatformEvent.ChangeRequested request,
+        DesiredResource desired,
+        TrackedResource resource,
+        CancellationToken supersededToken,
+        CancellationToken stoppingToken
+    )
+    {
+        var controller = controllers.Get(request.Resource.Kind);
+        var parent = controller.ParentOf(desired);
+        var watched = parent is null ? resource.Key.Type : ResourceKinds.ObjectOf(parent).Type;
+        using var dependency = deadlines.StartDependencyWait(
+            Dependencies.Of(desired.Manifest),
+            watched,
+            supersededToken
+        );
+        var run = controller.CreateRun(new RunContext(request, resource, dependency), desired);
+        return await RunAsync(
+            new RunWaiter(controller, run, parent, deadlines, cache, reporter, time),
+            () => controller.ApplyAsync(run, stoppingToken),
+            supersededToken,
+            stoppingToken
+        );
+    }
+
+    /// <summary>Deletes a resource that was removed from Git.</summary>
+    /// <param name="supersededToken">
+    /// Canceled when a newer change of the same resource is queued. That change may restore the resource, which must
+    /// then keep its data.
+    /// </param>
+    public async Task<Outcome> DeleteAsync(
+        PlatformEvent.ChangeRequested request,
+        CancellationToken supersededToken,
+        CancellationToken stoppingToken
+    )
+    {
+        var controller = controllers.Get(request.Resource.Kind);
+        var key = ResourceKinds.ObjectOf(request.Resource);
+        var manifest = KubeObject.Of(key.Type, request.Manifest);
+        using var dependency = deadlines.StartDependencyWait(Dependencies.Of(manifest), key.Type, supersededToken);
+        var run = new DeleteRun(new RunContext(request, new TrackedResource(key), dependency));
+        return await RunAsync(
+            new RunWaiter(controller, run, parent: null, deadlines, cache, reporter, time),
+            async () =>
+                await PlanDeleteAsync(run, supersededToken, stoppingToken)
+                ?? await controller.DeleteAsync(run, stoppingToken),
+            supersededToken,
+            stoppingToken
+        );
+    }
+
+    private static async Task<Outcome> RunAsync(
+        RunWaiter waiter,
+        Func<Task<StepResult>> takeStep,
+        CancellationToken supersededToken,
+        CancellationToken stoppingToken
+    )
+    {
+        while (true)
+        {
+            waiter.BeginStep();
+            if (await StepAndWaitAsync(waiter, takeStep, supersededToken, stoppingToken) is { } outcome)
+                return outcome;
+            if (waiter.IsSuperseded(supersededToken))
+                return new Outcome.Superseded(0);
+        }
+    }
+
+    /// <returns>The outcome; null if the next step is due.</returns>
+    private static async Task<Outcome?> StepAndWaitAsync(
+        RunWaiter waiter,
+        Func<Task<StepResult>> takeStep,
+        CancellationToken supersededToken,
+        CancellationToken stoppingToken
+    )
+    {
+        StepResult result;
+        try
+        {
+            result = await takeStep();
+        }
+        catch (AdmissionDeniedException denial)
+        {
+            return await waiter.WaitForAdmissionAsync(denial, supersededToken, stoppingToken);
+        }
+        catch (KafkaAdminException failure) when (!failure.IsRejection && waiter.WaitsForServers)
+        {
+            var unreachable = new StepResult.Requeue($"{failure.Server}Unreachable", failure.Message);
+            return await waiter.WaitForDependencyAsync(unreachable, failure, supersededToken, stoppingToken);
+        }
+        catch (KafkaAdminException rejection) when (rejection.IsRejection)
+        {
+            return await waiter.RejectAsync($"RefusedBy{rejection.Server}", rejection.Message, stoppingToken);
+        }
+        catch (KubernetesApiException rejection) when (rejection.IsRejection)
+        {
+            return await waiter.RejectAsync(rejection.Reason, rejection.Message, stoppingToken);
+        }
+
+        return result switch
+        {
+            StepResult.Done done => done.Outcome,
+            StepResult.Failed failed => new Outcome.Failed(failed.Reason, failed.Message, failed.IsRetried),
+            StepResult.Replan => null,
+            StepResult.Requeue { Deadline: { } deadline } rollout => await waiter.WaitForRolloutAsync(
+                rollout,
+                deadline,
+                supersededToken,
+                stoppingToken
+            ),
+            StepResult.Requeue wait => await waiter.WaitForDependencyAsync(wait, null, supersededToken, stoppingToken),
+            _ => throw new System.Diagnostics.UnreachableException(),
+        };
+    }
+
+    /// <summary>Plans the deletion from the live resource, until its object has been deleted.</summary>
+    /// <returns>The result if the deletion must not proceed; otherwise null.</returns>
+    private async Task<StepResult?> PlanDeleteAsync(
+        DeleteRun run,
+        CancellationToken supersededToken,
+        CancellationToken stoppingToken
+    )
+    {
+        if (run.IsObjectDeleted)
+            return null;
+        var request = run.Request;
+        run.Resource.Confirm(await observer.GetLiveAsync(request.Resource, stoppingToken));
+        // The change id derives from the UID, so an object that was recreated under the same name is not deleted.
+        var change = Planner.PlanDelete(request.Resource, request.Cause.Commit, run.Resource.ToObservedState());
+        if (change is null || change.Id != request.ChangeId)
+            return new StepResult.Done(new Outcome.Unchanged());
+        if (change.Blocked is { } blocked)
+            return new StepResult.Failed(blocked);
+        if (supersededToken.IsCancellationRequested)
+            return new StepResult.Done(new Outcome.Superseded(0));
+        run.SetPlan(change, run.Resource.Live!);
+        return null;
+    }
+}

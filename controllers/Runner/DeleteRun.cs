@@ -1,0 +1,35 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>The state of one attempt to delete a resource. Not thread-safe; held only in memory.</summary>
+internal sealed class DeleteRun(RunContext context) : Run(context)
+{
+    private (Change Change, KubeObject Live)? _plan;
+
+    /// <summary>The planned deletion.</summary>
+    public Change Change => Plan.Change;
+
+    /// <summary>The live resource from which the deletion was planned.</summary>
+    public KubeObject Live => Plan.Live;
+
+    /// <summary>
+    /// Whether the API server has accepted the deletion of the object. The run then only waits for its finalizers.
+    /// </summary>
+    public bool IsObjectDeleted { get; set; }
+
+    /// <summary>The progress that was last reported in the audit log.</summary>
+    public string LastProgress { get; set; } = "";
+
+    public override bool CanBeSuperseded => !IsObjectDeleted;
+
+    private (Change Change, KubeObject Live) Plan =>
+        _plan ?? throw new InvalidOperationException($"the deletion of {Request.Resource} is not planned yet");
+
+    public void SetPlan(Change change, KubeObject live) => _plan = (change, live);
+
+    /// <summary>Returns the result of a completed deletion.</summary>
+    public StepResult Complete() =>
+        new StepResult.Done(new Outcome.Applied([.. CompletedSteps], IsResumed: Live.IsTerminating));
+}

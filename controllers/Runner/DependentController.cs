@@ -1,0 +1,62 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>
+/// The base of the controllers whose resources need the servers of a parent, as a topic needs Kafka. It applies the
+/// Kubernetes resource first, so that the resource has a status while those servers are unreachable.
+/// </summary>
+internal abstract class DependentController(ResourceApplier resources, CachedReader cache) : IKindController
+{
+    public abstract string Kind { get; }
+
+    public virtual bool StartsFromCache => true;
+
+    protected CachedReader Cache => cache;
+
+    public virtual ChangeRun CreateRun(RunContext context, DesiredResource desired) => new(context, desired);
+
+    public abstract ResourceKey? ParentOf(DesiredResource desired);
+
+    public async Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        // A change that waits for an unreachable server sends no request to the API server while the cache shows that
+        // its resource is unchanged. The cache decides nothing: the resource is read again before any write.
+        if (run.IsAwaitingServers && run.Resource.Live is { } live && cache.Contains(live))
+            await run.Dependency.ProbeAsync(() => ObserveAsync(run, cancellationToken));
+
+        run.IsAwaitingServers = false;
+        if (await resources.ApplyAsync(run, cancellationToken) is { } obsolete)
+            return obsolete;
+        run.IsAwaitingServers = true;
+        return await run.Dependency.CallAsync(async () =>
+        {
+            var observed = await ObserveAsync(run, cancellationToken);
+            run.IsAwaitingServers = false;
+            return await ReconcileAsync(run, observed, cancellationToken);
+        });
+    }
+
+    public abstract Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken);
+
+    public abstract Task ReportAsync(Run run, Health health, CancellationToken cancellationToken);
+
+    /// <summary>
+    /// Returns the status that <see cref="MissingParentLoop"/> writes, or null to write nothing. See
+    /// <see cref="MissingParent.HealthOf"/>.
+    /// </summary>
+    public abstract object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now);
+
+    /// <summary>Returns the resource together with what the servers of its parent report. It writes nothing.</summary>
+    protected abstract Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken);
+
+    /// <summary>Applies the remaining effects and updates the status.</summary>
+    protected abstract Task<StepResult> ReconcileAsync(
+        ChangeRun run,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    );
+}

@@ -1,0 +1,68 @@
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>
+/// Applies the Kubernetes resource of a change, without querying other servers. Afterward, the API server has confirmed
+/// <see cref="Run.Resource"/>. Thread-safe.
+/// </summary>
+internal sealed class ResourceApplier(IKubernetesApi kubernetes, ObjectWriter writer)
+{
+    /// <returns>The result if the request no longer represents the desired state; otherwise null.</returns>
+    public async Task<StepResult?> ApplyAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        if (run.Resource.IsAssumed && await TryApplyAssumedAsync(run, cancellationToken))
+            return null;
+        run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
+        var observed = run.Resource.ToObservedState();
+        if (FindSuperseded(run, observed) is { } superseded)
+            return new StepResult.Done(superseded);
+        if (PlanWrite(run, observed) is { } effect)
+            await WriteAsync(run, effect, cancellationToken);
+        return null;
+    }
+
+    /// <summary>
+    /// Applies the resource without reading it. The assumed state is the precondition of the write, so the write
+    /// succeeds only if a read would have returned that state. An outdated cache therefore cannot overwrite a newer
+    /// change or recreate a deleted resource. Any other conclusion from the assumed state is discarded.
+    /// </summary>
+    /// <returns>False if nothing was written, so that the resource must be read.</returns>
+    private async Task<bool> TryApplyAssumedAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var observed = run.Resource.ToObservedState();
+        if (FindSuperseded(run, observed) is not null || PlanWrite(run, observed) is not { } effect)
+            return false;
+        try
+        {
+            var conditional = effect with { Desired = Preconditions.Require(effect.Desired, run.Resource.Live) };
+            await WriteAsync(run, conditional, cancellationToken);
+            return true;
+        }
+        catch (KubernetesApiException outdated) when (outdated.IsConflict)
+        {
+            return false;
+        }
+        catch (AdmissionDeniedException)
+        {
+            // The next attempt must not start from the same assumption.
+            run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
+            throw;
+        }
+    }
+
+    private async Task WriteAsync(ChangeRun run, Effect.ApplyObject effect, CancellationToken cancellationToken)
+    {
+        run.Resource.Confirm(await writer.ApplyAsync(effect, cancellationToken));
+        run.CompletedSteps.Add(effect.Describe());
+    }
+
+    private static Outcome.Superseded? FindSuperseded(ChangeRun run, ObservedState observed) =>
+        UnmanagedResources.IsSuperseded(run.Desired, observed)
+            ? new Outcome.Superseded(0)
+            : run.Resource.FindNewerCommit(run.Request);
+
+    private static Effect.ApplyObject? PlanWrite(ChangeRun run, ObservedState observed) =>
+        ResourceWrite.Plan(run.Desired, run.Request.Cause.Commit, observed, run.Request.ChangeId);
+}

@@ -1,0 +1,32 @@
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>
+/// The state of one attempt to apply or delete a resource, from its start to its outcome. Not thread-safe; held only in
+/// memory.
+/// </summary>
+internal abstract class Run(RunContext context)
+{
+    public PlatformEvent.ChangeRequested Request => context.Request;
+
+    public TrackedResource Resource => context.Resource;
+
+    /// <summary>The wait for the servers of the resource's parent. Calls to those servers go through it.</summary>
+    public DependencyWait Dependency => context.Dependency;
+
+    /// <summary>The steps that this run has completed, one line each.</summary>
+    public List<string> CompletedSteps { get; } = [];
+
+    /// <summary>Whether the run may end in favor of a newer change of the same resource.</summary>
+    public virtual bool CanBeSuperseded => true;
+
+    /// <summary>Records an effect that a later step may repeat, unless it is already recorded.</summary>
+    public void RecordOnce(Effect effect)
+    {
+        var description = effect.Describe();
+        if (!CompletedSteps.Contains(description))
+            CompletedSteps.Add(description);
+    }
+}

@@ -1,0 +1,11 @@
+using GitOpsKafka.Platform.Events;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>What the runner provides to every run.</summary>
+/// <param name="Dependency">The wait for the servers of the resource's parent.</param>
+internal sealed record RunContext(
+    PlatformEvent.ChangeRequested Request,
+    TrackedResource Resource,
+    DependencyWait Dependency
+);

@@ -1,0 +1,53 @@
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kubernetes;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>Registers the runner, and the controllers and loops that modules add to it.</summary>
+internal static class RunnerServices
+{
+    /// <summary>Adds the services that are the same for every kind.</summary>
+    public static IServiceCollection AddRunner(this IServiceCollection services)
+    {
+        services.TryAddSingleton<LoopSupervisor>();
+        return services
+            .AddHostedService<KindControllerCheck>()
+            .AddSingleton(CreateDeadlineFactory)
+            .AddSingleton<WorkTracker>()
+            .AddSingleton<WorkerAssignment>()
+            .AddSingleton<KubernetesEventRecorder>()
+            .AddSingleton<EventBudget>()
+            .AddSingleton<OutcomeReporter>()
+            .AddSingleton<MoveReporter>()
+            .AddSingleton<BlockReporter>()
+            .AddSingleton<UncachedObserver>()
+            .AddSingleton<CachedReader>()
+            .AddSingleton<ObjectWriter>()
+            .AddSingleton<StatusWriter>()
+            .AddSingleton<ResourceApplier>()
+            .AddSingleton<DependentDeleter>()
+            .AddSingleton<KindControllers>()
+            .AddSingleton<ChangeRunner>()
+            .AddSingleton<ChangeHandler>()
+            .AddLoop<MissingParentLoop>();
+    }
+
+    /// <summary>Adds the controller of one kind.</summary>
+    public static IServiceCollection AddKindController<TController>(this IServiceCollection services)
+        where TController : class, IKindController => services.AddSingleton<IKindController, TController>();
+
+    /// <summary>Adds a loop that runs for the lifetime of the host.</summary>
+    public static IServiceCollection AddLoop<TLoop>(this IServiceCollection services)
+        where TLoop : class, ILoop => services.AddSingleton<TLoop>().AddHostedService<LoopHostedService<TLoop>>();
+
+    private static ProgressDeadlineFactory CreateDeadlineFactory(IServiceProvider provider) =>
+        new(provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<WatchCaches>(), new Random())
+        {
+            DependencyTimeout = provider.GetRequiredService<IOptions<WorkerOptions>>().Value.DependencyTimeout,
+            Assignment = provider.GetRequiredService<WorkerAssignment>(),
+        };
+}

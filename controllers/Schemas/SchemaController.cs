@@ -1,0 +1,96 @@
+using GitOpsKafka.Controllers.Karapace;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Schemas;
+
+/// <summary>
+/// Reconciles a Schema. It applies the resource and then registers the schema, unless its subject already contains it.
+/// </summary>
+internal sealed class SchemaController(
+    ResourceApplier resources,
+    CachedReader cache,
+    DependentDeleter deleter,
+    StatusWriter status,
+    RegistryObserver registries,
+    SubjectWriter subjects
+) : DependentController(resources, cache)
+{
+    public override string Kind => Schema.KindName;
+
+    public override ResourceKey ParentOf(DesiredResource desired) => ((Schema)desired.Value).RegistryKey;
+
+    public override Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
+        deleter.DeleteFromParentAsync(
+            run,
+            (registry, effect) => subjects.WriteAsync(registry, null, effect, cancellationToken),
+            cancellationToken
+        );
+
+    public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
+        status.WriteAsync(run.Resource, live => SubjectStatus.Of(live, health, status.Now), cancellationToken);
+
+    public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
+        SubjectStatus.WithoutRegistry(live, observed, now);
+
+    protected override Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken) =>
+        registries.WithSubjectAsync(run.Resource.ToObservedState(), (Schema)run.Desired.Value, cancellationToken);
+
+    protected override async Task<StepResult> ReconcileAsync(
+        ChangeRun run,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var schema = (Schema)run.Desired.Value;
+        var change = run.Plan(observed);
+        if (change?.Blocked is { } blocked)
+        {
+            await ReportAsync(run, new Health.Stalled(blocked.Code, blocked.Explanation), cancellationToken);
+            return new StepResult.Failed(blocked);
+        }
+
+        try
+        {
+            foreach (var effect in change?.Effects ?? [])
+            {
+                if (await subjects.WriteAsync(schema.RegistryKey, schema, effect, cancellationToken))
+                    run.CompletedSteps.Add(effect.Describe());
+            }
+        }
+        catch (KafkaAdminException rejection) when (rejection.IsRejection)
+        {
+            await status.WriteAsync(
+                run.Resource,
+                live => SubjectStatus.Rejected(live, rejection.Message, LatestVersion(observed, schema), status.Now),
+                cancellationToken
+            );
+            return new StepResult.Failed($"RefusedBy{rejection.Server}", rejection.Message, IsRetried: false);
+        }
+
+        if (observed.Registries[schema.RegistryKey].Place is not { Version: > 0 })
+            observed = await ObserveAsync(run, cancellationToken);
+        // Each registry pod reads the writes of the others from Kafka.
+        if (observed.Registries[schema.RegistryKey].Place is not { Version: > 0 } registration)
+            return new StepResult.Requeue(
+                "RegistryBehind",
+                $"the registered schema is not visible in {schema.RegistryKey} yet"
+            );
+        await status.WriteAsync(
+            run.Resource,
+            live => SubjectStatus.Registered(live, registration, LatestVersion(observed, schema), status.Now),
+            cancellationToken
+        );
+        return run.Complete(observed);
+    }
+
+    private static int LatestVersion(ObservedState observed, Schema schema) =>
+        observed.Registries[schema.RegistryKey].Subjects.GetValueOrDefault(schema.SubjectName);
+}

@@ -1,0 +1,11 @@
+using GitOpsKafka.Controllers.Runner;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Controllers.Schemas;
+
+/// <summary>Registers the services that reconcile Schemas.</summary>
+internal static class SchemaModule
+{
+    public static IServiceCollection AddSchemaModule(this IServiceCollection services) =>
+        services.AddKindController<SchemaController>().AddSingleton<SubjectWriter>();
+}

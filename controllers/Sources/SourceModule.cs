@@ -1,0 +1,11 @@
+using GitOpsKafka.Controllers.Runner;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Controllers.Sources;
+
+/// <summary>Registers the services that reconcile GitSources.</summary>
+internal static class SourceModule
+{
+    public static IServiceCollection AddSourceModule(this IServiceCollection services) =>
+        services.AddKindController<SourceController>();
+}

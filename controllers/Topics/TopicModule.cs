@@ -1,0 +1,11 @@
+using GitOpsKafka.Controllers.Runner;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Controllers.Topics;
+
+/// <summary>Registers the services that reconcile KafkaTopics.</summary>
+internal static class TopicModule
+{
+    public static IServiceCollection AddTopicModule(this IServiceCollection services) =>
+        services.AddKindController<TopicController>().AddSingleton<TopicWriter>().AddSingleton<TopicReplicator>();
+}

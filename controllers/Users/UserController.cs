@@ -1,0 +1,87 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Users;
+
+/// <summary>
+/// Reconciles a KafkaUser. It applies the resource, writes its Secret, and then sets its password, ACLs and quotas in
+/// Kafka.
+/// </summary>
+internal sealed class UserController(
+    ResourceApplier resources,
+    CachedReader cache,
+    DependentDeleter deleter,
+    IKafkaAdminProvider kafka,
+    StatusWriter status,
+    ClientAccessReader accessReader,
+    CredentialReconciler credentials,
+    ReconciledSecrets reconciled,
+    UserWriter users
+) : DependentController(resources, cache)
+{
+    public override string Kind => KafkaUser.KindName;
+
+    public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaUser)desired.Value).ClusterKey;
+
+    public override Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
+        deleter.DeleteWithFinalizerAsync(run, cancellationToken);
+
+    public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
+        status.WriteAsync(run.Resource, live => UserStatus.Of(live, health, status.Now), cancellationToken);
+
+    public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
+        UserStatus.WithoutCluster(live, observed, now);
+
+    protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var user = (KafkaUser)run.Desired.Value;
+        var views = await kafka.For(user.ClusterKey).DescribeUsersAsync(user.UserName, cancellationToken);
+        return run.Resource.ToObservedState().WithView(user.ClusterKey, views);
+    }
+
+    protected override async Task<StepResult> ReconcileAsync(
+        ChangeRun run,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var user = (KafkaUser)run.Desired.Value;
+        if (run.Plan(observed) is not { } change)
+            return run.Complete(observed);
+        if (change.Blocked is { } blocked)
+        {
+            await ReportAsync(run, new Health.Stalled(blocked.Code, blocked.Explanation), cancellationToken);
+            return new StepResult.Failed(blocked);
+        }
+
+        var (access, missingAccess) = await accessReader.ReadAsync(user.ClusterKey, cancellationToken);
+        if (missingAccess is not null)
+            return missingAccess;
+        var live = run.Resource.Live!;
+        var (credential, missingInput) = await credentials.ProvisionAsync(live, access, cancellationToken);
+        if (missingInput is not null)
+            return missingInput;
+        foreach (var effect in change.Effects)
+        {
+            if (
+                effect is UserEffect.GiveCredential
+                || await users.WriteAsync(user.ClusterKey, effect, cancellationToken)
+            )
+                run.CompletedSteps.Add(effect.Describe());
+        }
+
+        await status.WriteAsync(
+            run.Resource,
+            current => UserStatus.Ready(current, user.UserName, credential, status.Now),
+            cancellationToken
+        );
+        if (credential is not null)
+            reconciled.Record(live, access, credential);
+        return run.Complete(observed);
+    }
+}

@@ -1,0 +1,87 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
+
+public sealed class DependentQueueTests
+{
+    private readonly WorkerFixture _fixture = new();
+
+    [Fact]
+    public void Queue_holds_only_the_resources_that_changed_or_lost_their_parent() =>
+        _fixture.Run(
+            async (_, caches) =>
+            {
+                using var queue = new DependentQueue(caches, [ResourceKinds.Topics]);
+                Assert.Equal(["invoices", "orders"], TakeNames(queue));
+
+                await _fixture.HandleAsync(World.Topic("orders", partitions: 12), sequence: 2);
+                await _fixture.Platform.DeletePodAsync("orders-brokers-0");
+                await _fixture.Platform.WaitAsync(1);
+                Assert.Equal(["orders"], TakeNames(queue));
+
+                var waiting = queue.WaitAsync(default);
+                await _fixture.Platform.WaitAsync(30);
+                Assert.False(waiting.IsCompleted);
+
+                await DeleteClusterAsync();
+                await waiting;
+                Assert.Equal(["invoices", "orders"], TakeNames(queue));
+            },
+            CreateTopicsAsync
+        );
+
+    [Fact]
+    public void Topics_report_that_their_cluster_was_deleted() =>
+        _fixture.Run(
+            async (worker, _) =>
+            {
+                using var stop = new CancellationTokenSource();
+                var loop = worker.GetRequiredService<MissingParentLoop>().RunAsync(stop.Token);
+                await _fixture.Platform.WaitAsync(1);
+                Assert.Empty(_fixture.Api.Requests);
+
+                await DeleteClusterAsync();
+                await _fixture.Platform.WaitAsync(5);
+
+                var status = (await _fixture.FindAsync(World.Topic("invoices")))!.At("status")!.Value.GetRawText();
+                Assert.Contains("ClusterNotFound", status, StringComparison.Ordinal);
+                Assert.Equal(KeyValuePair.Create("status KafkaTopic", 2), Assert.Single(_fixture.Api.Requests));
+                stop.Cancel();
+                await Assert.ThrowsAnyAsync<OperationCanceledException>(() => loop);
+            },
+            CreateTopicsAsync
+        );
+
+    [Fact]
+    public void Change_of_a_topic_does_not_wake_the_work_on_pods() =>
+        _fixture.Run(
+            async (_, caches) =>
+            {
+                var waiting = caches.WaitForWorkloadChangeAsync(caches.WorkloadVersion, default);
+
+                await _fixture.HandleAsync(World.Topic());
+                await _fixture.Platform.WaitAsync(1);
+                Assert.False(waiting.IsCompleted);
+
+                await _fixture.Platform.DeletePodAsync("orders-brokers-0");
+                await _fixture.Platform.WaitAsync(1);
+                Assert.True(waiting.IsCompletedSuccessfully);
+            }
+        );
+
+    private static string[] TakeNames(DependentQueue queue) =>
+        [.. queue.Take().Select(live => live.Key.Name).Order(StringComparer.Ordinal)];
+
+    private Task<bool> DeleteClusterAsync() =>
+        _fixture.Platform.Api.DeleteAsync(World.Cluster().Manifest.Key, null, default);
+
+    private async Task CreateTopicsAsync()
+    {
+        await _fixture.ApplyElsewhereAsync(World.Topic("orders"), sequence: 1);
+        await _fixture.ApplyElsewhereAsync(World.Topic("invoices"), sequence: 1);
+    }
+}
