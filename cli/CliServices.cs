@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Cli.Usage;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -15,6 +16,9 @@ namespace GitOpsKafka.Cli;
 internal sealed record CliServices
 {
     public required CliConsole Console { get; init; }
+
+    /// <summary>The words that start this program, as the help shows them.</summary>
+    public string ProgramName { get; init; } = ProgramCommand.StandaloneName;
 
     /// <summary>Opens standard input.</summary>
     public required Func<Stream> OpenInput { get; init; }

@@ -26,7 +26,9 @@ internal static class CommandRunner
         if (ErrorsOf(parsed) is { Count: > 0 } errors)
             return ReportUsageErrors(errors, parsed.CommandResult.Command, services.Console);
         foreach (var option in unusedOptions.Where(option => parsed.GetResult(option) is not null))
-            services.Console.Warn($"{option.Name} has no effect on '{CommandPath.Of(parsed.CommandResult.Command)}'");
+            services.Console.Warn(
+                $"{option.Name} has no effect on '{CommandPath.AsTyped(parsed.CommandResult.Command)}'"
+            );
         try
         {
             return await parsed.InvokeAsync(CreateInvocation(services.Console), cancellationToken);
@@ -81,7 +83,7 @@ internal static class CommandRunner
     {
         foreach (var error in errors)
             console.Note(ErrorLine(error));
-        console.Note($"See '{CommandPath.Of(command)} --help' for usage.");
+        console.Note($"See '{CommandPath.AsTyped(command)} --help' for usage.");
         return ExitCode.Error;
     }
 

@@ -4,6 +4,7 @@ using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Cli.Usage;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -21,6 +22,7 @@ internal static class LiveServices
         new()
         {
             Console = CliConsole.OfProcess(),
+            ProgramName = ProgramCommand.NameOf(Environment.ProcessPath),
             OpenInput = Console.OpenStandardInput,
             WorkingDirectory = Directory.GetCurrentDirectory(),
             Environment = Environment.GetEnvironmentVariable,

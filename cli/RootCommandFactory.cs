@@ -13,7 +13,8 @@ internal static class RootCommandFactory
 {
     public static RootCommand Create(CliServices services)
     {
-        var root = new RootCommand(
+        var root = new ProgramCommand(
+            services.ProgramName,
             "Run Apache Kafka on Kubernetes from a Git repository. "
                 + "If installed as kubectl-gitopskafka, it also works as the plugin 'kubectl gitopskafka'."
         )

@@ -9,8 +9,16 @@ internal static class CommandPath
     public static string Of(Command command) =>
         string.Join(
             ' ',
-            SelfAndAncestors(command).Reverse().Select(part => part is RootCommand ? "gitopskafka" : part.Name)
+            SelfAndAncestors(command)
+                .Reverse()
+                .Select(part => part is RootCommand ? ProgramCommand.StandaloneName : part.Name)
         );
+
+    /// <summary>
+    /// Returns the words that the user types to invoke a command. In the kubectl plugin, they start with
+    /// <c>kubectl gitopskafka</c>.
+    /// </summary>
+    public static string AsTyped(Command command) => ProgramCommand.Of(command).RenameInCommandLines(Of(command));
 
     /// <summary>Returns the command and its parents, innermost first.</summary>
     public static IEnumerable<Command> SelfAndAncestors(Command command)

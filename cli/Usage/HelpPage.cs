@@ -25,14 +25,17 @@ internal static class HelpPage
         WriteSection(output, "Options:", HelpText.Table([.. OptionRows(command)], width));
         if (command is DocumentedCommand documented)
         {
-            WriteSection(output, "Examples:", Indent(documented.Help.Examples));
+            var examples = ProgramCommand.Of(command).RenameInCommandLines(documented.Help.Examples);
+            WriteSection(output, "Examples:", Indent(examples));
             WriteSection(output, "Exit codes:", Indent(documented.Help.ExitCodes));
         }
 
         if (command.Subcommands.Count > 0)
         {
             output.WriteLine();
-            output.WriteLine($"Run '{CommandPath.Of(command)} COMMAND --help' for more information about a command.");
+            output.WriteLine(
+                $"Run '{CommandPath.AsTyped(command)} COMMAND --help' for more information about a command."
+            );
         }
     }
 
@@ -51,7 +54,7 @@ internal static class HelpPage
 
     public static string UsageOf(Command command)
     {
-        var words = new List<string> { CommandPath.Of(command) };
+        var words = new List<string> { CommandPath.AsTyped(command) };
         if (command.Subcommands.Count > 0)
             words.Add("COMMAND");
         foreach (var argument in command.Arguments)
