@@ -39,7 +39,7 @@ internal static class GenerateCommand
         };
         var command = new DocumentedCommand(
             "generate",
-            "Generate the CustomResourceDefinitions, the CEL validation rules and the API reference.",
+            "Generate the CustomResourceDefinitions, the CEL validation rules, the API reference and the JSON Schema.",
             Help
         )
         {

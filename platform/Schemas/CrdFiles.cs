@@ -4,7 +4,7 @@ namespace GitOpsKafka.Platform.Schemas;
 
 /// <summary>
 /// The generated files: the CRDs for all Kubernetes versions in <c>manifests/crds</c>, the CRDs with CEL rules and the
-/// admission policies in <c>manifests/cel</c>, and the API reference in <c>docs/spec</c>.
+/// admission policies in <c>manifests/cel</c>, and the API reference and the JSON Schema in <c>docs/spec</c>.
 /// </summary>
 public static class CrdFiles
 {
@@ -18,6 +18,7 @@ public static class CrdFiles
             .. ResourceKinds.All.Select(kind => ($"manifests/cel/{FileName(kind)}", CrdWriter.WriteWithRules(kind))),
             ("manifests/cel/policies.yaml", AdmissionPolicies.Write()),
             .. KindPages.All(),
+            (EditorSchema.Path, EditorSchema.Write()),
         ];
 
     private static string FileName(ResourceKind kind) => $"{kind.Type.Group}_{kind.Type.Plural}.yaml";

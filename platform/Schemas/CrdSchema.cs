@@ -15,7 +15,7 @@ internal static class CrdSchema
     /// The pattern that controller-gen generates for resource.Quantity. Source:
     /// https://github.com/kubernetes-sigs/controller-tools/blob/main/pkg/crd/known_types.go.
     /// </summary>
-    private const string QuantityPattern =
+    public const string QuantityPattern =
         @"^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$";
 
     public static JsonObject Root(KindSchema schema)

@@ -45,6 +45,7 @@ public sealed class CrdFileTests
             ("manifests/crds", "*.yaml"),
             ("manifests/cel", "*.yaml"),
             ("docs/spec", "*.md"),
+            ("docs/spec", "*.json"),
         };
         var files = locations.SelectMany(location =>
             Directory
