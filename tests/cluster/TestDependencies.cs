@@ -104,6 +104,16 @@ public sealed class TestDependencies
     /// <summary>Why Kustomize or Helm cannot run, or null if both can.</summary>
     public string? RenderToolsSkipReason => DescribeMissing("Kustomize or Helm", "KUSTOMIZE and HELM", Kustomize, Helm);
 
+    /// <summary>The path of actionlint, which checks GitHub Actions workflows.</summary>
+    public string? Actionlint => GetExistingPath("ACTIONLINT");
+
+    /// <summary>The path of shellcheck.</summary>
+    public string? ShellCheck => GetExistingPath("SHELLCHECK");
+
+    /// <summary>Why actionlint or ShellCheck cannot run, or null if both can.</summary>
+    public string? LintersSkipReason =>
+        DescribeMissing("actionlint or ShellCheck", "ACTIONLINT and SHELLCHECK", Actionlint, ShellCheck);
+
     /// <summary>The path of gitea.</summary>
     public string? Gitea => GetExistingPath("GITEA");
 
