@@ -12,7 +12,8 @@
 #   --filter X   run only tests whose full name contains X
 #   --no-format  skip the formatting check
 #
-# With GITOPSKAFKA_PUBLISHED=FOLDER the tests run the programs in that folder, published as in the Dockerfile.
+# The integration and end-to-end tests run the programs as the Dockerfile publishes them, or those in the folder
+# GITOPSKAFKA_PUBLISHED. With --filter, they run the build output by default, because publishing takes longer.
 # Tests whose dependencies are unavailable are skipped and listed with the reason. With CI=true, the restore is locked,
 # and a skipped test is a failure if the shared assets exist (../shared or SHARED_DIR).
 # The last line is always "N passed, N failed, N skipped". Test results are written to artifacts/test-results as TRX.
@@ -44,9 +45,11 @@ done
 tier=${tier:-all}
 
 passed=0 failed=0 skipped=0
+bases='' beside='' publishing='' # the process ids of background jobs
 # shellcheck disable=SC2317 # called by the trap
 closing() { # Always prints the counts last, and preserves the exit code.
-  local code=$?
+  local code=$? job
+  for job in $beside $publishing; do kill -- "-$job" 2> /dev/null || kill "$job" 2> /dev/null || true; done
   if [ -n "${parts:-}" ]; then cat <&"$parts" > /dev/null; fi # Wait for downloads, which print progress.
   echo "$passed passed, $failed failed, $skipped skipped"
   exit "$code"
@@ -120,7 +123,33 @@ if [ -n "$format" ]; then
   "$dotnet" csharpier check . || broken="the formatting check failed (run 'dotnet csharpier format .' to fix it)"
 fi
 
-bases=''
+# in_background COMMAND...: replaces the shell of a background job with the command, at a low priority. Linux divides
+# CPU time between sessions first (sched(7), "The autogroup feature"), so nice alone would not yield to servers and pods.
+in_background() {
+  if [ ! -w /proc/self/autogroup ] || ! command -v setsid > /dev/null; then exec nice -n 10 "$@"; fi
+  exec setsid sh -c 'echo 10 2> /dev/null > /proc/self/autogroup; exec nice -n 10 "$@"' sh "$@"
+}
+
+# The tests start the programs hundreds of times, and ReadyToRun code saves most of the JIT compilation at each start.
+# Publishing for one runtime would change the lock files, so it uses its own.
+published=$PWD/artifacts/published
+if [ "$tier" != unit ] && [ -z "$filter" ] && [ -z "${GITOPSKAFKA_PUBLISHED:-}" ]; then
+  rm -rf "$published/programs"
+  in_background "$dotnet" publish cli --configuration Release --output "$published/programs" --use-current-runtime \
+    --no-self-contained -p:PublishReadyToRun=true -p:RunAnalyzers=false -p:NuGetLockFilePath=obj/publish.lock.json \
+    --artifacts-path "$published/build" --verbosity quiet > "$results/publish.log" 2>&1 &
+  publishing=$!
+fi
+await_publishing() {
+  if [ -z "$publishing" ]; then return; fi
+  if wait "$publishing"; then
+    export GITOPSKAFKA_PUBLISHED=$published/programs
+  else
+    echo "test.sh: publishing failed (see $results/publish.log); the tests run the slower build output instead" >&2
+  fi
+  publishing=''
+}
+
 case $tier in
   unit | integration) ;;
   *)
@@ -132,24 +161,28 @@ esac
 
 selection=()
 if [ -n "$filter" ]; then selection=(--filter "FullyQualifiedName~$filter"); elif [ "$tier" != soak ]; then selection=(--filter "Category!=Soak"); fi
+# xUnit runs one test class per CPU. Many tests wait for servers or timers, so two classes would leave two CPUs idle.
+parallelism=()
+if (($(getconf _NPROCESSORS_ONLN) < 3)); then parallelism=(-- xUnit.MaxParallelThreads=3); fi
 run() { # run FOLDER [PREFIX...]: runs the tests in FOLDER under a command prefix, and writes NAME.trx.
   local name=${1##*/}
   "${@:2}" "$dotnet" test "$1" --no-build -c Release -nologo "${selection[@]}" --results-directory "$results" \
-    --logger "trx;LogFileName=$name.trx" --logger "console;verbosity=minimal"
+    --logger "trx;LogFileName=$name.trx" --logger "console;verbosity=minimal" "${parallelism[@]}"
 }
 reports=()
-beside=''
 for folder in "${folders[@]}"; do
   name=${folder##*/}
   echo "test $name"
   code=0
-  if [ "$name" = EndToEnd ] && [ -n "$bases" ]; then wait "$bases" || true; fi
+  case $name in Integration | EndToEnd) await_publishing ;; esac
+  if [ "$name" = EndToEnd ] && [ -n "$bases" ]; then wait "$bases" || true; bases=''; fi
   if [ "$name" = EndToEnd ] && [ "$tier" != e2e ]; then # End-to-end tests leave CPU idle, and simulations use a virtual clock.
-    run "$simulation" nice -n 19 > "$results/beside.log" 2>&1 &
+    run "$simulation" in_background > "$results/beside.log" 2>&1 &
     beside=$!
   fi
   if [ "$folder" = "$simulation" ] && [ -n "$beside" ]; then
     wait "$beside" || code=$?
+    beside=''
     cat "$results/beside.log"
   else
     run "$folder" || code=$?

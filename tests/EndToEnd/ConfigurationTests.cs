@@ -19,6 +19,7 @@ public sealed class ConfigurationTests(RealPlatform platform, ITestOutputHelper 
     private static readonly List<string> AppliedSettings = [];
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Dynamic_setting_is_applied_without_a_restart()
     {
         var before = await WaitForReadyPodsAsync();

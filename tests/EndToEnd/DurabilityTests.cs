@@ -12,6 +12,7 @@ public sealed class DurabilityTests(RealPlatform platform, ITestOutputHelper out
     private static readonly CancellationToken None = CancellationToken.None;
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Records_survive_a_deleted_pod() => AssertRecordsSurviveAsync("deleted.v1", async () =>
         {
             var before = await platform.Pods.GetUidsAsync();
@@ -45,6 +46,7 @@ public sealed class DurabilityTests(RealPlatform platform, ITestOutputHelper out
         );
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Records_survive_the_deletion_of_all_pods() => AssertRecordsSurviveAsync("all-deleted.v1", async () =>
         {
             var before = await platform.Pods.GetUidsAsync();
@@ -59,6 +61,7 @@ public sealed class DurabilityTests(RealPlatform platform, ITestOutputHelper out
         });
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Records_survive_a_drained_node() => AssertRecordsSurviveAsync("drained.v1", async () =>
         {
             var node = await platform.Pods.GetNodeNameAsync("orders-brokers-2");

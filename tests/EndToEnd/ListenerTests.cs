@@ -58,6 +58,7 @@ public sealed class ListenerTests(BakeryCluster bakery, ITestOutputHelper output
     /// older than 2.6.1, whose nonce Kafka 4 rejects (https://github.com/confluentinc/librdkafka/pull/4895).
     /// </summary>
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Second_client_produces_and_consumes_through_every_listener()
     {
         Skip.If(bakery.Platform.SkipReason is not null, bakery.Platform.SkipReason);
@@ -105,6 +106,7 @@ public sealed class ListenerTests(BakeryCluster bakery, ITestOutputHelper output
     }
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Clients_in_a_pod_produce_and_consume_over_plaintext_TLS_mTLS_and_SCRAM()
     {
         Skip.If(bakery.Platform.SkipReason is not null, bakery.Platform.SkipReason);
@@ -163,6 +165,7 @@ public sealed class ListenerTests(BakeryCluster bakery, ITestOutputHelper output
     }
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task User_provided_certificate_is_renewed_without_restarts_or_client_errors()
     {
         Skip.If(bakery.Platform.SkipReason is not null, bakery.Platform.SkipReason);

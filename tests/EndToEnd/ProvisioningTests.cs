@@ -8,10 +8,6 @@ namespace GitOpsKafka.Tests.EndToEnd;
 [Collection(RealPlatformCollection.Name)]
 public sealed class ProvisioningTests(RealPlatform platform, ITestOutputHelper output)
 {
-    /// <summary>
-    /// The test prints the ratio to the baseline but does not assert it. The goal is 1.3, and a single sample on shared
-    /// CPUs can be off by a factor of two in either direction.
-    /// </summary>
     [SkippableFact]
     public async Task Pushed_cluster_gets_ready_pods_in_three_zones()
     {
@@ -24,13 +20,6 @@ public sealed class ProvisioningTests(RealPlatform platform, ITestOutputHelper o
                 CultureInfo.InvariantCulture,
                 $"Three controllers and three brokers were ready {times.PodsReady.TotalSeconds:0.0} s after "
                     + $"the push, and the KafkaCluster reported Ready after {times.ClusterReady.TotalSeconds:0.0} s"
-            )
-        );
-        output.WriteLine(
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"Plain StatefulSets: {times.Baseline.TotalSeconds:0.0} s; "
-                    + $"ratio {times.PodsReady / times.Baseline:0.00}"
             )
         );
         Assert.Equal(
@@ -51,7 +40,9 @@ public sealed class ProvisioningTests(RealPlatform platform, ITestOutputHelper o
         Assert.Equal(3, nodes.Distinct().Count());
     }
 
-    /// <summary>Asserts the goal of 1.3 on the median of five rounds.</summary>
+    /// <summary>
+    /// Asserts the median of five rounds, because a single sample on shared CPUs can be off by a factor of two.
+    /// </summary>
     [SkippableFact]
     [Trait("Category", "Soak")]
     public async Task Provisioning_takes_at_most_30_percent_longer_than_plain_StatefulSets()

@@ -51,6 +51,7 @@ public sealed class VersionTests(RealPlatform platform, ITestOutputHelper output
     }
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task KRaft_cluster_becomes_ready_and_serves_clients() =>
         RunOnClusterAsync("3.9.2", "controllers", name => AssertServesAsync(name, name));
 

@@ -4,6 +4,7 @@ using System.Globalization;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Tests.Integration.Crashes;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 
@@ -12,11 +13,12 @@ namespace GitOpsKafka.Tests.Integration;
 /// <summary>Measures the time from a push to its event and to the updated StatefulSet.</summary>
 public abstract class LatencyTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
-    private const int ClusterCount = 10;
-    private const int Rounds = 5;
+    private static int ClusterCount => Campaign.IsSoak ? 10 : 3;
+
+    private static int Rounds => Campaign.IsSoak ? 5 : 2;
 
     [SkippableFact]
-    public Task Fifty_pushes_each_produce_an_event_and_scale_a_StatefulSet() =>
+    public Task Each_push_produces_an_event_and_scales_a_StatefulSet() =>
         RunOnPlatformAsync(async () =>
         {
             await Platform.PushAsync(
@@ -35,7 +37,9 @@ public abstract class LatencyTests(LivePlatform platform, ITestOutputHelper outp
                 stop.Token
             );
 
-            await WaitForIdleAsync();
+            // Only the soak variant has enough pushes for meaningful percentiles.
+            if (Campaign.IsSoak)
+                await WaitForIdleAsync();
             await using var disk = new FsyncLatencySampler();
             var pushes = new List<PushTimestamps>();
             foreach (var number in Enumerable.Range(0, ClusterCount * Rounds))

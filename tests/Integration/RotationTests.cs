@@ -119,5 +119,6 @@ public sealed class OldServerRotationTests(OldServerPlatform platform, ITestOutp
     : RotationTests(platform, output);
 
 [Collection(ModernServerCollection.Name)]
+[Trait("Category", "Soak")]
 public sealed class ModernServerRotationTests(ModernServerPlatform platform, ITestOutputHelper output)
     : RotationTests(platform, output);

@@ -148,7 +148,9 @@ public sealed partial class ChildProcess : IAsyncDisposable
                 );
             }
 
-            await Task.Delay(TimeSpan.FromMilliseconds(20), cancellationToken);
+            // Poll less often over time, because each probe takes CPU time from the process that is starting.
+            var delayMs = Math.Clamp(Stopwatch.GetElapsedTime(started).TotalMilliseconds / 20, 20, 200);
+            await Task.Delay(TimeSpan.FromMilliseconds(delayMs), cancellationToken);
         }
     }
 

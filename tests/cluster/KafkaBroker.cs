@@ -127,6 +127,7 @@ public sealed class KafkaBroker : IAsyncDisposable
             "-Djava.awt.headless=true",
             logging.Option + _folder.File(logging.File),
             $"-Dkafka.logs.dir={_folder.CreateFolder("logs")}",
+            .. KafkaClassArchives.ServerOptions(Distribution),
             .. JavaOptions,
             "-cp",
             Path.Combine(Distribution.Home, "libs", "*"),
@@ -145,12 +146,15 @@ public sealed class KafkaBroker : IAsyncDisposable
     /// <summary>
     /// Sends SIGTERM for a controlled shutdown, in which the node first transfers the leadership of its partitions.
     /// </summary>
-    public async Task StopAsync(CancellationToken cancellationToken)
+    public Task StopAsync(CancellationToken cancellationToken) => StopAsync(StopGracePeriod, cancellationToken);
+
+    /// <inheritdoc cref="StopAsync(CancellationToken)"/>
+    internal async Task StopAsync(TimeSpan gracePeriod, CancellationToken cancellationToken)
     {
-        if (_process is not null && !await _process.StopAsync(StopGracePeriod, cancellationToken))
+        if (_process is not null && !await _process.StopAsync(gracePeriod, cancellationToken))
         {
             throw new ChildProcessException(
-                $"Kafka node {NodeId} did not stop within {StopGracePeriod.TotalSeconds:0} s and was killed.\n"
+                $"Kafka node {NodeId} did not stop within {gracePeriod.TotalSeconds:0} s and was killed.\n"
                     + $"{_process.ReadLogTail()}"
             );
         }

@@ -86,6 +86,10 @@ public sealed class KafkaBrokers : IAsyncDisposable
         CancellationToken cancellationToken
     ) => FormatAsync(Enumerable.Range(1, count), NewId(), distribution, settings, host, cancellationToken);
 
+    /// <summary>Formats the single node from which <see cref="KafkaClassArchives"/> creates its archives.</summary>
+    internal static Task<KafkaBrokers> FormatWithoutArchivesAsync(KafkaDistribution distribution) =>
+        FormatNodesAsync([1], NewId(), distribution, settings: null, LoopbackPort.Host, CancellationToken.None);
+
     private static async Task<KafkaBrokers> FormatAsync(
         IEnumerable<int> ids,
         string clusterId,
@@ -96,6 +100,19 @@ public sealed class KafkaBrokers : IAsyncDisposable
     )
     {
         distribution ??= TestDependencies.Current.Kafka();
+        await KafkaClassArchives.EnsureAsync(distribution).WaitAsync(cancellationToken);
+        return await FormatNodesAsync(ids, clusterId, distribution, settings, host, cancellationToken);
+    }
+
+    private static async Task<KafkaBrokers> FormatNodesAsync(
+        IEnumerable<int> ids,
+        string clusterId,
+        KafkaDistribution distribution,
+        IReadOnlyDictionary<string, string>? settings,
+        string host,
+        CancellationToken cancellationToken
+    )
+    {
         var nodes = ids.Select(id => new KafkaBroker(
                 distribution,
                 id,

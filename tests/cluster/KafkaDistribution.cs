@@ -6,6 +6,17 @@ namespace GitOpsKafka.TestCluster;
 /// <param name="Java">The path of the java executable, version 17 or later.</param>
 public sealed record KafkaDistribution(Version Version, string Home, string Java)
 {
+    /// <summary>The JVM options that replace the class data archive of the tools, or null to load it.</summary>
+    internal IReadOnlyList<string>? ToolJavaOptions { get; init; }
+
+    /// <summary>
+    /// The value of KAFKA_JVM_PERFORMANCE_OPTS for the scripts in <c>bin</c>. A process of a test runs for seconds, so
+    /// it uses only the fast JIT tier.
+    /// </summary>
+    public string PerformanceOptions =>
+        "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 "
+        + string.Join(' ', ToolJavaOptions ?? KafkaClassArchives.ToolOptions(this));
+
     /// <summary>Runs one of Kafka's command-line tools, such as <c>kafka-features.sh</c>.</summary>
     public Task<ToolRun> RunToolAsync(
         string script,
@@ -20,8 +31,7 @@ public sealed record KafkaDistribution(Version Version, string Home, string Java
             new Dictionary<string, string?>(StringComparer.Ordinal)
             {
                 ["KAFKA_HEAP_OPTS"] = "-Xmx128m",
-                // A tool runs for about a second, so use only the fast JIT tier.
-                ["KAFKA_JVM_PERFORMANCE_OPTS"] = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+                ["KAFKA_JVM_PERFORMANCE_OPTS"] = PerformanceOptions,
                 ["LOG_DIR"] = Path.GetTempPath(),
                 ["PATH"] = Path.GetDirectoryName(Java) + ":" + Environment.GetEnvironmentVariable("PATH"),
             },

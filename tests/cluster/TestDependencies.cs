@@ -62,6 +62,9 @@ public sealed class TestDependencies
             )
             : this;
 
+    /// <summary>The writable folder that keeps unpacked and generated files between test runs.</summary>
+    public string? CacheFolder => GetExistingPath("GITOPSKAFKA_PARTS");
+
     /// <summary>The path of etcd.</summary>
     public string? Etcd => GetExistingPath("ETCD");
 

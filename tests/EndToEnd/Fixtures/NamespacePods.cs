@@ -61,7 +61,7 @@ internal sealed class NamespacePods(IKubernetes kubernetes, Kubectl kubectl, str
     /// <returns>The time elapsed since the timestamp <paramref name="since"/>.</returns>
     public async Task<TimeSpan> WaitForReadyAsync(int count, long since)
     {
-        for (var started = Stopwatch.GetTimestamp(); (await ListReadyAsync()).Count != count; await Task.Delay(50))
+        for (var started = Stopwatch.GetTimestamp(); (await ListReadyAsync()).Count != count; await Task.Delay(200))
         {
             if (Stopwatch.GetElapsedTime(started) > WaitTimeout)
                 Assert.Fail(
@@ -86,7 +86,8 @@ internal sealed class NamespacePods(IKubernetes kubernetes, Kubectl kubectl, str
 
     /// <summary>
     /// Runs a Kafka tool such as <c>kafka-configs.sh</c> in a pod. The tool runs for about a second, so the optimizing
-    /// JIT compiler is disabled to leave CPU time for the brokers.
+    /// JIT compiler is disabled to leave CPU time for the brokers. The tool shares most of its classes with the server,
+    /// so it loads the server's class data archive.
     /// </summary>
     public Task<string> RunKafkaToolAsync(
         string pod,
@@ -100,7 +101,8 @@ internal sealed class NamespacePods(IKubernetes kubernetes, Kubectl kubectl, str
             [
                 "env",
                 "KAFKA_HEAP_OPTS=-Xmx128m",
-                "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+                "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xlog:disable "
+                    + "-XX:SharedArchiveFile=/opt/kafka/kafka.jsa",
                 $"/opt/kafka/bin/{tool}",
                 .. arguments,
             ]

@@ -214,8 +214,7 @@ public sealed class RealPlatform : IAsyncLifetime
     }
 
     /// <summary>
-    /// Pushes the <c>orders</c> cluster and waits until it is ready. Only the first call does so, and it measures the
-    /// baseline first.
+    /// Pushes the <c>orders</c> cluster and waits until it is ready. Only the first call does so.
     /// </summary>
     public Task<ProvisioningTimes> EnsureOrdersClusterAsync()
     {
@@ -290,7 +289,6 @@ public sealed class RealPlatform : IAsyncLifetime
 
     private async Task<ProvisioningTimes> ProvisionAsync()
     {
-        var baseline = await Fixtures.ProvisioningBaseline.MeasureAsync(this);
         var started = Stopwatch.GetTimestamp();
         await PushAsync("orders.yaml", OrdersManifests.Cluster);
         var pods = Pods.WaitForReadyAsync(6, started);
@@ -298,7 +296,7 @@ public sealed class RealPlatform : IAsyncLifetime
         await new EarlyReadyDetector(this, "kafkacluster/orders", "streaming", previousGeneration: 0, async () =>
             (await Pods.ListReadyAsync()).Count == 6
         ).WatchAsync(Task.WhenAll(pods, ready));
-        return new ProvisioningTimes(baseline, await pods, Stopwatch.GetElapsedTime(started));
+        return new ProvisioningTimes(await pods, Stopwatch.GetElapsedTime(started));
     }
 
     /// <summary>Starts the dependencies of GitOpsKafka, and then GitOpsKafka itself.</summary>

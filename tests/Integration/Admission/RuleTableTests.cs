@@ -205,6 +205,7 @@ public abstract class RuleTableTests(AdmissionApiServer server, ITestOutputHelpe
 }
 
 [Collection(OldAdmissionCollection.Name)]
+[Trait("Category", "Soak")]
 public sealed class OldServerRuleTableTests(OldAdmissionApiServer server, ITestOutputHelper output)
     : RuleTableTests(server, output);
 

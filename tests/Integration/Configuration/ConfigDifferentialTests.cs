@@ -2,6 +2,7 @@ using System.Globalization;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Crashes;
+using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Unit.Platform.Rules;
 using Xunit.Abstractions;
 
@@ -63,9 +64,7 @@ public sealed class ConfigDifferentialTests(ITestOutputHelper output)
     }
 
     [SkippableTheory]
-    [InlineData("3.9.2")]
-    [InlineData("4.2.1")]
-    [InlineData("4.3.1")]
+    [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
     public async Task Rules_deny_exactly_what_Kafka_rejects(string version)
     {
         Skip.If(

@@ -62,6 +62,7 @@ internal sealed class ConnectPod : IAsyncDisposable
             .EnumerateArray()
             .ToDictionary(variable => variable.GetProperty("name").GetString()!, ValueOf, StringComparer.Ordinal);
         environment["PATH"] = $"{Path.GetDirectoryName(kafka.Java)}:{Environment.GetEnvironmentVariable("PATH")}";
+        environment.TryAdd("KAFKA_JVM_PERFORMANCE_OPTS", kafka.PerformanceOptions);
         _process = ChildProcess.Start(
             $"connect {kafka.Version}",
             "/bin/sh",

@@ -13,8 +13,7 @@ namespace GitOpsKafka.Tests.Integration.Connect;
 public sealed class ConnectorTests(SharedConnect sharedConnect) : IClassFixture<SharedConnect>
 {
     [SkippableTheory]
-    [InlineData("3.9.2")]
-    [InlineData("4.3.1")]
+    [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
     public async Task Committed_connector_copies_records_stops_and_resumes(string version)
     {
         Skip.If(

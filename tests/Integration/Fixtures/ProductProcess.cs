@@ -106,5 +106,9 @@ internal sealed class ProductProcess : IAsyncDisposable
         {
             return false;
         }
+        catch (TaskCanceledException exception) when (exception.InnerException is TimeoutException)
+        {
+            return false; // On a busy machine, a process listens long before it can respond.
+        }
     }
 }

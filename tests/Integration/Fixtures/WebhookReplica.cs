@@ -6,6 +6,12 @@ namespace GitOpsKafka.Tests.Integration.Fixtures;
 /// <summary>One webhook process that serves TLS.</summary>
 internal sealed class WebhookReplica : IAsyncDisposable
 {
+    /// <summary>
+    /// How long a starting replica keeps a low priority. At the lowest priority, it gets less than 2% of a busy CPU, so
+    /// it would not become ready while other tests run.
+    /// </summary>
+    private static readonly TimeSpan LowPriorityLimit = TimeSpan.FromSeconds(15);
+
     private readonly LoopbackPort _healthPort = LoopbackPort.Reserve();
     private readonly HttpClient _http = new() { Timeout = TimeSpan.FromSeconds(20) };
     private readonly ChildProcess _process;
@@ -46,7 +52,9 @@ internal sealed class WebhookReplica : IAsyncDisposable
 
     /// <summary>Starts a replica and waits until it reports that it is ready.</summary>
     /// <param name="port">The port to listen on. It is released when the replica is disposed.</param>
-    /// <param name="niceness">The <see cref="Niceness"/> of the process until it is ready.</param>
+    /// <param name="niceness">
+    /// The <see cref="Niceness"/> of the process until it is ready, but at most for <see cref="LowPriorityLimit"/>.
+    /// </param>
     public static async Task<WebhookReplica> StartAsync(
         string logFile,
         LoopbackPort port,
@@ -59,12 +67,13 @@ internal sealed class WebhookReplica : IAsyncDisposable
         try
         {
             await Niceness.SetAsync(replica._process, niceness);
-            await replica._process.WaitUntilAsync(
+            var ready = replica._process.WaitUntilAsync(
                 replica.IsReadyAsync,
-                TimeSpan.FromSeconds(60),
+                LowPriorityLimit + TimeSpan.FromSeconds(60),
                 CancellationToken.None
             );
-            await Niceness.SetAsync(replica._process, Niceness.Default);
+            await Task.WhenAny(ready, Task.Delay(LowPriorityLimit));
+            await Task.WhenAll(ready, Niceness.SetAsync(replica._process, Niceness.Default));
             return replica;
         }
         catch
@@ -105,6 +114,10 @@ internal sealed class WebhookReplica : IAsyncDisposable
         catch (HttpRequestException)
         {
             return false;
+        }
+        catch (TaskCanceledException exception) when (exception.InnerException is TimeoutException)
+        {
+            return false; // On a busy machine, a process listens long before it can respond.
         }
     }
 }
