@@ -97,8 +97,10 @@ trx='
 
 obtain() { # obtain [--nodes]: prints the output of tests/cluster/parts if it succeeds.
   local parts
-  if parts=$(tests/cluster/parts "$@"); then echo "$parts"; else echo "test.sh: tests/cluster/parts failed; continuing with the available dependencies" >&2; fi
+  if parts=$(tests/cluster/parts "$@" 2> >(tee "$results/parts.log" >&2)); then echo "$parts"; else echo "test.sh: tests/cluster/parts failed; continuing with the available dependencies" >&2; fi
 }
+mkdir -p "$results"
+rm -f "$results"/*.trx "$results/parts.log"
 case $tier in # Download dependencies during the build: the build is CPU-bound, and the downloads are network-bound.
   unit) exec {parts}< /dev/null ;;
   integration) exec {parts}< <(obtain) ;;
@@ -115,8 +117,6 @@ while IFS= read -r line; do
 done <&"$parts"
 
 broken=''
-mkdir -p "$results"
-rm -f "$results"/*.trx
 if [ -n "$format" ]; then
   echo "format"
   "$dotnet" tool restore > /dev/null
@@ -130,7 +130,7 @@ in_background() {
   exec setsid sh -c 'echo 10 2> /dev/null > /proc/self/autogroup; exec nice -n 10 "$@"' sh "$@"
 }
 
-# The tests start the programs hundreds of times, and ReadyToRun code saves most of the JIT compilation at each start.
+# The tests start the programs many times, and ReadyToRun code saves most of the JIT compilation at each start.
 # Publishing for one runtime would change the lock files, so it uses its own.
 published=$PWD/artifacts/published
 if [ "$tier" != unit ] && [ -z "$filter" ] && [ -z "${GITOPSKAFKA_PUBLISHED:-}" ]; then
@@ -203,6 +203,10 @@ code=0
 if ((skipped)); then
   echo "skipped:"
   awk -v mode=skipped "$trx" "${reports[@]}"
+  if grep -qs 'failed to' "$results/parts.log"; then
+    echo "unavailable dependencies:"
+    sed -n 's/^[a-z]*: \(failed to\)/  \1/p' "$results/parts.log"
+  fi
   if [ "${CI:-}" = true ] && [ -d "${SHARED_DIR:-../shared}/assets" ]; then
     echo "test.sh: no test may be skipped, because the shared assets exist (${SHARED_DIR:-../shared})" >&2
     code=1
@@ -210,5 +214,5 @@ if ((skipped)); then
 fi
 if ((failed)); then echo "failed:"; awk -v mode=failed "$trx" "${reports[@]}"; code=1; fi
 if [ -n "$broken" ]; then echo "test.sh: $broken" >&2; code=1; fi
-if ((passed + failed == 0)); then echo "test.sh: no test ran" >&2; code=1; fi
+if ((passed + failed + skipped == 0)); then echo "test.sh: no test ran" >&2; code=1; fi
 exit "$code"

@@ -260,7 +260,10 @@ public sealed class TestDependencies
         string dependency,
         string variables,
         params ReadOnlySpan<string?> requiredPaths
-    ) => requiredPaths.Contains(null) ? $"{dependency} is not available; set {variables} to enable this test" : null;
+    ) =>
+        requiredPaths.Contains(null)
+            ? $"{dependency} is not available; set {variables} to enable this test, or see CONTRIBUTING.md"
+            : null;
 
     private KafkaDistribution? FindKafka(string? version) =>
         KafkaDistributions.LastOrDefault(kafka =>
