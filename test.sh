@@ -46,7 +46,7 @@ tier=${tier:-all}
 
 passed=0 failed=0 skipped=0
 bases='' beside='' publishing='' # the process ids of background jobs
-# shellcheck disable=SC2317 # called by the trap
+# shellcheck disable=SC2317,SC2329 # called by the trap
 closing() { # Always prints the counts last, and preserves the exit code.
   local code=$? job
   for job in $beside $publishing; do kill -- "-$job" 2> /dev/null || kill "$job" 2> /dev/null || true; done
@@ -176,10 +176,12 @@ for folder in "${folders[@]}"; do
   code=0
   case $name in Integration | EndToEnd) await_publishing ;; esac
   if [ "$name" = EndToEnd ] && [ -n "$bases" ]; then wait "$bases" || true; bases=''; fi
-  if [ "$name" = EndToEnd ] && [ "$tier" != e2e ]; then # End-to-end tests leave CPU idle, and simulations use a virtual clock.
+  # Tests that wait for servers leave CPU idle, and simulations use a virtual clock. Under soak, the simulations start
+  # later, because the integration tests then measure latencies.
+  case $tier/$name in all/Integration | soak/EndToEnd)
     run "$simulation" in_background > "$results/beside.log" 2>&1 &
-    beside=$!
-  fi
+    beside=$! ;;
+  esac
   if [ "$folder" = "$simulation" ] && [ -n "$beside" ]; then
     wait "$beside" || code=$?
     beside=''

@@ -28,6 +28,7 @@ public sealed class DurabilityTests(RealPlatform platform, ITestOutputHelper out
         });
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Records_survive_a_killed_broker_process() =>
         AssertRecordsSurviveAsync(
             "killed.v1",

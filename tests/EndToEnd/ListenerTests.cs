@@ -83,6 +83,7 @@ public sealed class ListenerTests(BakeryCluster bakery, ITestOutputHelper output
     /// An ingress routes by host name, so the external client uses the cluster's DNS, as the clients in pods do.
     /// </summary>
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Clients_produce_and_consume_through_an_ingress()
     {
         Skip.If(bakery.Platform.SkipReason is not null, bakery.Platform.SkipReason);
@@ -199,6 +200,7 @@ public sealed class ListenerTests(BakeryCluster bakery, ITestOutputHelper output
     }
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task CAs_and_certificates_are_rotated_without_restarts_or_client_errors()
     {
         Skip.If(bakery.Platform.SkipReason is not null, bakery.Platform.SkipReason);

@@ -31,6 +31,7 @@ public sealed class RealRepositoryTests(RealPlatform platform, ITestOutputHelper
     private NamespacePods Pods => new(platform.Kubernetes, platform.Cluster.Kubectl, Name);
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Push_to_Gitea_provisions_a_cluster_that_a_client_can_use()
     {
         var reason = platform.SkipReason

@@ -57,6 +57,7 @@ public sealed class VersionTests(RealPlatform platform, ITestOutputHelper output
 
     /// <summary>The cluster is never in a Git repository.</summary>
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Cluster_applied_with_kubectl_becomes_ready_and_serves_clients() =>
         RunOnClusterAsync("4.2.1", "controllers", name => AssertServesAsync(name, name), useKubectl: true);
 

@@ -373,6 +373,7 @@ public abstract class DryRunDiffTests(LivePlatform platform, ITestOutputHelper o
 }
 
 [Collection(OldServerCollection.Name)]
+[Trait("Category", "Soak")]
 public sealed class OldServerDryRunDiffTests(OldServerPlatform platform, ITestOutputHelper output)
     : DryRunDiffTests(platform, output);
 

@@ -215,6 +215,7 @@ public abstract class LatencyTests(LivePlatform platform, ITestOutputHelper outp
 }
 
 [Collection(OldServerCollection.Name)]
+[Trait("Category", "Soak")]
 public sealed class OldServerLatencyTests(OldServerPlatform platform, ITestOutputHelper output)
     : LatencyTests(platform, output);
 

@@ -70,6 +70,7 @@ public abstract class ManifestTests(AdmissionApiServer server, ITestOutputHelper
 }
 
 [Collection(OldAdmissionCollection.Name)]
+[Trait("Category", "Soak")]
 public sealed class OldServerManifestTests(OldAdmissionApiServer server, ITestOutputHelper output)
     : ManifestTests(server, output);
 

@@ -68,6 +68,7 @@ public abstract class RatchetTests(AdmissionApiServer server, ITestOutputHelper 
 }
 
 [Collection(OldAdmissionCollection.Name)]
+[Trait("Category", "Soak")]
 public sealed class OldServerRatchetTests(OldAdmissionApiServer server, ITestOutputHelper output)
     : RatchetTests(server, output);
 

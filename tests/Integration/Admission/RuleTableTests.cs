@@ -210,5 +210,6 @@ public sealed class OldServerRuleTableTests(OldAdmissionApiServer server, ITestO
     : RuleTableTests(server, output);
 
 [Collection(ModernAdmissionCollection.Name)]
+[Trait("Category", "Soak")]
 public sealed class ModernServerRuleTableTests(ModernAdmissionApiServer server, ITestOutputHelper output)
     : RuleTableTests(server, output);

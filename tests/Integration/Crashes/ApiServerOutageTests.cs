@@ -10,6 +10,7 @@ namespace GitOpsKafka.Tests.Integration.Crashes;
 /// were watching have been compacted.
 /// </summary>
 [Collection(CrashCollection.Name)]
+[Trait("Category", "Soak")]
 public sealed class ApiServerOutageTests(CrashServers servers, ITestOutputHelper output)
 {
     private static readonly TimeSpan ConvergenceTimeout = TimeSpan.FromMinutes(2);

@@ -5,6 +5,7 @@ namespace GitOpsKafka.Tests.Integration.Crashes;
 
 /// <summary>Tests outages of a Kafka cluster that both holds the event topic and is managed by the product.</summary>
 [Collection(CrashCollection.Name)]
+[Trait("Category", "Soak")]
 public sealed class BrokerOutageTests(CrashServers servers, ITestOutputHelper output)
 {
     private static readonly TimeSpan ConvergenceTimeout = TimeSpan.FromMinutes(2);

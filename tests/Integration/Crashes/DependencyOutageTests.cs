@@ -27,6 +27,7 @@ public sealed class DependencyOutageTests(CrashServers servers, ITestOutputHelpe
     private static readonly string[] ShortTimeout = ["--Worker:DependencyTimeout", "00:00:02"];
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Topics_and_users_are_ready_within_30_seconds_of_the_return_of_Kafka_after_a_restart() =>
         RunKafkaOutageAsync("kafka-outage", restartsProcesses: true, ShortTimeout);
 

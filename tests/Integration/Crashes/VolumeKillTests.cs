@@ -8,6 +8,7 @@ namespace GitOpsKafka.Tests.Integration.Crashes;
 /// and the storage handling are those of Kubernetes.
 /// </summary>
 [Collection(CrashCollection.Name)]
+[Trait("Category", "Soak")]
 public sealed class VolumeKillTests(CrashServers servers, ITestOutputHelper output)
 {
     private static readonly TimeSpan ConvergenceTimeout = TimeSpan.FromMinutes(2);

@@ -32,6 +32,7 @@ public sealed class UnknownVersionTests(CrashServers servers, ITestOutputHelper 
     private readonly TempFolder _folder = new("unknown-version");
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Upgrade_to_a_release_without_a_catalog_is_finalized_and_then_cannot_be_reverted()
     {
         var skipReason = servers.SkipReason

@@ -11,7 +11,7 @@ public sealed class HistoryTests(ITestOutputHelper output)
 
     private static int SeedCount { get; } =
         ReadIntVariable("GITOPSKAFKA_SEEDS")
-        ?? (Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 2_000 : 50);
+        ?? (Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 2_000 : 100);
 
     /// <summary>
     /// The folder that receives the trace of every failed history, and of the GITOPSKAFKA_SEED history regardless of
