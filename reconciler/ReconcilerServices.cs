@@ -4,6 +4,7 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Hooks;
 using GitOpsKafka.Reconciler.Loop;
@@ -75,25 +76,27 @@ public static class ReconcilerServices
             application.MapHooks();
     }
 
+    /// <summary>Returns the functions that read the commits of one source, one commit at a time.</summary>
     /// <param name="live">
     /// The live resources, whose existing violations only warn; null to report all as errors.
     /// </param>
-    internal static ManifestReading<ManifestFile> CreateReading(WatchCaches? live = null) =>
-        new(
+    internal static ManifestReading<ManifestFile> CreateReading(WatchCaches? live = null)
+    {
+        var validator = new IncrementalValidator();
+        return new ManifestReading<ManifestFile>(
             (file, content) => ManifestParser.Parse(file, content, ManifestLimits.Default),
             (commit, files) =>
                 RevisionReader.Read(
                     commit,
                     files,
-                    live is null
-                        ? null
-                        : LiveRatchet.For(commit, ObservedState.Unknown with { Objects = live.Observe() })
+                    live is null ? null : LiveRatchet.For(commit, new ObservedState(live.Observe()), validator)
                 )
         )
         {
             ParseInContext = ManifestContext.Parse,
             AliasNodes = file => file.AliasNodes,
         };
+    }
 
     private static LoopIntervals CreateIntervals(IServiceProvider provider) =>
         LoopIntervals.Default with

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Manifests;
 
@@ -33,48 +32,22 @@ public static class RevisionReader
         var sorted = files.OrderBy(file => file.File, StringComparer.Ordinal).ToList();
         List<DesiredResource> validResources = [.. sorted.SelectMany(file => file.Resources)];
         var related = new RelatedResourceSet(validResources.Select(desired => desired.Value), isComplete);
-        var entries = sorted
-            .SelectMany(file =>
-                file.Documents.Where(document => document.Value is not null)
-                    .Select(document => new Entry(file.File, document, document.Value!))
-            )
-            .ToList();
-        var validated = entries
-            .Select(entry =>
-                (
-                    Entry: entry,
-                    Result: CombinedValidationResult.Combine(validate(entry.Value, related), entry.Document.Problems)
-                )
-            )
-            .ToList();
-        var suppressed = validated
-            .SelectMany(item =>
-                item.Entry.Document.Problems.Except(item.Result.SchemaViolations).Select(item.Entry.ToError)
-            )
-            .ToHashSet();
-        var errors = sorted
-            .SelectMany(file => file.Errors)
-            .Where(error => !suppressed.Contains(error))
-            .Concat(FindDuplicates(entries))
-            .Concat(RuleViolations(validated, Severity.Deny));
-        errors = errors.Concat(CheckAliasLimit(sorted));
-        var warnings = RuleViolations(validated, Severity.Warn).Concat(sorted.SelectMany(file => file.Warnings));
-        warnings = warnings.Concat(FindOversized(entries));
-        var omittedWarnings = sorted.Sum(file => file.OmittedWarnings);
-        var reportedErrors = ManifestErrors.Truncate(
-            ManifestErrors.Sort(errors),
-            maxErrors,
-            sorted.Sum(file => file.OmittedErrors)
-        );
+        var problems = new RevisionProblems(validResources.Count, maxErrors);
+        foreach (var file in sorted)
+        {
+            problems.AddFile(file);
+            foreach (var document in file.Documents)
+            {
+                if (document.Value is { } resource)
+                    problems.AddResource(file.File, document, validate(resource, related));
+            }
+        }
+
+        var reportedErrors = problems.ListErrors(CheckAliasLimit(sorted));
         var resources = reportedErrors.IsEmpty
             ? validResources.ToImmutableSortedDictionary(resource => resource.Key, resource => resource)
             : ImmutableSortedDictionary<ResourceKey, DesiredResource>.Empty;
-        return new Revision(
-            commit,
-            resources,
-            reportedErrors,
-            ManifestErrors.Truncate(ManifestErrors.Sort(warnings), maxErrors, omittedWarnings)
-        )
+        return new Revision(commit, resources, reportedErrors, problems.ListWarnings())
         {
             Skipped = sorted.Sum(file => file.Skipped.Length),
         };
@@ -110,47 +83,4 @@ public static class RevisionReader
     private static Func<Resource, IRelatedResources, ValidationResult> DefaultValidator(Commit commit) =>
         (resource, related) =>
             RuleSet.Validate(new RuleInput(null, resource, related) { Time = commit.Time, IsFromGit = true });
-
-    private static IEnumerable<ManifestError> FindDuplicates(IEnumerable<Entry> entries) =>
-        from entry in entries
-        group entry by entry.Value.Key into duplicates
-        let first = duplicates.First()
-        from other in duplicates.Skip(1)
-        select other.ToError(
-            FieldPath.Name,
-            SchemaRules.DuplicateResource,
-            $"{other.Value.Key} is already defined at {first.File}:{first.Document.Line}"
-        );
-
-    private static IEnumerable<ManifestError> FindOversized(IEnumerable<Entry> entries)
-    {
-        foreach (var entry in entries)
-        {
-            if (
-                entry.Document.Desired is { } desired
-                && PolicyGate.CheckManifestSize(desired.Manifest.Json) is { } message
-            )
-                yield return entry.ToError(FieldPath.Spec, SchemaRules.ManifestTooLarge, message);
-        }
-    }
-
-    private static IEnumerable<ManifestError> RuleViolations(
-        IEnumerable<(Entry Entry, CombinedValidationResult Result)> validated,
-        Severity severity
-    ) =>
-        validated.SelectMany(item =>
-            item.Result.RuleViolations.Where(violation => violation.Severity == severity).Select(item.Entry.ToError)
-        );
-
-    /// <summary>A document whose resource the rules can validate.</summary>
-    private sealed record Entry(string File, ManifestDocument Document, Resource Value)
-    {
-        public ManifestError ToError(Violation violation) => ToError(violation.Path, violation.RuleId, violation.Body);
-
-        public ManifestError ToError(FieldPath path, string rule, string message)
-        {
-            var (line, column) = Document.PositionOf(path);
-            return new ManifestError(File, line, column, path, rule, message);
-        }
-    }
 }

@@ -12,14 +12,23 @@ public static class LiveRatchet
 {
     /// <summary>Returns the validation function for the resources of a commit.</summary>
     /// <param name="live">Must contain all of our kinds.</param>
-    public static Func<Resource, IRelatedResources, ValidationResult> For(Commit commit, ObservedState live) =>
+    /// <param name="validator">Reuses the results of the previous commit; null to run all rules.</param>
+    public static Func<Resource, IRelatedResources, ValidationResult> For(
+        Commit commit,
+        ObservedState live,
+        IncrementalValidator? validator = null
+    ) =>
         (resource, related) =>
-            Validate(new RuleInput(null, resource, related) { Time = commit.Time, IsFromGit = true }, live);
+            Validate(new RuleInput(null, resource, related) { Time = commit.Time, IsFromGit = true }, live, validator);
 
     /// <summary>Runs all rules, and turns the denials that the applied resource has too into warnings.</summary>
-    internal static ValidationResult Validate(RuleInput input, ObservedState live)
+    internal static ValidationResult Validate(
+        RuleInput input,
+        ObservedState live,
+        IncrementalValidator? validator = null
+    )
     {
-        var result = RuleSet.Validate(input);
+        var result = validator is null ? RuleSet.Validate(input) : validator.Validate(input);
         if (result.IsAllowed || LastApplied(input.Subject, live) is not { } applied)
             return result;
 

@@ -27,23 +27,35 @@ public static class Planner
         bool includeInProgress = false
     )
     {
-        if (!revision.IsValid)
-            throw new ArgumentException($"commit {revision.Commit.Sha} has errors", nameof(revision));
+        ThrowIfInvalid(revision);
+        return Assemble(revision, observed, policy, includeInProgress, LiveInventory.Of(revision, observed), desired =>
+            PlanResource(desired, revision.Commit, observed, includeInProgress)
+        );
+    }
+
+    /// <summary>Assembles a plan from its parts, which <see cref="IncrementalPlanner"/> can reuse.</summary>
+    internal static Plan Assemble(
+        Revision revision,
+        ObservedState observed,
+        PlanPolicy policy,
+        bool includeInProgress,
+        LiveInventory inventory,
+        ResourcePlanner planResource
+    )
+    {
         var ownedElsewhere = SourceOwnership.Plan(revision, observed);
         var available = observed.Others.IsEmpty
             ? revision.Resources.Values
             : SourceOwnership.AvailableResources(revision, observed, ownedElsewhere);
         // The resources are sorted by key, and the sort by kind is stable.
-        var desiredChanges = PlanEach(
-            available.OrderBy(desired => ResourceKinds.Rank(desired.Key.Kind)),
-            revision.Commit,
-            observed,
-            includeInProgress
-        );
+        var desiredChanges = available
+            .Select(planResource.Invoke)
+            .OfType<Change>()
+            .OrderBy(change => ResourceKinds.Rank(change.Key.Kind));
         var changes = desiredChanges
             .Concat(ownedElsewhere)
-            .Concat(UnmanagedPlanning.Plan(revision, observed, policy, includeInProgress))
-            .Concat(Pruning.Plan(revision, observed, policy))
+            .Concat(UnmanagedPlanning.Plan(inventory, revision.Commit, observed, policy, planResource))
+            .Concat(Pruning.Plan(inventory, revision, observed, policy))
             .Select(change => ResourceKinds.Get(change.Key.Kind).CheckInFullPlan(change, observed))
             .Select(change => PolicyGate.Apply(change, policy))
             .Select(change => IsBlockUnreported(change, observed) ? change with { IsBlockUnreported = true } : change)
@@ -51,7 +63,7 @@ public static class Planner
             .ToImmutableArray();
         return new Plan(Hash(changes.Select(change => change.Id)), changes)
         {
-            ResolvedBlocks = ResolvedBlocks.Of(revision, observed, policy, changes),
+            ResolvedBlocks = ResolvedBlocks.Of(inventory, revision, observed, policy, changes),
         };
     }
 
@@ -82,25 +94,26 @@ public static class Planner
     public static Change? PlanDelete(ResourceKey key, Commit commit, ObservedState observed) =>
         Pruning.PlanOne(key, commit, observed);
 
-    internal static IEnumerable<Change> PlanEach(
-        IEnumerable<DesiredResource> resources,
+    internal static void ThrowIfInvalid(Revision revision)
+    {
+        if (!revision.IsValid)
+            throw new ArgumentException($"commit {revision.Commit.Sha} has errors", nameof(revision));
+    }
+
+    /// <inheritdoc cref="ResourcePlanner"/>
+    internal static Change? PlanResource(
+        DesiredResource desired,
         Commit commit,
         ObservedState observed,
         bool includeInProgress
-    ) =>
-        resources
-            .Select(desired =>
-                ResourceDifference.Of(
-                    Autoscaling.AdoptLiveReplicas(desired, observed.Find(desired.Manifest.Key)),
-                    commit,
-                    observed
-                )
-            )
-            .Where(difference => includeInProgress || !difference.IsInProgress)
-            .Select(difference =>
-                difference.IsInProgress ? PlanInProgress(difference, observed) : PlanOne(difference, observed)
-            )
-            .OfType<Change>();
+    )
+    {
+        var scaled = Autoscaling.AdoptLiveReplicas(desired, observed.Find(desired.Manifest.Key));
+        var difference = ResourceDifference.Of(scaled, commit, observed);
+        if (!difference.IsInProgress)
+            return PlanOne(difference, observed);
+        return includeInProgress ? PlanInProgress(difference, observed) : null;
+    }
 
     /// <summary>
     /// Plans a resource whose status reports work in progress. An object in a server has a change even if its

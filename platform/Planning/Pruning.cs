@@ -12,16 +12,20 @@ namespace GitOpsKafka.Platform.Planning;
 /// </summary>
 internal static class Pruning
 {
-    public static IEnumerable<Change> Plan(Revision revision, ObservedState observed, PlanPolicy policy)
+    public static IEnumerable<Change> Plan(
+        LiveInventory inventory,
+        Revision revision,
+        ObservedState observed,
+        PlanPolicy policy
+    )
     {
         if (!policy.Prune)
             yield break;
         var sourceLabel = revision.Commit.SourceLabel;
-        var removed = ResourceKinds
-            .All.SelectMany(kind => observed.OfType(kind.Type).Values)
-            .Where(live => live.Label(MetadataKeys.Source) == sourceLabel && !live.IsTerminating)
+        var removed = inventory
+            .NotInRevision.Where(live => live.Label(MetadataKeys.Source) == sourceLabel && !live.IsTerminating)
             .Select(live => ResourceKinds.ResourceOf(live.Key))
-            .Where(key => !revision.Resources.ContainsKey(key) && !observed.Others.Contain(key))
+            .Where(key => !observed.Others.Contain(key))
             .OrderByDescending(key => ResourceKinds.Rank(key.Kind))
             .ThenBy(key => key)
             .ToList();
@@ -29,6 +33,7 @@ internal static class Pruning
         var limitBlock = CheckDeletionLimits(revision, removed.FindAll(key => !ignored.ContainsKey(key)), policy);
         // Dependents come before the resources that they reference, so it is known by then which dependents remain.
         var deleting = new HashSet<ResourceKey>();
+        var renames = new RenameGuard(revision, observed);
         foreach (var change in removed.Select(key => PlanOne(key, revision.Commit, observed)).OfType<Change>())
         {
             var blocked = ignored.GetValueOrDefault(change.Key)
@@ -36,7 +41,7 @@ internal static class Pruning
                 ?? limitBlock
                 ?? CheckUnreadSources(change.Key, observed.Others)
                 ?? CheckInUse(change.Key, observed, deleting)
-                ?? RenameGuard.Check(change.Key, revision, observed);
+                ?? renames.Check(change.Key);
             if (blocked is null)
                 deleting.Add(change.Key);
             yield return change with

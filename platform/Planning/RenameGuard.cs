@@ -4,12 +4,15 @@ namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>
 /// Blocks pruning if Git still contains the same topic, user or subject under another <c>metadata.name</c>. Otherwise a
-/// topic would be deleted with its records, or a user would be locked out, before the new resource adopts it. Pure.
+/// topic would be deleted with its records, or a user would be locked out, before the new resource adopts it. Not
+/// thread-safe.
 /// </summary>
-internal static class RenameGuard
+internal sealed class RenameGuard(Revision revision, ObservedState observed)
 {
+    private ILookup<Target?, DesiredResource>? _desiredByTarget;
+
     /// <param name="removed">A live resource that is no longer in Git.</param>
-    public static BlockReason? Check(ResourceKey removed, Revision revision, ObservedState observed)
+    public BlockReason? Check(ResourceKey removed)
     {
         if (
             observed.Find(ResourceKinds.ObjectOf(removed)) is not { } live
@@ -17,10 +20,11 @@ internal static class RenameGuard
             || TargetOf(old) is not { } target
         )
             return null;
-        var successor = observed
+        _desiredByTarget ??= observed
             .Others.Revisions.Prepend(revision)
             .SelectMany(candidate => candidate.Resources.Values)
-            .FirstOrDefault(desired => desired.Key.Kind == removed.Kind && TargetOf(desired.Value) == target);
+            .ToLookup(desired => TargetOf(desired.Value));
+        var successor = _desiredByTarget[target].FirstOrDefault();
         return successor is null
             ? null
             : new BlockReason(
@@ -33,9 +37,11 @@ internal static class RenameGuard
     /// <returns>
     /// The parent of the resource and its name in that parent; null for a resource that exists only in Kubernetes.
     /// </returns>
-    private static (ResourceKey? Parent, string Name)? TargetOf(Resource resource)
+    private static Target? TargetOf(Resource resource)
     {
         var kind = ResourceKinds.Of(resource);
-        return kind.GuardedNameOf(resource) is { } name ? (kind.ParentOf(resource), name) : null;
+        return kind.GuardedNameOf(resource) is { } name ? new Target(kind.Name, kind.ParentOf(resource), name) : null;
     }
+
+    private sealed record Target(string Kind, ResourceKey? Parent, string Name);
 }

@@ -13,6 +13,7 @@ internal static class ResolvedBlocks
     /// <param name="changes">All planned changes, including those in progress.</param>
     /// <returns>The resolved blocks, sorted by key.</returns>
     public static ImmutableArray<ReportedBlock> Of(
+        LiveInventory inventory,
         Revision revision,
         ObservedState observed,
         PlanPolicy policy,
@@ -22,11 +23,8 @@ internal static class ResolvedBlocks
         var blocked = changes.Where(change => change.Blocked is not null).Select(change => change.Key).ToHashSet();
         return
         [
-            .. ResourceKinds
-                .All.SelectMany(kind => observed.OfType(kind.Type).Values)
-                .Select(ReportedBlock.Of)
-                .OfType<ReportedBlock>()
-                .Where(reported => !blocked.Contains(reported.Key))
+            .. inventory
+                .Blocks.Where(reported => !blocked.Contains(reported.Key))
                 .Where(reported =>
                     observed.Find(ResourceKinds.ObjectOf(reported.Key)) is { IsTerminating: false } live
                     && IsCoveredByPlan(live, revision, observed.Others, policy)

@@ -13,22 +13,23 @@ internal static class UnmanagedPlanning
     private const int MaxListedViolations = 10;
 
     public static IEnumerable<Change> Plan(
-        Revision revision,
+        LiveInventory inventory,
+        Commit commit,
         ObservedState observed,
         PlanPolicy policy,
-        bool includeInProgress
+        ResourcePlanner planResource
     )
     {
         if (!policy.ReconcileUnmanaged)
             return [];
-        var (terminating, active) = FindUnmanaged(revision, observed);
+        var (terminating, active) = FindUnmanaged(inventory, observed.Others);
         var byReadability = active.ToLookup(live => UnmanagedResources.DesiredOf(live) is not null);
         return byReadability[true]
-            .SelectMany(live => PlanOne(live, revision.Commit, observed, includeInProgress))
-            .Concat(byReadability[false].Select(live => BlockUnreadable(live, revision.Commit)))
+            .SelectMany(live => PlanOne(live, commit, observed, planResource))
+            .Concat(byReadability[false].Select(live => BlockUnreadable(live, commit)))
             .Concat(
                 terminating
-                    .Select(live => Pruning.PlanOne(ResourceKinds.ResourceOf(live.Key), revision.Commit, observed))
+                    .Select(live => Pruning.PlanOne(ResourceKinds.ResourceOf(live.Key), commit, observed))
                     .OfType<Change>()
             );
     }
@@ -41,7 +42,7 @@ internal static class UnmanagedPlanning
         KubeObject live,
         Commit commit,
         ObservedState observed,
-        bool includeInProgress
+        ResourcePlanner planResource
     )
     {
         var desired = UnmanagedResources.DesiredOf(live)!;
@@ -51,9 +52,7 @@ internal static class UnmanagedPlanning
             [
                 ResourceDifference.Of(desired, commit, observed).ToChange([], ExternalDifferences.None, violations),
             ];
-        return Planner
-            .PlanEach([desired], commit, observed, includeInProgress)
-            .Select(change => change with { Blocked = violations ?? change.Blocked });
+        return planResource(desired) is { } change ? [change with { Blocked = violations ?? change.Blocked }] : [];
     }
 
     /// <summary>
@@ -62,14 +61,13 @@ internal static class UnmanagedPlanning
     /// deleted.
     /// </summary>
     private static (IEnumerable<KubeObject> Terminating, IEnumerable<KubeObject> Active) FindUnmanaged(
-        Revision revision,
-        ObservedState observed
+        LiveInventory inventory,
+        OtherSources otherSources
     )
     {
-        var byTermination = ResourceKinds
-            .All.SelectMany(kind => observed.OfType(kind.Type).Values)
-            .Where(live =>
-                UnmanagedResources.IsUnmanaged(live) && !IsInGit(ResourceKinds.ResourceOf(live.Key), revision, observed)
+        var byTermination = inventory
+            .NotInRevision.Where(live =>
+                UnmanagedResources.IsUnmanaged(live) && !otherSources.Contain(ResourceKinds.ResourceOf(live.Key))
             )
             .OrderBy(live => ResourceKinds.Rank(live.Key.Type.Kind))
             .ThenBy(live => ResourceKinds.ResourceOf(live.Key))
@@ -78,9 +76,6 @@ internal static class UnmanagedPlanning
             .Where(live => ResourceKinds.Get(live.Key.Type.Kind).Deletion.PlansUnmanagedDeletion);
         return (terminating, byTermination[false]);
     }
-
-    private static bool IsInGit(ResourceKey key, Revision revision, ObservedState observed) =>
-        revision.Resources.ContainsKey(key) || observed.Others.Contain(key);
 
     /// <summary>Returns the rule violations that deny the resource, or null if there are none.</summary>
     public static BlockReason? CheckRules(Resource resource, ObservedState observed)

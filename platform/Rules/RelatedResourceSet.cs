@@ -17,6 +17,8 @@ public sealed class RelatedResourceSet : IRelatedResources
     public RelatedResourceSet(IEnumerable<Resource> resources, bool isComplete)
     {
         IsComplete = isComplete;
+        if (resources.TryGetNonEnumeratedCount(out var count))
+            _byKey.EnsureCapacity(count);
         foreach (var resource in resources)
             _byKey.TryAdd((resource.GetType().Name, resource.Metadata.Namespace, resource.Metadata.Name), resource);
         _byKind = _byKey.ToLookup(entry => (entry.Key.Kind, entry.Key.Namespace), entry => entry.Value);
@@ -43,4 +45,10 @@ public sealed class RelatedResourceSet : IRelatedResources
         );
         return table[key].Cast<T>();
     }
+
+    /// <summary>Returns the resources for which the other set has no resource or a different instance.</summary>
+    internal IEnumerable<Resource> Except(RelatedResourceSet other) =>
+        _byKey
+            .Where(entry => !ReferenceEquals(entry.Value, other._byKey.GetValueOrDefault(entry.Key)))
+            .Select(entry => entry.Value);
 }

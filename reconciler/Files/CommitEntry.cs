@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Git;
 using LibGit2Sharp;
@@ -11,20 +12,24 @@ internal sealed class CommitEntry : RepositoryEntry
     private const int MaxLinkBytes = 4096;
 
     private readonly Repository _repository;
-    private readonly Lazy<GitObject> _target;
+    private readonly ObjectId _id;
+    private GitObject? _target;
 
-    private CommitEntry(Repository repository, CommitEntry? parent, string name, EntryKind kind, Func<GitObject> target)
+    private CommitEntry(Repository repository, CommitEntry? parent, string name, EntryKind kind, ObjectId id)
         : base(parent, name, kind)
     {
         _repository = repository;
-        _target = new Lazy<GitObject>(target, LazyThreadSafetyMode.None);
+        _id = id;
     }
 
-    public override string Id => _target.Value.Sha;
+    public override string Id => _id.Sha;
 
-    public override long Size => _repository.ObjectDatabase.RetrieveObjectMetadata(_target.Value.Id).Size;
+    public override long Size => _repository.ObjectDatabase.RetrieveObjectMetadata(_id).Size;
 
-    public override string LinkTarget => Size > MaxLinkBytes ? "/" : ((Blob)_target.Value).GetContentText();
+    public override string LinkTarget => Size > MaxLinkBytes ? "/" : ((Blob)Target).GetContentText();
+
+    private GitObject Target =>
+        _target ??= _repository.Lookup(_id) ?? throw new NotFoundException($"object {_id} is missing");
 
     /// <summary>Returns a folder of the commit.</summary>
     /// <param name="path">Relative to the repository root; empty for the root.</param>
@@ -33,7 +38,7 @@ internal sealed class CommitEntry : RepositoryEntry
     {
         var parts = RepositoryPath.Split(path);
         var normalizedPath = string.Join('/', parts);
-        RepositoryEntry? entry = new CommitEntry(repository, null, "", EntryKind.Folder, () => commit.Tree);
+        RepositoryEntry? entry = new CommitEntry(repository, null, "", EntryKind.Folder, commit.Tree.Id);
         foreach (var part in parts)
             entry = entry?.Child(part);
         if (entry is { Kind: EntryKind.Folder })
@@ -47,16 +52,16 @@ internal sealed class CommitEntry : RepositoryEntry
 
     public override byte[] Read()
     {
-        using var content = ((Blob)_target.Value).GetContentStream();
+        using var content = ((Blob)Target).GetContentStream();
         var bytes = new byte[content.Length];
         content.ReadExactly(bytes);
         return bytes;
     }
 
-    public override IReadOnlyList<RepositoryEntry> Children() => [.. ((Tree)_target.Value).Select(Wrap)];
+    public override IReadOnlyList<RepositoryEntry> Children() => [.. ((Tree)Target).Select(Wrap)];
 
     public override RepositoryEntry? Child(string childName) =>
-        Kind == EntryKind.Folder && ((Tree)_target.Value)[childName] is { } entry ? Wrap(entry) : null;
+        Kind == EntryKind.Folder && ((Tree)Target)[childName] is { } entry ? Wrap(entry) : null;
 
     private CommitEntry Wrap(TreeEntry entry)
     {
@@ -67,6 +72,13 @@ internal sealed class CommitEntry : RepositoryEntry
             { TargetType: TreeEntryTargetType.Tree } => EntryKind.Folder,
             _ => EntryKind.File,
         };
-        return new CommitEntry(_repository, this, entry.Name, kind, () => entry.Target);
+        return new CommitEntry(_repository, this, entry.Name, kind, TargetIdOf(entry));
     }
+
+    /// <summary>
+    /// Returns the hash that the tree lists for an entry. LibGit2Sharp exposes it only through the object itself, and
+    /// loading that would decompress every file of every commit.
+    /// </summary>
+    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_TargetId")]
+    private static extern ObjectId TargetIdOf(TreeEntry entry);
 }

@@ -4,8 +4,8 @@ using GitOpsKafka.Platform.Planning;
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>
-/// The functions that turn files into a revision, so that the Git source does not depend on YAML. Both functions are
-/// pure.
+/// The functions that turn files into a revision, so that the Git source does not depend on YAML. The results of
+/// both depend on no earlier call. One source calls them, from one thread at a time.
 /// </summary>
 /// <typeparam name="TFile">The parsed form of one file, which is cached until the file changes.</typeparam>
 /// <param name="Parse">Parses one file, given its path from the repository root and its content.</param>

@@ -25,8 +25,15 @@ internal sealed class Reconciler(
     /// </summary>
     internal const int MaxBatchChanges = 250;
 
+    /// <summary>
+    /// The time between two plans that reuse nothing. They limit the harm if the plan of a kind reads an input that its
+    /// definition does not declare.
+    /// </summary>
+    private static readonly TimeSpan FullPlanInterval = TimeSpan.FromMinutes(10);
+
     private readonly PlanCache _plans = new(policy);
     private readonly List<Change> _requested = [];
+    private long _fullPlanAt = time.GetTimestamp();
     private (long Sequence, bool IsUsable) _lastPublished;
 
     /// <summary>The changes that the last pass published, even if it failed afterward.</summary>
@@ -43,6 +50,13 @@ internal sealed class Reconciler(
         }
 
         var started = time.GetTimestamp();
+        // The first pass of a new commit is never the one that reuses nothing.
+        if (time.GetElapsedTime(_fullPlanAt) >= FullPlanInterval && revision.Commit.Sequence <= _lastPublished.Sequence)
+        {
+            _plans.Clear();
+            _fullPlanAt = started;
+        }
+
         var plan = _plans.GetPlan(revision, observed);
         requests.Update(plan);
         var due = plan.Changes.Where(requests.IsDue).ToList();

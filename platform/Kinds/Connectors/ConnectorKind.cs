@@ -10,7 +10,7 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
 /// <summary>The definition of <see cref="KafkaConnector"/>, a connector in Kafka Connect.</summary>
-public sealed class ConnectorKind : KindDefinition<KafkaConnector>
+public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlannedKind
 {
     private ConnectorKind()
         : base("kafkaconnectors") { }
@@ -65,6 +65,9 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>
         ];
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
+
+    public object? SelectView(Resource resource, ObservedState observed) =>
+        observed.Connectors.GetValueOrDefault(((KafkaConnector)resource).ConnectKey);
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ParentOf(live) is { } parent && observed.Connectors.ContainsKey(parent);

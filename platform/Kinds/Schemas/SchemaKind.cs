@@ -10,7 +10,7 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.Kinds.Schemas;
 
 /// <summary>The definition of <see cref="Schema"/>, a subject in a schema registry.</summary>
-public sealed class SchemaKind : KindDefinition<Schema>
+public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind
 {
     private SchemaKind()
         : base("schemas") { }
@@ -58,6 +58,9 @@ public sealed class SchemaKind : KindDefinition<Schema>
         ];
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
+
+    public object? SelectView(Resource resource, ObservedState observed) =>
+        observed.Registries.GetValueOrDefault(((Schema)resource).RegistryKey);
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ParentOf(live) is { } parent && observed.Registries.ContainsKey(parent);

@@ -11,8 +11,11 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 namespace GitOpsKafka.Platform.Kinds.Topics;
 
 /// <summary>The definition of <see cref="KafkaTopic"/>, a topic in a Kafka cluster.</summary>
-public sealed class TopicKind : KindDefinition<KafkaTopic>, IProfiledKind, IRevertibleKind
+public sealed class TopicKind : KindDefinition<KafkaTopic>, IProfiledKind, IRevertibleKind, ILocallyPlannedKind
 {
+    /// <summary>The view of a topic that Kafka does not list.</summary>
+    private static readonly object MissingTopic = new();
+
     private TopicKind()
         : base("kafkatopics") { }
 
@@ -81,6 +84,18 @@ public sealed class TopicKind : KindDefinition<KafkaTopic>, IProfiledKind, IReve
         {
             Spec = ((KafkaTopic)other).Spec,
         };
+
+    public object? SelectView(Resource resource, ObservedState observed)
+    {
+        var topic = (KafkaTopic)resource;
+        var cluster = topic.ClusterKey;
+        // A preview plans the replica moves, which depend on the whole cluster.
+        if (observed.Placements.ContainsKey(cluster))
+            return observed;
+        if (!observed.Topics.TryGetValue(cluster, out var topics))
+            return null;
+        return topics.TryGetValue(topic.TopicName, out var view) ? view : MissingTopic;
+    }
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ResourceJson.TryRead<KafkaTopic>(live.Json) is { } topic && observed.Topics.ContainsKey(topic.ClusterKey);

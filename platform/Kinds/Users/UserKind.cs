@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Users.Rules;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -9,7 +10,7 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.Kinds.Users;
 
 /// <summary>The definition of <see cref="KafkaUser"/>, a principal with its credentials, ACLs and quotas.</summary>
-public sealed class UserKind : KindDefinition<KafkaUser>
+public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind
 {
     private UserKind()
         : base("kafkausers") { }
@@ -54,6 +55,12 @@ public sealed class UserKind : KindDefinition<KafkaUser>
         ];
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
+
+    public object? SelectView(Resource resource, ObservedState observed)
+    {
+        var user = (KafkaUser)resource;
+        return observed.Users.GetValueOrDefault(user.ClusterKey)?.GetValueOrDefault(user.UserName, UserView.None);
+    }
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ResourceJson.TryRead<KafkaUser>(live.Json) is { } user && observed.Users.ContainsKey(user.ClusterKey);

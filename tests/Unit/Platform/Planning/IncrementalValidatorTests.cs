@@ -1,0 +1,137 @@
+using System.Text;
+using CsCheck;
+using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+
+public sealed class IncrementalValidatorTests
+{
+    private const string Exception = """exceptions: [{rule: KT-13, until: "1970-01-10", owner: ada, reason: test}]""";
+
+    /// <summary>Manifests that collide with each other, reference each other and replace each other.</summary>
+    private static readonly string[] Manifests =
+    [
+        Cluster(brokers: 3),
+        Cluster(brokers: 1),
+        Cluster(brokers: 3, "profile: production"),
+        Topic("a.b", "replicationFactor: 3"),
+        Topic("a.b", "topicName: renamed"),
+        Topic("a-b", "topicName: a_b"),
+        Topic("c", "topicName: a.b"),
+        Topic("d", "replicationFactor: 1"),
+        Topic("e", $"replicationFactor: 1, {Exception}"),
+        Topic("f", "partitions: 0"),
+        Topic("g", "partitions: many"),
+        Manifest("KafkaUser", "u", "clusterRef: {name: orders}, authentication: {type: scram-sha-512}"),
+        Manifest("KafkaUser", "v", "clusterRef: {name: orders}, userName: u"),
+        World.Registry().Manifest.Json.GetRawText(),
+        World.Subject().Manifest.Json.GetRawText(),
+        World.Proxy().Manifest.Json.GetRawText(),
+        World.Connect().Manifest.Json.GetRawText(),
+        World.Connector().Manifest.Json.GetRawText(),
+    ];
+
+    [Fact]
+    public void Incremental_validation_equals_full_validation_after_every_commit_of_any_history() =>
+        Gen.Select(Gen.Int[0, 7], Gen.Int[-4, Manifests.Length - 1], Gen.Bool)
+            .Array[50]
+            .Sample(
+                commits =>
+                {
+                    var validator = new IncrementalValidator();
+                    var files = new Dictionary<int, ManifestFile>();
+                    var commit = World.Commit;
+                    var withLiveTopic = new World().Has(World.Cluster(brokers: 1)).Has(World.Topic("a.b")).Observed;
+                    foreach (var (file, manifest, isTopicLive) in commits)
+                    {
+                        if (manifest < 0)
+                            files.Remove(file);
+                        else
+                            files[file] = Parse($"{file}.yaml", Manifests[manifest]);
+                        commit = commit with { Time = commit.Time.AddHours(12) };
+                        var live = isTopicLive ? withLiveTopic : new World().Observed;
+
+                        Assert.Equal(
+                            Describe(RevisionReader.Read(commit, files.Values, LiveRatchet.For(commit, live))),
+                            Describe(
+                                RevisionReader.Read(commit, files.Values, LiveRatchet.For(commit, live, validator))
+                            )
+                        );
+                    }
+                },
+                iter: 40,
+                threads: 1
+            );
+
+    [Fact]
+    public void Only_changed_resources_and_those_whose_rules_query_them_are_validated_again()
+    {
+        var validator = new IncrementalValidator();
+        var files = Enumerable.Range(0, 50).Select(number => Parse($"{number}.yaml", Topic($"t{number}"))).ToList();
+        files.Add(Parse("cluster.yaml", Cluster(brokers: 3)));
+        Assert.Equal(51, CountValidated());
+        Assert.Equal(0, CountValidated());
+
+        files[0] = Parse("0.yaml", Topic("t0", "partitions: 12"));
+        Assert.Equal(1, CountValidated());
+
+        // The rules of every topic query the cluster.
+        files[50] = Parse("cluster.yaml", Cluster(brokers: 4));
+        Assert.Equal(51, CountValidated());
+
+        int CountValidated()
+        {
+            var revision = RevisionReader.Read(
+                World.Commit,
+                files,
+                LiveRatchet.For(World.Commit, new World().Observed, validator)
+            );
+            Assert.Empty(revision.Errors);
+            return validator.ValidatedCount;
+        }
+    }
+
+    [Fact]
+    public void Warnings_beyond_the_limit_are_counted_exactly()
+    {
+        var topics = Enumerable.Range(0, 9).Select(n => Parse($"{n}.yaml", Topic($"t{n}", "replicationFactor: 1")));
+        ManifestFile[] files = [Parse("cluster.yaml", Cluster(brokers: 3)), .. topics];
+        var all = RevisionReader.Read(World.Commit, files).Warnings;
+
+        var listed = RevisionReader.Read(World.Commit, files, maxErrors: 3).Warnings;
+
+        Assert.True(all.Length >= 9);
+        Assert.Equal(all.Take(3), listed.SkipLast(1));
+        Assert.Equal((all[3].File, $"+{all.Length - 3} more errors"), (listed[^1].File, listed[^1].Message));
+    }
+
+    private static string[] Describe(Revision revision) =>
+        [
+            .. revision.Errors.Select(error => $"error {error}"),
+            .. revision.Warnings.Select(warning => $"warning {warning}"),
+            .. revision.Resources.Keys.Select(key => key.ToString()),
+        ];
+
+    private static ManifestFile Parse(string file, string text) =>
+        ManifestParser.Parse(file, Encoding.UTF8.GetBytes(text), ManifestLimits.Default);
+
+    private static string Cluster(int brokers, string spec = "config: {}") =>
+        Manifest(
+            "KafkaCluster",
+            "orders",
+            $"version: 4.2.1, controllers: {{replicas: 3}}, brokers: {{replicas: {brokers}}}, {spec}"
+        );
+
+    private static string Topic(string name, string spec = "partitions: 3") =>
+        Manifest("KafkaTopic", name, $"clusterRef: {{name: orders}}, {spec}");
+
+    private static string Manifest(string kind, string name, string spec) =>
+        $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: {{kind}}
+            metadata: {name: {{name}}, namespace: streaming}
+            spec: { {{spec}} }
+            """;
+}
