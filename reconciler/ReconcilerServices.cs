@@ -83,19 +83,24 @@ public static class ReconcilerServices
     internal static ManifestReading<ManifestFile> CreateReading(WatchCaches? live = null)
     {
         var validator = new IncrementalValidator();
+        Revision? lastValid = null;
         return new ManifestReading<ManifestFile>(
             (file, content) => ManifestParser.Parse(file, content, ManifestLimits.Default),
-            (commit, files) =>
-                RevisionReader.Read(
-                    commit,
-                    files,
-                    live is null ? null : LiveRatchet.For(commit, new ObservedState(live.Observe()), validator)
-                )
+            Assemble
         )
         {
             ParseInContext = ManifestContext.Parse,
             AliasNodes = file => file.AliasNodes,
         };
+
+        Revision Assemble(Commit commit, IReadOnlyList<ManifestFile> files)
+        {
+            var validate = live is null ? null : LiveRatchet.For(commit, new ObservedState(live.Observe()), validator);
+            var revision = RevisionReader.Read(commit, files, validate, previous: lastValid);
+            if (revision.IsValid)
+                lastValid = revision;
+            return revision;
+        }
     }
 
     private static LoopIntervals CreateIntervals(IServiceProvider provider) =>

@@ -20,12 +20,17 @@ public static class RevisionReader
     /// The maximum number of errors, and of warnings, to list. The rest are only counted.
     /// </param>
     /// <param name="isComplete">Whether a resource that is not in the files is assumed not to exist.</param>
+    /// <param name="previous">
+    /// An earlier revision, whose sorted resources are updated instead of sorting all of them again. It does not affect
+    /// the result.
+    /// </param>
     public static Revision Read(
         Commit commit,
         IEnumerable<ManifestFile> files,
         Func<Resource, IRelatedResources, ValidationResult>? validate = null,
         int maxErrors = 1_000,
-        bool isComplete = true
+        bool isComplete = true,
+        Revision? previous = null
     )
     {
         validate ??= DefaultValidator(commit);
@@ -45,7 +50,7 @@ public static class RevisionReader
 
         var reportedErrors = problems.ListErrors(CheckAliasLimit(sorted));
         var resources = reportedErrors.IsEmpty
-            ? validResources.ToImmutableSortedDictionary(resource => resource.Key, resource => resource)
+            ? SortByKey(validResources, previous)
             : ImmutableSortedDictionary<ResourceKey, DesiredResource>.Empty;
         return new Revision(commit, resources, reportedErrors, problems.ListWarnings())
         {
@@ -60,6 +65,29 @@ public static class RevisionReader
             "the aliases in all files up to this one expand to more than the limit of "
             + $"{ManifestLimits.Default.MaxAliasNodes} values; use fewer or smaller aliases";
         return new ManifestError(file, 0, 0, null, YamlRules.AliasExpansion, message);
+    }
+
+    /// <param name="resources">Their keys are unique.</param>
+    private static ImmutableSortedDictionary<ResourceKey, DesiredResource> SortByKey(
+        List<DesiredResource> resources,
+        Revision? previous
+    )
+    {
+        if (previous is not { Resources.IsEmpty: false })
+            return resources.ToImmutableSortedDictionary(resource => resource.Key, resource => resource);
+
+        // The resources of an unchanged file are the same instances in both revisions.
+        var added = new HashSet<DesiredResource>(resources, ReferenceEqualityComparer.Instance);
+        var sorted = previous.Resources.ToBuilder();
+        foreach (var (key, resource) in previous.Resources)
+        {
+            if (!added.Remove(resource))
+                sorted.Remove(key);
+        }
+
+        foreach (var resource in added)
+            sorted.Add(resource.Key, resource);
+        return sorted.ToImmutable();
     }
 
     /// <summary>

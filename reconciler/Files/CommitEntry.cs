@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Git;
 using LibGit2Sharp;
@@ -12,24 +11,22 @@ internal sealed class CommitEntry : RepositoryEntry
     private const int MaxLinkBytes = 4096;
 
     private readonly Repository _repository;
-    private readonly ObjectId _id;
-    private GitObject? _target;
+    private GitTree? _tree;
 
-    private CommitEntry(Repository repository, CommitEntry? parent, string name, EntryKind kind, ObjectId id)
+    private CommitEntry(Repository repository, CommitEntry? parent, string name, EntryKind kind, string id)
         : base(parent, name, kind)
     {
         _repository = repository;
-        _id = id;
+        Id = id;
     }
 
-    public override string Id => _id.Sha;
+    public override string Id { get; }
 
-    public override long Size => _repository.ObjectDatabase.RetrieveObjectMetadata(_id).Size;
+    public override long Size => _repository.ObjectDatabase.RetrieveObjectMetadata(new ObjectId(Id)).Size;
 
-    public override string LinkTarget => Size > MaxLinkBytes ? "/" : ((Blob)Target).GetContentText();
+    public override string LinkTarget => Size > MaxLinkBytes ? "/" : LoadBlob().GetContentText();
 
-    private GitObject Target =>
-        _target ??= _repository.Lookup(_id) ?? throw new NotFoundException($"object {_id} is missing");
+    private GitTree Tree => _tree ??= GitTree.Read(_repository, Id);
 
     /// <summary>Returns a folder of the commit.</summary>
     /// <param name="path">Relative to the repository root; empty for the root.</param>
@@ -38,7 +35,7 @@ internal sealed class CommitEntry : RepositoryEntry
     {
         var parts = RepositoryPath.Split(path);
         var normalizedPath = string.Join('/', parts);
-        RepositoryEntry? entry = new CommitEntry(repository, null, "", EntryKind.Folder, commit.Tree.Id);
+        RepositoryEntry? entry = new CommitEntry(repository, null, "", EntryKind.Folder, commit.Tree.Sha);
         foreach (var part in parts)
             entry = entry?.Child(part);
         if (entry is { Kind: EntryKind.Folder })
@@ -52,33 +49,19 @@ internal sealed class CommitEntry : RepositoryEntry
 
     public override byte[] Read()
     {
-        using var content = ((Blob)Target).GetContentStream();
+        using var content = LoadBlob().GetContentStream();
         var bytes = new byte[content.Length];
         content.ReadExactly(bytes);
         return bytes;
     }
 
-    public override IReadOnlyList<RepositoryEntry> Children() => [.. ((Tree)Target).Select(Wrap)];
+    public override IReadOnlyList<RepositoryEntry> Children() => [.. Tree.List().Select(Wrap)];
 
     public override RepositoryEntry? Child(string childName) =>
-        Kind == EntryKind.Folder && ((Tree)Target)[childName] is { } entry ? Wrap(entry) : null;
+        Kind == EntryKind.Folder && Tree.Find(childName) is { } entry ? Wrap(entry) : null;
 
-    private CommitEntry Wrap(TreeEntry entry)
-    {
-        var kind = entry switch
-        {
-            { Mode: Mode.SymbolicLink } => EntryKind.Link,
-            { TargetType: TreeEntryTargetType.GitLink } => EntryKind.Submodule,
-            { TargetType: TreeEntryTargetType.Tree } => EntryKind.Folder,
-            _ => EntryKind.File,
-        };
-        return new CommitEntry(_repository, this, entry.Name, kind, TargetIdOf(entry));
-    }
+    private CommitEntry Wrap(GitTree.Entry entry) => new(_repository, this, entry.Name, entry.Kind, entry.Id);
 
-    /// <summary>
-    /// Returns the hash that the tree lists for an entry. LibGit2Sharp exposes it only through the object itself, and
-    /// loading that would decompress every file of every commit.
-    /// </summary>
-    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_TargetId")]
-    private static extern ObjectId TargetIdOf(TreeEntry entry);
+    private Blob LoadBlob() =>
+        _repository.Lookup<Blob>(new ObjectId(Id)) ?? throw new NotFoundException($"object {Id} is missing");
 }

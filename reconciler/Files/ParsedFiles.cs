@@ -27,7 +27,7 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
                 _cache.GetValueOrDefault(source.Name) is { Id: not null } cached && cached.Id == source.Id
                     ? cached
                     : null;
-            var size = entry?.Size ?? source.Size();
+            var size = entry?.Size ?? source.Size;
             if (size > options.MaxFileBytes)
             {
                 RejectTooLarge(source, size, files, errors);
@@ -48,7 +48,7 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
                 break;
             }
 
-            if (entry is null || !HasSameSchemas(entry, source, schemas))
+            if (entry is null || (entry.Schemas.Count > 0 && !HasSameSchemas(entry, source, schemas)))
             {
                 entry = Parse(source, size, schemas);
                 parsedCount++;

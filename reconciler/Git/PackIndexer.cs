@@ -1,6 +1,6 @@
-using System.Reflection;
 using System.Runtime.InteropServices;
 using LibGit2Sharp;
+using static GitOpsKafka.Reconciler.Git.NativeGit;
 
 namespace GitOpsKafka.Reconciler.Git;
 
@@ -13,8 +13,6 @@ internal static class PackIndexer
 {
     // A pack without objects has only its header and checksum.
     private const int EmptyPackBytes = 32;
-
-    private static readonly nint Library = LoadLibrary();
 
     [UnmanagedFunctionPointer(CallingConvention.Cdecl)]
     private delegate int OpenDatabase(out nint database, [MarshalAs(UnmanagedType.LPUTF8Str)] string path);
@@ -33,12 +31,6 @@ internal static class PackIndexer
 
     [UnmanagedFunctionPointer(CallingConvention.Cdecl)]
     private delegate int Finish(nint indexer, nint progress);
-
-    [UnmanagedFunctionPointer(CallingConvention.Cdecl)]
-    private delegate void Free(nint handle);
-
-    [UnmanagedFunctionPointer(CallingConvention.Cdecl)]
-    private delegate nint LastError();
 
     /// <summary>Adds the pack. A thin pack is completed with objects that the repository already has.</summary>
     /// <exception cref="LibGit2SharpException">The pack or the repository is damaged, or the disk is full.</exception>
@@ -72,32 +64,5 @@ internal static class PackIndexer
             Function<Free>("git_odb_free")(database);
             progress.Free();
         }
-    }
-
-    private static void Check(int result)
-    {
-        if (result >= 0)
-            return;
-        // The message is the first field of git_error.
-        var error = Function<LastError>("git_error_last")();
-        var message = error == 0 ? null : Marshal.PtrToStringUTF8(Marshal.ReadIntPtr(error));
-        throw new LibGit2SharpException(message ?? $"libgit2 returned error {result} for the pack");
-    }
-
-    private static T Function<T>(string name)
-        where T : Delegate => Marshal.GetDelegateForFunctionPointer<T>(NativeLibrary.GetExport(Library, name));
-
-    // The file name contains the commit hash of libgit2, which only LibGit2Sharp knows.
-    private static nint LoadLibrary()
-    {
-        _ = GlobalSettings.Version; // Initializes libgit2.
-        var assembly = typeof(Repository).Assembly;
-        var name =
-            assembly
-                .GetType("LibGit2Sharp.Core.NativeDllName")
-                ?.GetField("Name", BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static)
-                ?.GetValue(null) as string
-            ?? throw new InvalidOperationException("LibGit2Sharp does not report the name of its native library");
-        return NativeLibrary.Load(name, assembly, null);
     }
 }

@@ -43,6 +43,7 @@ public sealed class IncrementalValidatorTests
                     var validator = new IncrementalValidator();
                     var files = new Dictionary<int, ManifestFile>();
                     var commit = World.Commit;
+                    Revision? lastValid = null;
                     var withLiveTopic = new World().Has(World.Cluster(brokers: 1)).Has(World.Topic("a.b")).Observed;
                     foreach (var (file, manifest, isTopicLive) in commits)
                     {
@@ -53,12 +54,18 @@ public sealed class IncrementalValidatorTests
                         commit = commit with { Time = commit.Time.AddHours(12) };
                         var live = isTopicLive ? withLiveTopic : new World().Observed;
 
-                        Assert.Equal(
-                            Describe(RevisionReader.Read(commit, files.Values, LiveRatchet.For(commit, live))),
-                            Describe(
-                                RevisionReader.Read(commit, files.Values, LiveRatchet.For(commit, live, validator))
-                            )
+                        var full = RevisionReader.Read(commit, files.Values, LiveRatchet.For(commit, live));
+                        var validate = LiveRatchet.For(commit, live, validator);
+                        var incremental = RevisionReader.Read(commit, files.Values, validate, previous: lastValid);
+
+                        Assert.Equal(Describe(full), Describe(incremental));
+                        Assert.Equal<object>(
+                            full.Resources.Values,
+                            incremental.Resources.Values,
+                            ReferenceEqualityComparer.Instance
                         );
+                        if (incremental.IsValid)
+                            lastValid = incremental;
                     }
                 },
                 iter: 40,
@@ -91,6 +98,27 @@ public sealed class IncrementalValidatorTests
             Assert.Empty(revision.Errors);
             return validator.ValidatedCount;
         }
+    }
+
+    [Fact]
+    public void Previous_revision_contributes_no_removed_or_edited_resource()
+    {
+        var cluster = Parse("cluster.yaml", Cluster(brokers: 3));
+        var previous = RevisionReader.Read(
+            World.Commit,
+            [cluster, Parse("a.yaml", Topic("audit")), Parse("o.yaml", Topic("orders"))]
+        );
+        ManifestFile[] files =
+        [
+            cluster,
+            Parse("o.yaml", Topic("orders", "partitions: 6")),
+            Parse("p.yaml", Topic("pay")),
+        ];
+
+        var revision = RevisionReader.Read(World.Commit, files, previous: previous);
+
+        Assert.Equal(3, previous.Resources.Count);
+        Assert.Equal(files.SelectMany(file => file.Resources), revision.Resources.Values);
     }
 
     [Fact]
