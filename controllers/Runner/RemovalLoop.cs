@@ -41,28 +41,84 @@ internal abstract class RemovalLoop(
     {
         await caches.WaitForSyncAsync(cancellationToken);
         using var queue = new DependentQueue(caches, [type]);
-        while (!cancellationToken.IsCancellationRequested)
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var passes = new Dictionary<ResourceKey, Pass>();
+        try
         {
-            await queue.WaitAsync(cancellationToken);
-            var terminating = queue
-                .Take()
-                .Where(live => live.IsTerminating && TeardownFinalizer.IsSetOn(live))
-                .ToLookup(live => assignment.Owns(ResourceKinds.ResourceOf(live.Key)));
+            var queued = queue.WaitAsync(stop.Token);
+            while (true)
+            {
+                await Task.WhenAny(passes.Values.Select(pass => pass.Completion).Append(queued));
+                await RequeueFinishedAsync(passes, queue);
+                if (!queued.IsCompleted)
+                    continue;
 
-            // Process the parents concurrently, so that an unreachable parent does not delay the others.
-            var failed = await Task.WhenAll(
-                terminating[true]
-                    .GroupBy(live => ResourceKinds.ParentOf(live)!)
-                    .Select(resources => RemoveAllAsync(resources.Key, [.. resources], cancellationToken))
-            );
-
-            // No watch event signals that another worker's resources were reassigned to this one, so poll them too.
-            var remaining = failed.SelectMany(resources => resources).Concat(terminating[false]).ToList();
-            foreach (var live in remaining)
-                queue.Add(live.Key);
-            if (remaining.Count > 0)
-                await Task.Delay(RetryDelay, time, cancellationToken);
+                await queued;
+                stop.Token.ThrowIfCancellationRequested();
+                StartPasses(queue.Take(), passes, stop.Token);
+                queued = queue.WaitAsync(stop.Token);
+            }
         }
+        finally
+        {
+            // End the other passes before the loop restarts, and keep the exception that ended the loop. CancelAsync
+            // would use the thread pool, which makes the simulation nondeterministic.
+#pragma warning disable VSTHRD103
+            stop.Cancel();
+#pragma warning restore VSTHRD103
+            await Task.WhenAll(passes.Values.Select<Pass, Task>(pass => pass.Completion))
+                .ConfigureAwait(
+                    ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext
+                );
+        }
+    }
+
+    /// <summary>Removes the finished passes, and queues the resources that they left.</summary>
+    private static async Task RequeueFinishedAsync(Dictionary<ResourceKey, Pass> passes, DependentQueue queue)
+    {
+        foreach (var (parent, pass) in passes.Where(entry => entry.Value.Completion.IsCompleted).ToList())
+        {
+            passes.Remove(parent);
+            var remaining = await pass.Completion;
+            foreach (var key in remaining.Select(live => live.Key).Concat(pass.Deferred))
+                queue.Add(key);
+        }
+    }
+
+    /// <summary>
+    /// Starts a pass for each parent that has none in progress. The passes do not wait for each other, so that an
+    /// unreachable parent does not delay the others.
+    /// </summary>
+    private void StartPasses(
+        List<KubeObject> queued,
+        Dictionary<ResourceKey, Pass> passes,
+        CancellationToken cancellationToken
+    )
+    {
+        var terminating = queued.Where(live => live.IsTerminating && TeardownFinalizer.IsSetOn(live));
+        foreach (var resources in terminating.GroupBy(live => ResourceKinds.ParentOf(live)!))
+        {
+            if (passes.TryGetValue(resources.Key, out var running))
+                running.Deferred.UnionWith(resources.Select(live => live.Key));
+            else
+                passes[resources.Key] = new Pass(RunPassAsync(resources, cancellationToken));
+        }
+    }
+
+    /// <returns>The resources to retry. If there are any, the pass ends after <see cref="RetryDelay"/>.</returns>
+    private async Task<List<KubeObject>> RunPassAsync(
+        IGrouping<ResourceKey, KubeObject> resources,
+        CancellationToken cancellationToken
+    )
+    {
+        var byOwnership = resources.ToLookup(live => assignment.Owns(ResourceKinds.ResourceOf(live.Key)));
+        var remaining = await RemoveAllAsync(resources.Key, [.. byOwnership[true]], cancellationToken);
+
+        // No watch event signals that another worker's resources were reassigned to this one, so poll them too.
+        remaining.AddRange(byOwnership[false]);
+        if (remaining.Count > 0)
+            await Task.Delay(RetryDelay, time, cancellationToken);
+        return remaining;
     }
 
     /// <summary>
@@ -78,7 +134,7 @@ internal abstract class RemovalLoop(
     {
         var remaining = new List<KubeObject>();
         var hasParentFailed = false;
-        foreach (var batch in resources.Skip(1).Chunk(MaxConcurrentRemovals).Prepend(resources[..1]))
+        foreach (var batch in resources.Skip(1).Chunk(MaxConcurrentRemovals).Prepend([.. resources.Take(1)]))
         {
             if (hasParentFailed)
             {
@@ -117,5 +173,15 @@ internal abstract class RemovalLoop(
                 logger.ResourceRemovalFailed(failure, ResourceKinds.ResourceOf(live.Key));
             return RemovalResult.ResourceFailed;
         }
+    }
+
+    /// <summary>One attempt to remove the queued resources of a parent.</summary>
+    private sealed class Pass(Task<List<KubeObject>> completion)
+    {
+        /// <summary>Completes with the resources to retry.</summary>
+        public Task<List<KubeObject>> Completion => completion;
+
+        /// <summary>The resources of the same parent that were queued during the pass.</summary>
+        public HashSet<ObjectKey> Deferred { get; } = [];
     }
 }

@@ -31,8 +31,13 @@ internal static class Commits
     public static Task<Outcome> TryCommitAsync(this IServiceProvider worker, string kind, string name, string spec)
     {
         var desired = Desired(kind, name, spec);
-        var request = new PlatformEvent.ChangeRequested(
-            $"make-{name}-{desired.Hash[..8]}",
+        return worker.ApplyAsync(RequestOf(desired), desired);
+    }
+
+    /// <summary>Returns the request with which a commit creates the resource.</summary>
+    public static PlatformEvent.ChangeRequested RequestOf(DesiredResource desired) =>
+        new(
+            $"make-{desired.Key.Name}-{desired.Hash[..8]}",
             "plan-1",
             ChangeOperation.Create,
             desired.Key,
@@ -41,9 +46,6 @@ internal static class Commits
             [],
             desired.Manifest.Json
         );
-
-        return worker.ApplyAsync(request, desired);
-    }
 
     public static DesiredResource Desired(string kind, string name, string spec) =>
         DesiredResource.FromManifest(
