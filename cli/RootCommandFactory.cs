@@ -26,6 +26,7 @@ internal static class RootCommandFactory
             GetCommand.Create(services),
             RebalanceCommand.Create(services),
             AuditCommand.Create(services),
+            RemoveFinalizersCommand.Create(services),
             RulesCommand.Create(services),
             GenerateCommand.Create(services),
             CompletionCommand.Create(services),

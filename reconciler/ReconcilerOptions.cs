@@ -33,6 +33,13 @@ public sealed class ReconcilerOptions
     /// <value>The default is true.</value>
     public bool ReconcileUnmanaged { get; set; } = true;
 
+    /// <summary>
+    /// Whether the reconciler has no repository of its own, and tracks only GitSource resources. <c>Git:Url</c> must
+    /// then be empty.
+    /// </summary>
+    /// <value>The default is false.</value>
+    public bool GitSourcesOnly { get; set; }
+
     /// <summary>Whether to plan and report without requesting any change.</summary>
     /// <value>The default is false.</value>
     public bool Paused { get; set; }

@@ -23,9 +23,7 @@ public static class ReconcilerServices
         services
             .AddOptionsWithValidateOnStart<ReconcilerOptions, ReconcilerOptionsValidator>()
             .Bind(configuration.GetSection(ReconcilerOptions.Section));
-        services.AddGitSource(configuration.GetSection(GitSourceOptions.Section), provider =>
-            CreateReading(provider.GetRequiredService<WatchCaches>())
-        );
+        AddPrimarySource(services, configuration);
         services.AddSingleton<WakeUpSignal>();
         services.AddSingleton(provider => provider.GetRequiredService<IOptions<ReconcilerOptions>>().Value.Policy);
         services.AddSingleton(CreateIntervals);
@@ -62,7 +60,12 @@ public static class ReconcilerServices
             .Services.AddAdapters(configuration, "reconciler")
             .AddReconciler(configuration)
             .AddSingleton(provider => new ReadinessCheck(
-                "reconciler",
+                "cluster",
+                provider.GetRequiredService<WatchCaches>().WhyNotReady
+            ))
+            // The readiness probe excludes this check. Otherwise a wrong URL would block the rollout that corrects it.
+            .AddSingleton(provider => new ReadinessCheck(
+                "source",
                 provider.GetRequiredService<ReconcileLoop>().WhyNotReady
             ));
         if (configuration.GetSection(HookOptions.Section).Exists())
@@ -101,6 +104,17 @@ public static class ReconcilerServices
                 lastValid = revision;
             return revision;
         }
+    }
+
+    private static void AddPrimarySource(IServiceCollection services, IConfiguration configuration)
+    {
+        var git = configuration.GetSection(GitSourceOptions.Section);
+        var reconciler = configuration.GetSection(ReconcilerOptions.Section);
+        // An invalid value is reported with the other options.
+        if (bool.TryParse(reconciler[nameof(ReconcilerOptions.GitSourcesOnly)], out var isOmitted) && isOmitted)
+            services.AddEmptySource(git);
+        else
+            services.AddGitSource(git, provider => CreateReading(provider.GetRequiredService<WatchCaches>()));
     }
 
     private static LoopIntervals CreateIntervals(IServiceProvider provider) =>

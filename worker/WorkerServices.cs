@@ -4,6 +4,7 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Worker.Consuming;
+using GitOpsKafka.Worker.Setup;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Worker;
@@ -40,6 +41,7 @@ public static class WorkerServices
         builder
             .Services.AddAdapters(configuration, "worker")
             .AddWorker(configuration)
+            .AddSetup(configuration)
             .AddSingleton(provider => new ReadinessCheck(
                 "cluster",
                 provider.GetRequiredService<WatchCaches>().WhyNotReady

@@ -43,18 +43,23 @@ public static class Operations
     public static void MapOperations(this WebApplication application)
     {
         application.MapGet("/healthz", static () => Results.Text("ok"));
-        application.MapGet("/readyz", static (IEnumerable<ReadinessCheck> checks) =>
-            checks
-                .Select(check => (check.Name, Failure: check.GetFailure()))
-                .Where(check => check.Failure is not null)
-                .ToList()
-                is { Count: > 0 } failing
-                ? Results.Text(
-                    string.Join('\n', failing.Select(check => $"{check.Name}: {check.Failure}")),
-                    statusCode: StatusCodes.Status503ServiceUnavailable
-                )
-                : Results.Text("ok")
-        );
+        application.MapGet("/readyz", CheckReadiness);
         application.MapPrometheusScrapingEndpoint();
+    }
+
+    /// <summary>Runs the readiness checks.</summary>
+    /// <param name="exclude">The name of a check to skip, as in the API server's <c>/readyz</c>.</param>
+    private static IResult CheckReadiness(IEnumerable<ReadinessCheck> checks, string? exclude)
+    {
+        var failures = new List<string>();
+        foreach (var check in checks.Where(check => check.Name != exclude))
+        {
+            if (check.GetFailure() is { } failure)
+                failures.Add($"{check.Name}: {failure}");
+        }
+
+        return failures.Count == 0
+            ? Results.Text("ok")
+            : Results.Text(string.Join('\n', failures), statusCode: StatusCodes.Status503ServiceUnavailable);
     }
 }

@@ -159,7 +159,7 @@ public static class SharedSwitches
         new(
             "--namespace",
             "Kubernetes:Namespace",
-            "Manage only this namespace. Defaults to all namespaces.",
+            "Manage only this namespace, or these comma-separated namespaces. Defaults to all namespaces.",
             "NAMESPACE"
         );
 }

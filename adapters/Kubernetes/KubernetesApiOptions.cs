@@ -13,7 +13,7 @@ public sealed class KubernetesApiOptions
     /// <value>The kubeconfig context. The default is the current context.</value>
     public string? Context { get; set; }
 
-    /// <value>The only namespace to watch. By default, all namespaces are watched.</value>
+    /// <value>The namespaces to watch, separated by commas. By default, all namespaces are watched.</value>
     public string? Namespace { get; set; }
 
     /// <value>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Net;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging;
@@ -7,53 +6,55 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Adapters.Kubernetes;
 
 /// <summary>
-/// Caches the objects of one type, and keeps them current with a list followed by watches. While the API server is
-/// unreachable, the cache keeps its last snapshot, because unknown objects must not look absent. Reads are thread-safe
-/// and send no requests. Call <see cref="RunAsync"/> only once.
+/// Caches the objects of one type. It runs one <see cref="Reflector"/> for each namespace of its scope, because one
+/// request cannot cover several namespaces. While the API server is unreachable, the cache keeps its last snapshot,
+/// because unknown objects must not look absent. Reads are thread-safe and send no requests. Call
+/// <see cref="RunAsync"/> only once.
 /// </summary>
-public sealed class WatchCache(
-    IKubernetesApi api,
-    WatchScope scope,
-    TimeProvider time,
-    Random random,
-    ILogger<WatchCache> logger
-)
+public sealed class WatchCache
 {
-    /// <summary>
-    /// A watch that ends sooner without any event counts as a failure. Restarting it immediately would cause a busy
-    /// loop.
-    /// </summary>
-    private static readonly TimeSpan MinWatchDuration = TimeSpan.FromSeconds(1);
-
-    /// <summary>
-    /// The minimum time before the same error is logged again. Otherwise two dozen caches would flood the log while the
-    /// API server is down.
-    /// </summary>
-    private static readonly TimeSpan RepeatLogInterval = TimeSpan.FromHours(1);
-
-    private readonly WatchHealth _health = new(time);
-    private readonly Backoff _backoff = new(random);
+    private readonly Lock _gate = new();
+    private readonly Reflector[] _reflectors;
     private volatile ImmutableDictionary<ObjectKey, KubeObject> _snapshot = Snapshots.Empty;
-    private volatile bool _isSynced;
-    private string? _resourceVersion;
-    private (string Reason, long At)? _lastLogged;
 
-    public WatchScope Scope => scope;
+    public WatchCache(
+        IKubernetesApi api,
+        WatchScope scope,
+        TimeProvider time,
+        Random random,
+        ILogger<WatchCache> logger
+    )
+    {
+        Scope = scope;
+        var parts = scope.SplitByNamespace();
+        _reflectors = new Reflector[parts.Length];
+        for (var index = 0; index < parts.Length; index++)
+        {
+            // Random is not thread-safe, so the reflectors do not share an instance.
+            var ownRandom = index == 0 ? random : new Random(random.Next());
+            _reflectors[index] = new Reflector(this, api, parts[index], time, ownRandom, logger);
+        }
+    }
+
+    public WatchScope Scope { get; }
 
     /// <summary>The cached objects. They are valid only when <see cref="IsSynced"/> is true.</summary>
     public ImmutableDictionary<ObjectKey, KubeObject> Snapshot => _snapshot;
 
-    /// <summary>Whether the first list has completed.</summary>
-    public bool IsSynced => _isSynced;
-
-    /// <summary>The time of the last successful contact with the API server; null before the first list.</summary>
-    public DateTimeOffset? LastSyncedAt => _health.LastContactAt;
+    /// <summary>Whether the first list of every namespace has completed.</summary>
+    public bool IsSynced => Array.TrueForAll(_reflectors, reflector => reflector.IsSynced);
 
     /// <summary>
-    /// Whether the snapshot may be outdated, for health checks: it is not synced, or the watch has failed for 2 minutes
+    /// The oldest time of last contact with the API server among the namespaces; null before the first list.
+    /// </summary>
+    public DateTimeOffset? LastSyncedAt =>
+        IsSynced ? _reflectors.Min(reflector => reflector.Health.LastContactAt) : null;
+
+    /// <summary>
+    /// Whether the snapshot may be outdated, for health checks: it is not synced, or a watch has failed for 2 minutes
     /// or received nothing for 15 minutes.
     /// </summary>
-    public bool IsStale => !IsSynced || _health.IsStale;
+    public bool IsStale => !IsSynced || Array.Exists(_reflectors, reflector => reflector.Health.IsStale);
 
     /// <summary>A number that increases with every new snapshot. Read it before <see cref="Snapshot"/>.</summary>
     public long Version => Changes.Version;
@@ -77,141 +78,39 @@ public sealed class WatchCache(
     }
 
     /// <summary>Lists and watches until it is canceled, and then completes normally. Retries after failures.</summary>
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        _reflectors is [var only]
+            ? only.RunAsync(cancellationToken)
+            : Task.WhenAll(_reflectors.Select(reflector => reflector.RunAsync(cancellationToken)));
+
+    /// <summary>Replaces the objects of one namespace, or all objects if the namespace is null.</summary>
+    /// <returns>The keys of the objects that were added, changed or removed.</returns>
+    internal ObjectKey[] Replace(string? @namespace, ImmutableArray<KubeObject> items)
     {
-        try
+        lock (_gate)
         {
-            while (!cancellationToken.IsCancellationRequested)
-            {
-                var delay = await ListAndWatchAsync(cancellationToken);
-                if (delay > TimeSpan.Zero)
-                    await Task.Delay(delay, time, cancellationToken);
-            }
-        }
-        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
-        {
-            // Cancellation is the normal shutdown.
+            var previous = _snapshot;
+            if (_reflectors.Length > 1)
+                items = items.AddRange(previous.Values.Where(live => live.Key.Namespace != @namespace));
+            var next = previous.Replace(items);
+            Deletions.Record(previous, next);
+            _snapshot = next;
+            return [.. Snapshots.ChangedKeys(previous, next)];
         }
     }
 
-    /// <summary>Runs one watch, after a list if one is needed.</summary>
-    /// <returns>The delay before the next watch.</returns>
-    private async Task<TimeSpan> ListAndWatchAsync(CancellationToken cancellationToken)
+    /// <summary>Applies a watch event.</summary>
+    /// <returns>Whether the snapshot changed.</returns>
+    internal bool Apply(WatchEvent change)
     {
-        try
+        lock (_gate)
         {
-            if (_resourceVersion is null)
-                await ListAsync(cancellationToken);
-            await WatchAsync(_resourceVersion!, cancellationToken);
-            return TimeSpan.Zero;
-        }
-        catch (KubernetesApiException error) when (error.IsExpired)
-        {
-            return OnExpired();
-        }
-        catch (Exception error) when (!cancellationToken.IsCancellationRequested)
-        {
-            return OnFailed(error);
-        }
-    }
-
-    private async Task ListAsync(CancellationToken cancellationToken)
-    {
-        var list = await api.ListAsync(scope.Type, scope.Namespace, scope.LabelSelector, cancellationToken);
-        _resourceVersion = list.ResourceVersion;
-        _health.RecordContact();
-        var isFirst = !_isSynced;
-        if (isFirst)
-            logger.CacheSynced(scope, list.Items.Length);
-        var previous = _snapshot;
-        var next = previous.Replace(list.Items);
-        Deletions.Record(previous, next);
-        Publish(next, isFirst);
-        foreach (var key in Snapshots.ChangedKeys(previous, next))
-            OnObjectChanged?.Invoke(key);
-    }
-
-    private async Task WatchAsync(string resourceVersion, CancellationToken cancellationToken)
-    {
-        var startedAt = time.GetTimestamp();
-        var hasReceivedEvent = false;
-        await foreach (
-            var change in api.WatchAsync(
-                scope.Type,
-                scope.Namespace,
-                scope.LabelSelector,
-                resourceVersion,
-                cancellationToken
-            )
-        )
-        {
-            hasReceivedEvent = true;
-            _resourceVersion = change.ResourceVersion;
-            OnWatchSucceeded();
             // Record the deletion before publishing the snapshot, so that a reader that misses the object also finds
             // its deletion.
             Deletions.Record(change);
             var previous = _snapshot;
-            Publish(previous.With(change), isFirst: false);
-            if (!ReferenceEquals(previous, _snapshot))
-                OnObjectChanged?.Invoke(change.Object!.Key);
+            _snapshot = previous.With(change);
+            return !ReferenceEquals(_snapshot, previous);
         }
-
-        if (!hasReceivedEvent && time.GetElapsedTime(startedAt) < MinWatchDuration)
-            throw new KubernetesApiException(default, "WatchEnded", "the API server closed the watch immediately");
-        OnWatchSucceeded();
-    }
-
-    private void OnWatchSucceeded()
-    {
-        _health.RecordContact();
-        _backoff.Reset();
-        if (_lastLogged is not null)
-            logger.WatchRecovered(scope);
-        _lastLogged = null;
-    }
-
-    private void Publish(ImmutableDictionary<ObjectKey, KubeObject> next, bool isFirst)
-    {
-        var isChanged = !ReferenceEquals(next, _snapshot);
-        _snapshot = next;
-        _isSynced = true;
-        if (isChanged || isFirst)
-            Changes.Raise();
-    }
-
-    /// <summary>
-    /// Handles an expired resource version. The first relist is immediate, and repeated expirations back off.
-    /// </summary>
-    private TimeSpan OnExpired()
-    {
-        logger.ResourceVersionExpired(scope);
-        _resourceVersion = null;
-        var isFirst = _backoff.Failures == 0;
-        var delay = _backoff.NextDelay();
-        return isFirst ? TimeSpan.Zero : delay;
-    }
-
-    private TimeSpan OnFailed(Exception error)
-    {
-        _health.RecordFailure();
-        var isServed = error is not KubernetesApiException { Status: HttpStatusCode.NotFound };
-        // An API server that just started returns 404 for every custom resource until it has loaded the CRDs, so the
-        // snapshot is kept.
-        if (!isServed)
-            _resourceVersion = null;
-        LogFailure(error, isServed);
-        return _backoff.NextDelay();
-    }
-
-    private void LogFailure(Exception error, bool isServed)
-    {
-        if (_lastLogged is { } last && last.Reason == error.Message && time.GetElapsedTime(last.At) < RepeatLogInterval)
-            return;
-        _lastLogged = (error.Message, time.GetTimestamp());
-        if (isServed)
-            logger.WatchFailed(scope, error);
-        else
-            logger.TypeNotServed(scope);
     }
 }

@@ -19,7 +19,7 @@ public sealed class WatchCaches
     private readonly DeletionTracker _deletions = new();
     private readonly ImmutableArray<WatchCache> _caches;
 
-    /// <param name="namespace">The only namespace to watch; null for all namespaces.</param>
+    /// <param name="namespace">The namespaces to watch, separated by commas; null for all namespaces.</param>
     public WatchCaches(IKubernetesApi api, string? @namespace, TimeProvider time, Random random, ILoggerFactory loggers)
         : this(WatchScope.All(@namespace), api, time, random, loggers) { }
 

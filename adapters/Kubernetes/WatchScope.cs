@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Adapters.Kubernetes;
 
 /// <summary>Selects the objects of one type that a cache holds. Immutable.</summary>
-/// <param name="Namespace">Null for all namespaces.</param>
+/// <param name="Namespace">A namespace or a comma-separated list of namespaces; null for all namespaces.</param>
 /// <param name="LabelSelector">
 /// A label selector, such as <c>gitopskafka.io/cluster</c> for objects that have that label; null for all objects.
 /// </param>
@@ -18,6 +18,15 @@ public sealed record WatchScope(ResourceType Type, string? Namespace = null, str
         ResourceKinds
             .All.Select(kind => new WatchScope(kind.Type, @namespace))
             .Concat(ResourceKinds.WatchedTypes.Select(type => new WatchScope(type, @namespace, MetadataKeys.Cluster)));
+
+    /// <summary>Returns one scope for each namespace, or a single scope without a namespace for all.</summary>
+    public WatchScope[] SplitByNamespace()
+    {
+        var names = Namespace?.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) ?? [];
+        if (names.Length == 0)
+            return [this with { Namespace = null }];
+        return [.. names.Distinct(StringComparer.Ordinal).Select(name => this with { Namespace = name })];
+    }
 
     public override string ToString() =>
         $"{Type}{(Namespace is null ? "" : $" in {Namespace}")}{(LabelSelector is null ? "" : $" with {LabelSelector}")}";

@@ -180,7 +180,8 @@ internal static class RuleCatalog
             Error(
                 "GIT-07",
                 "A GitSource manages only its own namespace",
-                "Only a GitSource in the reconciler's namespace may manage other namespaces."
+                "Only a GitSource in the reconciler's namespace may manage other namespaces, and only those that the "
+                    + "reconciler watches."
             ),
             Error(
                 "GIT-08",

@@ -1,5 +1,5 @@
 # Install with: kubectl apply --server-side -k manifests/install
-# Use an overlay to set the repository, the Kafka cluster and the image. See docs/install.md.
+# Use an overlay to set the repository, the Kafka cluster and the image. See docs/install-kustomize.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: gitopskafka

@@ -114,7 +114,8 @@ spec:
             - {name: SettingsDirectory, value: /etc/gitopskafka/bus}
           ports: [{name: http, containerPort: 8080, protocol: TCP}]
           startupProbe: {httpGet: {path: /healthz, port: http}, periodSeconds: 1, failureThreshold: 120}
-          readinessProbe: {httpGet: {path: /readyz, port: http}, periodSeconds: 5}
+          # The probe ignores the repository, so that a wrong URL does not block the rollout that corrects it.
+          readinessProbe: {httpGet: {path: "/readyz?exclude=source", port: http}, periodSeconds: 5}
           livenessProbe: {httpGet: {path: /healthz, port: http}, timeoutSeconds: 5}
           resources: {requests: {cpu: 100m, memory: 128Mi}, limits: {memory: 512Mi}}
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}

@@ -67,8 +67,8 @@ public interface IKubernetesApi
     Task<bool> DeleteAndOrphanAsync(ObjectKey key, string uid, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Removes a finalizer from a terminating object, regardless of which field manager added it. Kubernetes deletes
-    /// the object when its last finalizer is removed.
+    /// Removes a finalizer from an object, regardless of which field manager added it. Kubernetes deletes a
+    /// terminating object when its last finalizer is removed.
     /// </summary>
     /// <param name="live">
     /// The object. The call fails with a conflict if an object with a different UID now has its name.

@@ -33,6 +33,9 @@ public static class MetadataKeys
     /// <summary>The field manager of requests from the CLI. The audit log records it as the requester.</summary>
     public const string CliManager = "gitopskafka-cli";
 
+    /// <summary>The field manager for the GitSource and the namespace label of a Helm release.</summary>
+    public const string SetupManager = "gitopskafka-setup";
+
     /// <summary>The field manager of the number of brokers that can be evicted while replicas catch up.</summary>
     public const string EvictionManager = "gitopskafka-evictions";
 

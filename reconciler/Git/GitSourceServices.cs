@@ -24,4 +24,15 @@ public static class GitSourceServices
         services.AddSingleton<IDesiredSource>(provider => provider.GetRequiredService<GitDesiredSource<TFile>>());
         return services;
     }
+
+    /// <summary>Registers an <see cref="EmptySource"/>, and the Git options that GitSource resources share.</summary>
+    /// <param name="configuration">The configuration section <see cref="GitSourceOptions.Section"/>.</param>
+    public static IServiceCollection AddEmptySource(this IServiceCollection services, IConfiguration configuration)
+    {
+        services.AddOptionsWithValidateOnStart<GitSourceOptions, SharedGitOptionsValidator>().Bind(configuration);
+        services.TryAddSingleton(TimeProvider.System);
+        services.TryAddSingleton<RevisionSequence>();
+        services.AddSingleton<IDesiredSource, EmptySource>();
+        return services;
+    }
 }

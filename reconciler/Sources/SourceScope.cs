@@ -11,14 +11,20 @@ namespace GitOpsKafka.Reconciler.Sources;
 internal static class SourceScope
 {
     /// <param name="reconcilerNamespace">The namespace of the reconciler's own source.</param>
+    /// <param name="watched">The namespaces that the reconciler watches; empty if it watches all.</param>
     /// <returns>The revision, with an error for each resource in a forbidden namespace.</returns>
-    public static Revision Check(Revision revision, string reconcilerNamespace)
+    public static Revision Check(Revision revision, string reconcilerNamespace, params string[] watched)
     {
         var source = revision.Commit.Source;
-        var errors = revision
-            .Resources.Values.Where(desired => !OtherSources.IsInScope(desired.Key, source, reconcilerNamespace))
-            .Select(desired => CreateError(desired, source.Namespace))
-            .ToList();
+        var errors = new List<ManifestError>();
+        foreach (var desired in revision.Resources.Values)
+        {
+            if (!OtherSources.IsInScope(desired.Key, source, reconcilerNamespace))
+                errors.Add(CreateError(desired, DescribeSourceScope(source.Namespace)));
+            else if (watched.Length > 0 && !watched.Contains(desired.Key.Namespace, StringComparer.Ordinal))
+                errors.Add(CreateError(desired, DescribeWatchScope(watched)));
+        }
+
         return errors.Count == 0
             ? revision
             : revision with
@@ -28,7 +34,15 @@ internal static class SourceScope
             };
     }
 
-    private static ManifestError CreateError(DesiredResource desired, string sourceNamespace)
+    private static string DescribeSourceScope(string sourceNamespace) =>
+        $"a GitSource in namespace {sourceNamespace} can manage only resources in that "
+        + "namespace; to manage all namespaces, create the GitSource in the reconciler's namespace";
+
+    private static string DescribeWatchScope(string[] watched) =>
+        $"the reconciler watches only the namespaces {string.Join(", ", watched)}; use one of them, or add this "
+        + "namespace to the installation";
+
+    private static ManifestError CreateError(DesiredResource desired, string reason)
     {
         var colon = desired.Location.LastIndexOf(':');
         return new ManifestError(
@@ -37,8 +51,7 @@ internal static class SourceScope
             1,
             FieldPath.Metadata.Field("namespace"),
             GitRule.ForbiddenNamespace,
-            $"Forbidden: a GitSource in namespace {sourceNamespace} can manage only resources in that "
-                + "namespace; to manage all namespaces, create the GitSource in the reconciler's namespace"
+            $"Forbidden: {reason}"
         );
     }
 }

@@ -52,9 +52,12 @@ internal static class SourceSettings
     public static ManifestReading<ManifestFile> CreateReading(string reconcilerNamespace, WatchCaches live)
     {
         var reading = ReconcilerServices.CreateReading(live);
+        var scopes = live.Of(ResourceKinds.Sources).Scope.SplitByNamespace();
+        var watched = scopes.Select(scope => scope.Namespace).OfType<string>().ToArray();
         return reading with
         {
-            Assemble = (commit, files) => SourceScope.Check(reading.Assemble(commit, files), reconcilerNamespace),
+            Assemble = (commit, files) =>
+                SourceScope.Check(reading.Assemble(commit, files), reconcilerNamespace, watched),
         };
     }
 

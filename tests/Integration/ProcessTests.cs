@@ -73,6 +73,32 @@ public sealed class ProcessTests(ModernServerPlatform platform, ITestOutputHelpe
     }
 
     [SkippableFact]
+    public Task Reconciler_with_a_wrong_URL_passes_its_readiness_probe() =>
+        RunOnPlatformAsync(async () =>
+        {
+            using var folder = new TempFolder("wrong-url");
+            using var closedPort = LoopbackPort.Reserve();
+            await using var process = new ProductProcess(
+                "reconciler",
+                folder.Path,
+                $"--repository=git://{closedPort.Address}/platform.git",
+                $"--bootstrap-servers={closedPort.Address}",
+                $"--spool-directory={folder.File("spool")}",
+                $"--cache-directory={folder.File("git")}",
+                $"--kubeconfig={Platform.Kubectl.KubeconfigPath}",
+                "--reconcile-unmanaged=false"
+            );
+
+            await process.StartWithoutReadinessAsync(default);
+
+            await Eventually.TrueAsync(
+                async () => (await process.GetAsync("readyz?exclude=source")).Status == 200,
+                "the readiness probe to pass"
+            );
+            Assert.Equal((503, "source: the repository has not been read yet"), await process.GetAsync("readyz"));
+        });
+
+    [SkippableFact]
     public Task Health_readiness_and_metrics_endpoints_respond() =>
         RunOnPlatformAsync(async () =>
         {

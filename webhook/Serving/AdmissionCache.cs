@@ -28,13 +28,13 @@ internal sealed class AdmissionCache(WatchCaches caches)
     /// and the StorageClasses, which show which volumes can expand. More watches would only cost permissions and
     /// memory.
     /// </summary>
-    /// <param name="namespace">The namespace to watch, or null for all namespaces.</param>
+    /// <param name="namespace">The namespaces to watch, separated by commas, or null for all namespaces.</param>
     public static IEnumerable<WatchScope> Scopes(string? @namespace) =>
         [
             .. ResourceKinds.All.Select(kind => new WatchScope(kind.Type, @namespace)),
             new WatchScope(ResourceType.StatefulSets, @namespace, MetadataKeys.Cluster),
             new WatchScope(ResourceType.Pods, @namespace, MetadataKeys.Cluster),
-            // StorageClasses are cluster-scoped, so a webhook that is limited to one namespace may not read them.
+            // StorageClasses are cluster-scoped, so a webhook that is limited to namespaces may not read them.
             .. @namespace is null ? new[] { new WatchScope(ResourceType.StorageClasses) } : [],
         ];
 

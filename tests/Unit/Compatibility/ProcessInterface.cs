@@ -37,6 +37,7 @@ internal static class ProcessInterface
         "Kubernetes",
         "Pump",
         "Reconciler",
+        "Setup",
         "Webhook",
         "Worker",
     ];

@@ -183,6 +183,7 @@ internal static class AnnotationsPage
             "The annotation `gitopskafka.io/restart-for` on pods that must restart to load their certificates.",
         ],
         ["gitopskafka-cli", "The annotation `gitopskafka.io/rebalance` when the CLI sets it."],
+        ["gitopskafka-setup", "The GitSource of a Helm release, and the label on its namespace."],
         [
             "gitopskafka-evictions",
             "`spec.maxUnavailable` of a PodDisruptionBudget, which is 0 while an eviction would put "

@@ -14,6 +14,7 @@ using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Hooks;
 using GitOpsKafka.Webhook;
 using GitOpsKafka.Worker;
+using GitOpsKafka.Worker.Setup;
 using static GitOpsKafka.Tests.Unit.Docs.MarkdownPage;
 
 namespace GitOpsKafka.Tests.Unit.Docs;
@@ -80,6 +81,7 @@ internal static partial class ConfigurationPage
             ["Kubernetes"] = new KubernetesApiOptions(),
             ["Pump"] = new PumpOptions(),
             ["Reconciler"] = new ReconcilerOptions(),
+            ["Setup"] = new SetupOptions(),
             ["Webhook"] = new WebhookOptions(),
             ["Worker"] = new WorkerOptions(),
         };

@@ -13,6 +13,17 @@ public sealed class ReferencePagesTests
         AssertCurrent("reference/configuration.md", ConfigurationPage.Generate(await ProcessInventory.GetAsync()));
 
     [Fact]
+    public void Chart_values_page_is_current() =>
+        AssertCurrent("reference/chart-values.md", ChartValuesPage.Generate());
+
+    [Fact]
+    public void Chart_values_match_their_schema() =>
+        Assert.Equal(
+            ChartValuesPage.ReadSchemaKeys().Order(StringComparer.Ordinal),
+            ChartValuesPage.ReadValues().Select(value => value.Key).Order(StringComparer.Ordinal)
+        );
+
+    [Fact]
     public void Rules_page_is_current() => AssertCurrent("reference/rules.md", RulesPage.Generate());
 
     [Fact]

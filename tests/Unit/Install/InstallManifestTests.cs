@@ -65,6 +65,15 @@ public sealed partial class InstallManifestTests
             argument => argument.Contains("0.0.0.0", StringComparison.Ordinal)
         );
 
+    /// <summary>Kubernetes does not update an unready pod of this StatefulSet, so the URL could not be fixed.</summary>
+    [Fact]
+    public void Readiness_of_the_reconciler_does_not_depend_on_its_repository()
+    {
+        var pod = Templates().Single(template => template.Name == "gitopskafka-reconciler").Pod;
+
+        Assert.Equal("/readyz?exclude=source", pod.Containers[0].ReadinessProbe.HttpGet.Path);
+    }
+
     /// <summary>Without this label, NetworkPolicies block the worker from all brokers.</summary>
     [Fact]
     public void Namespace_has_the_operator_label()

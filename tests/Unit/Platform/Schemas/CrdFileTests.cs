@@ -7,6 +7,7 @@ public sealed class CrdFileTests
 {
     private static readonly Dictionary<string, string> GeneratedFiles = CrdFiles
         .All()
+        .Concat(ChartFiles())
         .ToDictionary(file => file.Path, file => file.Text);
 
     public static TheoryData<string> Paths => [.. GeneratedFiles.Keys];
@@ -44,6 +45,8 @@ public sealed class CrdFileTests
         {
             ("manifests/crds", "*.yaml"),
             ("manifests/cel", "*.yaml"),
+            ("manifests/chart/files", "*.yaml"),
+            ("manifests/chart/files/crds", "*.yaml"),
             ("docs/spec", "*.md"),
             ("docs/spec", "*.json"),
         };
@@ -54,6 +57,22 @@ public sealed class CrdFileTests
         );
 
         Assert.Equal(GeneratedFiles.Keys.Order(), files.Order());
+    }
+
+    /// <summary>Returns the chart's copies of the CRDs and alerts. Helm reads no file outside a chart.</summary>
+    private static IEnumerable<(string Path, string Text)> ChartFiles()
+    {
+        foreach (var (path, text) in CrdFiles.All())
+        {
+            if (path.StartsWith("manifests/crds/", StringComparison.Ordinal))
+                yield return ($"manifests/chart/files/crds/{Path.GetFileName(path)}", text);
+        }
+
+        var alerts = File.ReadAllText(Path.Combine(RepositoryRoot(), "manifests", "monitoring", "rules.yaml"));
+        yield return (
+            "manifests/chart/files/alerts.yaml",
+            "# Generated from manifests/monitoring/rules.yaml. Do not edit.\n" + alerts
+        );
     }
 
     private static string RepositoryRoot()

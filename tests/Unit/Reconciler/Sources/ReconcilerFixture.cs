@@ -34,16 +34,18 @@ internal sealed class ReconcilerFixture : IAsyncDisposable
     private readonly ServiceProvider _services;
     private readonly Task _watchTask;
 
-    public ReconcilerFixture()
+    /// <param name="namespaces">The namespaces to watch; null for all.</param>
+    public ReconcilerFixture(bool hasRepository = true, string? namespaces = null)
     {
         PlatformRepository = new OriginRepository(Folder.Folder("platform.git"));
         PlatformRepository.Commit("main", ("README.md", "Our Kafka platform"));
         var settings = new Dictionary<string, string?>
         {
-            ["Git:Url"] = PlatformRepository.Path,
+            ["Git:Url"] = hasRepository ? PlatformRepository.Path : "",
+            ["Reconciler:GitSourcesOnly"] = (!hasRepository).ToString(),
             ["Git:CacheDirectory"] = Folder.Folder("cache"),
         };
-        var caches = new WatchCaches(_api, null, TimeProvider.System, new Random(1), NullLoggerFactory.Instance);
+        var caches = new WatchCaches(_api, namespaces, TimeProvider.System, new Random(1), NullLoggerFactory.Instance);
         _services = new ServiceCollection()
             .AddLogging()
             .AddMetrics()

@@ -1,0 +1,169 @@
+using System.Net;
+using GitOpsKafka.Platform.Ports;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Adapters.Kubernetes;
+
+/// <summary>
+/// Keeps the objects of one namespace, or of all namespaces, current in a <see cref="WatchCache"/> with a list followed
+/// by watches. Reads are thread-safe. Call <see cref="RunAsync"/> only once.
+/// </summary>
+internal sealed class Reflector(
+    WatchCache cache,
+    IKubernetesApi api,
+    WatchScope scope,
+    TimeProvider time,
+    Random random,
+    ILogger<WatchCache> logger
+)
+{
+    /// <summary>
+    /// A watch that ends sooner without any event counts as a failure. Restarting it immediately would cause a busy
+    /// loop.
+    /// </summary>
+    private static readonly TimeSpan MinWatchDuration = TimeSpan.FromSeconds(1);
+
+    /// <summary>
+    /// The minimum time before the same error is logged again. Otherwise two dozen caches would flood the log while the
+    /// API server is down.
+    /// </summary>
+    private static readonly TimeSpan RepeatLogInterval = TimeSpan.FromHours(1);
+
+    private readonly WatchHealth _health = new(time);
+    private readonly Backoff _backoff = new(random);
+    private volatile bool _isSynced;
+    private string? _resourceVersion;
+    private (string Reason, long At)? _lastLogged;
+
+    /// <summary>Whether the first list has completed.</summary>
+    public bool IsSynced => _isSynced;
+
+    public WatchHealth Health => _health;
+
+    /// <summary>Lists and watches until it is canceled, and then completes normally. Retries after failures.</summary>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            while (!cancellationToken.IsCancellationRequested)
+            {
+                var delay = await ListAndWatchAsync(cancellationToken);
+                if (delay > TimeSpan.Zero)
+                    await Task.Delay(delay, time, cancellationToken);
+            }
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            // Cancellation is the normal shutdown.
+        }
+    }
+
+    /// <summary>Runs one watch, after a list if one is needed.</summary>
+    /// <returns>The delay before the next watch.</returns>
+    private async Task<TimeSpan> ListAndWatchAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (_resourceVersion is null)
+                await ListAsync(cancellationToken);
+            await WatchAsync(_resourceVersion!, cancellationToken);
+            return TimeSpan.Zero;
+        }
+        catch (KubernetesApiException error) when (error.IsExpired)
+        {
+            return OnExpired();
+        }
+        catch (Exception error) when (!cancellationToken.IsCancellationRequested)
+        {
+            return OnFailed(error);
+        }
+    }
+
+    private async Task ListAsync(CancellationToken cancellationToken)
+    {
+        var list = await api.ListAsync(scope.Type, scope.Namespace, scope.LabelSelector, cancellationToken);
+        _resourceVersion = list.ResourceVersion;
+        _health.RecordContact();
+        var isFirst = !_isSynced;
+        if (isFirst)
+            logger.CacheSynced(scope, list.Items.Length);
+        var changed = cache.Replace(scope.Namespace, list.Items);
+        _isSynced = true;
+        if (changed.Length > 0 || isFirst)
+            cache.Changes.Raise();
+        foreach (var key in changed)
+            cache.OnObjectChanged?.Invoke(key);
+    }
+
+    private async Task WatchAsync(string resourceVersion, CancellationToken cancellationToken)
+    {
+        var startedAt = time.GetTimestamp();
+        var hasReceivedEvent = false;
+        await foreach (
+            var change in api.WatchAsync(
+                scope.Type,
+                scope.Namespace,
+                scope.LabelSelector,
+                resourceVersion,
+                cancellationToken
+            )
+        )
+        {
+            hasReceivedEvent = true;
+            _resourceVersion = change.ResourceVersion;
+            OnWatchSucceeded();
+            if (!cache.Apply(change))
+                continue;
+            cache.Changes.Raise();
+            cache.OnObjectChanged?.Invoke(change.Object!.Key);
+        }
+
+        if (!hasReceivedEvent && time.GetElapsedTime(startedAt) < MinWatchDuration)
+            throw new KubernetesApiException(default, "WatchEnded", "the API server closed the watch immediately");
+        OnWatchSucceeded();
+    }
+
+    private void OnWatchSucceeded()
+    {
+        _health.RecordContact();
+        _backoff.Reset();
+        if (_lastLogged is not null)
+            logger.WatchRecovered(scope);
+        _lastLogged = null;
+    }
+
+    /// <summary>
+    /// Handles an expired resource version. The first relist is immediate, and repeated expirations back off.
+    /// </summary>
+    private TimeSpan OnExpired()
+    {
+        logger.ResourceVersionExpired(scope);
+        _resourceVersion = null;
+        var isFirst = _backoff.Failures == 0;
+        var delay = _backoff.NextDelay();
+        return isFirst ? TimeSpan.Zero : delay;
+    }
+
+    private TimeSpan OnFailed(Exception error)
+    {
+        _health.RecordFailure();
+        var isServed = error is not KubernetesApiException { Status: HttpStatusCode.NotFound };
+        // An API server that just started returns 404 for every custom resource until it has loaded the CRDs, so the
+        // snapshot is kept.
+        if (!isServed)
+            _resourceVersion = null;
+        LogFailure(error, isServed);
+        return _backoff.NextDelay();
+    }
+
+    private void LogFailure(Exception error, bool isServed)
+    {
+        if (_lastLogged is { } last && last.Reason == error.Message && time.GetElapsedTime(last.At) < RepeatLogInterval)
+            return;
+        _lastLogged = (error.Message, time.GetTimestamp());
+        if (isServed)
+            logger.WatchFailed(scope, error);
+        else
+            logger.TypeNotServed(scope);
+    }
+}

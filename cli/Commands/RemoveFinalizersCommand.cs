@@ -1,0 +1,91 @@
+using System.CommandLine;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Cli.Commands;
+
+/// <summary>
+/// <c>gitopskafka remove-finalizers</c> removes the finalizer that only a worker would otherwise remove. The Helm chart
+/// runs it after an uninstall.
+/// </summary>
+internal static class RemoveFinalizersCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # Let Kubernetes delete resources in all namespaces without a worker
+        gitopskafka remove-finalizers -A
+
+        # Remove the finalizers in two namespaces
+        gitopskafka remove-finalizers -n streaming,payments
+        """,
+        """
+        0  Success
+        2  Invalid usage, or the request to the cluster failed
+        """
+    );
+
+    public static Command Create(CliServices services)
+    {
+        var namespaceOption = CommonOptions.Namespace(
+            "A comma-separated list of namespaces. Defaults to the namespace of the current context."
+        );
+        var allNamespaces = CommonOptions.AllNamespaces();
+        var kubernetes = new KubernetesOptions();
+        var command = new DocumentedCommand(
+            "remove-finalizers",
+            "Remove the finalizer of GitOpsKafka from all resources after an uninstall.",
+            Help
+        )
+        {
+            namespaceOption,
+            allNamespaces,
+        };
+        kubernetes.AddTo(command);
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                using var access = services.Kubernetes(kubernetes.Read(parsed, services));
+                var namespaces = parsed.GetValue(allNamespaces)
+                    ? null
+                    : parsed.GetValue(namespaceOption) ?? access.Namespace;
+                if (namespaces is not null && namespaces.Split(',').Any(string.IsNullOrWhiteSpace))
+                    throw new CliException("--namespace contains an empty name; use -A for all namespaces");
+                await RemoveAsync(access.Api, namespaces, services.Console, cancellationToken);
+                return 0;
+            }
+        );
+        return command;
+    }
+
+    /// <summary>Removes the finalizer, and prints each resource that had it. Other finalizers are kept.</summary>
+    /// <param name="namespaces">A comma-separated list of namespaces; null for all namespaces.</param>
+    public static async Task RemoveAsync(
+        IKubernetesApi api,
+        string? namespaces,
+        CliConsole console,
+        CancellationToken cancellationToken
+    )
+    {
+        var scopes = ResourceKinds
+            .All.Where(kind => kind.Deletion.NeedsTeardown)
+            .SelectMany(kind => new WatchScope(kind.Type, namespaces).SplitByNamespace());
+        var count = 0;
+        foreach (var scope in scopes)
+        {
+            var list = await api.ListAsync(scope.Type, scope.Namespace, null, cancellationToken);
+            foreach (var live in list.Items.Where(TeardownFinalizer.IsSetOn))
+            {
+                await api.RemoveFinalizerAsync(live, MetadataKeys.TeardownFinalizer, cancellationToken);
+                console.Write(StyledLine.Plain($"{ResourceKinds.ResourceOf(live.Key)}: finalizer removed"));
+                count++;
+            }
+        }
+
+        if (count == 0)
+            console.Note($"No resource has the finalizer {MetadataKeys.TeardownFinalizer}.");
+    }
+}

@@ -1,0 +1,120 @@
+{{/* The parts that the pods share. Each template takes (dict "root" $ "component" NAME). */}}
+
+{{- define "gitopskafka.serviceAccount" -}}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  {{- include "gitopskafka.metadata" . | nindent 2 }}
+  {{- with (get .root.Values .component).serviceAccountAnnotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+{{- end }}
+
+{{/* The checksum restarts the pods when the configuration changes. */}}
+{{- define "gitopskafka.podMetadata" -}}
+{{- $values := get .root.Values .component -}}
+{{- $labels := include "gitopskafka.selector" . | fromYaml -}}
+{{- $annotations := dict "checksum/settings" (include "gitopskafka.settings" .root | sha256sum) -}}
+labels: {{- merge $labels ($values.podLabels | default dict) .root.Values.commonLabels | toYaml | nindent 2 }}
+annotations: {{- merge $annotations ($values.podAnnotations | default dict) | toYaml | nindent 2 }}
+{{- end }}
+
+{{/* The fields of a pod spec other than its containers and volumes. */}}
+{{- define "gitopskafka.podSpec" -}}
+{{- $all := .root.Values -}}
+{{- $values := get $all .component | default dict -}}
+{{- $context := $all.podSecurityContext | default dict -}}
+{{- $mode := toString $all.arbitraryUserId -}}
+{{- if or (eq $mode "true") (and (eq $mode "auto") (.root.Capabilities.APIVersions.Has "security.openshift.io/v1")) -}}
+{{- $context = omit $context "runAsUser" "runAsGroup" "fsGroup" -}}
+{{- end -}}
+serviceAccountName: gitopskafka-{{ .component }}
+enableServiceLinks: false
+securityContext: {{- toYaml $context | nindent 2 }}
+{{- with $all.image.pullSecrets }}
+imagePullSecrets: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with $all.priorityClassName }}
+priorityClassName: {{ quote . }}
+{{- end }}
+{{- with $values.nodeSelector | default $all.nodeSelector }}
+nodeSelector: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with $values.tolerations | default $all.tolerations }}
+tolerations: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with $values.topologySpreadConstraints }}
+topologySpreadConstraints: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- if $values.affinity }}
+affinity: {{- toYaml $values.affinity | nindent 2 }}
+{{- else if gt (int $values.replicas) 1 }}
+affinity:
+  podAntiAffinity:
+    preferredDuringSchedulingIgnoredDuringExecution:
+      - weight: 100
+        podAffinityTerm:
+          topologyKey: kubernetes.io/hostname
+          labelSelector:
+            matchLabels: {{- include "gitopskafka.selector" . | nindent 14 }}
+{{- end }}
+{{- end }}
+
+{{/* The name, image and security context of the container. */}}
+{{- define "gitopskafka.container" -}}
+name: {{ .component }}
+image: {{ include "gitopskafka.image" .root | quote }}
+{{- with .root.Values.image.pullPolicy }}
+imagePullPolicy: {{ . }}
+{{- end }}
+securityContext: {{- .root.Values.containerSecurityContext | default dict | toYaml | nindent 2 }}
+{{- end }}
+
+{{/* The container fields of a long-running process. It also takes "probePort" and "readinessPath". */}}
+{{- define "gitopskafka.process" -}}
+{{ include "gitopskafka.container" . }}
+envFrom:
+  - configMapRef: {name: gitopskafka-settings}
+startupProbe: {httpGet: {path: /healthz, port: {{ .probePort }}}, periodSeconds: 1, failureThreshold: 120}
+readinessProbe: {httpGet: {path: {{ quote .readinessPath }}, port: {{ .probePort }}}, periodSeconds: 5}
+livenessProbe: {httpGet: {path: /healthz, port: {{ .probePort }}}, timeoutSeconds: 5}
+resources: {{- (get .root.Values .component).resources | default dict | toYaml | nindent 2 }}
+{{- end }}
+
+{{/* The list items that every process has. They follow the items of the component. */}}
+{{- define "gitopskafka.env" -}}
+- {name: Bus__SpoolDirectory, value: /var/lib/gitopskafka/spool}
+- {name: SettingsDirectory, value: /etc/gitopskafka/bus}
+{{- with (get .root.Values .component).extraEnv }}
+{{ toYaml . }}
+{{- end }}
+{{- end }}
+
+{{- define "gitopskafka.volumeMounts" -}}
+- {name: data, mountPath: /var/lib/gitopskafka}
+- {name: tmp, mountPath: /tmp}
+- {name: bus, mountPath: /etc/gitopskafka/bus, readOnly: true}
+{{- with (get .root.Values .component).extraVolumeMounts }}
+{{ toYaml . }}
+{{- end }}
+{{- end }}
+
+{{- define "gitopskafka.volumes" -}}
+- {name: tmp, emptyDir: {}}
+- {name: bus, secret: {secretName: {{ quote .root.Values.events.secretName }}, optional: true, defaultMode: 0440}}
+{{- with (get .root.Values .component).extraVolumes }}
+{{ toYaml . }}
+{{- end }}
+{{- end }}
+
+{{/* The PVC of the spool. It has no labels, because they would change with the version and the template is immutable. */}}
+{{- define "gitopskafka.volumeClaimTemplates" -}}
+{{- $storage := (get .root.Values .component).storage -}}
+- metadata: {name: data}
+  spec:
+    accessModes: [ReadWriteOnce]
+    resources: {requests: {storage: {{ $storage.size }}}}
+    {{- with $storage.className }}
+    storageClassName: {{ quote . }}
+    {{- end }}
+{{- end }}

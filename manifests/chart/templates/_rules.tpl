@@ -1,0 +1,138 @@
+{{/*
+The RBAC and admission rules. manifests/install has the same rules with the reason for each, and a test compares them.
+The marked sections are generated from the registry of kinds (see CONTRIBUTING.md).
+*/}}
+
+{{- define "gitopskafka.rules.view" }}
+# BEGIN generated: view-rules
+- apiGroups: [gitopskafka.io]
+  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies]
+  verbs: [get, list, watch]
+# END generated
+{{- end }}
+
+{{- define "gitopskafka.rules.reconciler" }}
+# BEGIN generated: reconciler-rules
+- apiGroups: [gitopskafka.io]
+  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies]
+  verbs: [list, watch]
+- apiGroups: [gitopskafka.io]
+  resources: [gitsources/status]
+  verbs: [patch]
+- apiGroups: [""]
+  resources: [configmaps, persistentvolumeclaims, pods, serviceaccounts, services]
+  verbs: [list, watch]
+- apiGroups: [apps]
+  resources: [statefulsets]
+  verbs: [list, watch]
+- apiGroups: [networking.k8s.io]
+  resources: [ingresses, networkpolicies]
+  verbs: [list, watch]
+- apiGroups: [policy]
+  resources: [poddisruptionbudgets]
+  verbs: [list, watch]
+# END generated
+- {apiGroups: [gitopskafka.io], resources: [kafkaclusters, schemaregistries], verbs: [get]}
+{{- end }}
+
+{{- define "gitopskafka.clusterRules.reconciler" }}{{ end }}
+
+{{- define "gitopskafka.rules.reconcilerSecrets" }}
+- {apiGroups: [""], resources: [secrets], verbs: [get]}
+{{- end }}
+
+{{- define "gitopskafka.rules.worker" }}
+# BEGIN generated: worker-rules
+- apiGroups: [gitopskafka.io]
+  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies]
+  verbs: [get, list, watch, create, patch, delete]
+- apiGroups: [gitopskafka.io]
+  resources: [kafkaclusters/status, kafkatopics/status, kafkausers/status, schemaregistries/status, schemas/status, kafkaconnects/status, kafkaconnectors/status, restproxies/status]
+  verbs: [patch]
+- apiGroups: [""]
+  resources: [configmaps, serviceaccounts, services]
+  verbs: [get, list, watch, create, patch, delete]
+- apiGroups: [apps]
+  resources: [statefulsets]
+  verbs: [get, list, watch, create, patch, delete]
+- apiGroups: [networking.k8s.io]
+  resources: [ingresses, networkpolicies]
+  verbs: [get, list, watch, create, patch, delete]
+- apiGroups: [policy]
+  resources: [poddisruptionbudgets]
+  verbs: [get, list, watch, create, patch, delete]
+- apiGroups: [""]
+  resources: [persistentvolumeclaims, pods]
+  verbs: [list, watch]
+# END generated
+- {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [patch, delete]}
+- {apiGroups: [""], resources: [secrets], verbs: [get, create, patch]}
+- {apiGroups: [""], resources: [pods], verbs: [patch, delete]}
+- {apiGroups: [""], resources: [events], verbs: [create]}
+{{- end }}
+
+{{- define "gitopskafka.clusterRules.worker" }}
+- {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [get]}
+- {apiGroups: [""], resources: [nodes], verbs: [get]}
+{{- if include "gitopskafka.labelsNamespace" . }}
+- {apiGroups: [""], resources: [namespaces], resourceNames: [{{ quote .Release.Namespace }}], verbs: [patch]}
+{{- end }}
+{{- end }}
+
+{{- define "gitopskafka.rules.webhook" }}
+# BEGIN generated: webhook-rules
+- apiGroups: [gitopskafka.io]
+  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies]
+  verbs: [list, watch]
+# END generated
+- {apiGroups: [apps], resources: [statefulsets], verbs: [list, watch]}
+- {apiGroups: [""], resources: [pods], verbs: [list, watch]}
+{{- end }}
+
+{{- define "gitopskafka.clusterRules.webhook" }}
+{{- /* A webhook that is limited to some namespaces does not watch StorageClasses. */}}
+{{- if not .Values.watchNamespaces }}
+- {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [list, watch]}
+{{- end }}
+{{- if not (include "gitopskafka.certificateSecret" .) }}
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [validatingwebhookconfigurations, mutatingwebhookconfigurations]
+  resourceNames: [gitopskafka{{ include "gitopskafka.suffix" . }}]
+  verbs: [get, patch]
+{{- end }}
+{{- end }}
+
+{{- define "gitopskafka.rules.webhookCa" }}
+- {apiGroups: [""], resources: [secrets], resourceNames: [gitopskafka-webhook-ca], verbs: [get, patch]}
+{{- end }}
+
+{{- define "gitopskafka.rules.uninstall" }}
+{{- range include "gitopskafka.rules.view" . | fromYamlArray }}
+- {{ set . "verbs" (list "list" "patch") | toJson }}
+{{- end }}
+{{- end }}
+
+{{- define "gitopskafka.rules.validating" }}
+# BEGIN generated: validating-rules
+- apiGroups: [gitopskafka.io]
+  apiVersions: [v1alpha1]
+  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies]
+  operations: [CREATE, UPDATE, DELETE]
+  scope: Namespaced
+- apiGroups: [gitopskafka.io]
+  apiVersions: [v1alpha1]
+  resources: [kafkaclusters/scale, schemaregistries/scale, kafkaconnects/scale, restproxies/scale]
+  operations: [UPDATE]
+  scope: Namespaced
+# END generated
+{{- end }}
+
+{{- define "gitopskafka.rules.mutating" }}
+# BEGIN generated: mutating-rules
+- apiGroups: [gitopskafka.io]
+  apiVersions: [v1alpha1]
+  resources: [kafkaclusters]
+  operations: [CREATE]
+  scope: Namespaced
+# END generated
+{{- end }}

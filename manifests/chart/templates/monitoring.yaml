@@ -1,0 +1,41 @@
+{{- $monitoring := .Values.monitoring }}
+{{- $self := dict "root" $ "name" "gitopskafka" "extra" $monitoring.labels }}
+{{- if $monitoring.podMonitor.enabled }}
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata: {{- include "gitopskafka.metadata" $self | nindent 2 }}
+spec:
+  selector:
+    matchLabels: {app.kubernetes.io/name: gitopskafka}
+  podMetricsEndpoints:
+    {{- range list "http" "health" }}
+    - port: {{ . }}
+      {{- /* Otherwise Prometheus replaces the namespace of a cluster with the namespace of the worker. */}}
+      honorLabels: true
+      {{- with $monitoring.podMonitor.interval }}
+      interval: {{ . }}
+      {{- end }}
+    {{- end }}
+{{- end }}
+
+{{- if $monitoring.alerts.enabled }}
+{{- $groups := list }}
+{{- $unknown := $monitoring.alerts.disabled }}
+{{- range $group := (.Files.Get "files/alerts.yaml" | fromYaml).groups }}
+{{- $rules := list }}
+{{- range $group.rules }}
+{{- $unknown = without $unknown .alert }}
+{{- if not (has .alert $monitoring.alerts.disabled) }}{{ $rules = append $rules . }}{{ end }}
+{{- end }}
+{{- if $rules }}{{ $groups = append $groups (set $group "rules" $rules) }}{{ end }}
+{{- end }}
+{{- with $unknown }}
+{{- fail (printf "monitoring.alerts.disabled lists unknown alerts: %s; see docs/guides/monitoring.md" (join ", " .)) }}
+{{- end }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata: {{- include "gitopskafka.metadata" $self | nindent 2 }}
+spec:
+  groups: {{- toYaml $groups | nindent 4 }}
+{{- end }}

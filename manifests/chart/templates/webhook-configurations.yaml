@@ -1,0 +1,48 @@
+{{- define "gitopskafka.webhookMetadata" -}}
+name: gitopskafka{{ include "gitopskafka.suffix" . }}
+labels: {{- include "gitopskafka.labels" (dict "root" . "component" "webhook") | nindent 2 }}
+{{- if .Values.webhook.certManager.enabled }}
+annotations:
+  cert-manager.io/inject-ca-from: {{ .Release.Namespace }}/gitopskafka-webhook
+{{- end }}
+{{- end }}
+
+{{- /* Unless you provide the certificate, caBundle is omitted, so that an upgrade does not overwrite it. */}}
+{{- define "gitopskafka.webhookClient" -}}
+admissionReviewVersions: [v1]
+matchPolicy: Equivalent
+timeoutSeconds: 5
+clientConfig:
+  service: {namespace: {{ quote .root.Release.Namespace }}, name: gitopskafka-webhook, path: {{ .path }}, port: 443}
+  {{- with .root.Values.webhook.caCertificate }}
+  caBundle: {{ b64enc . }}
+  {{- end }}
+{{- with include "gitopskafka.namespaces" .root | fromJsonArray }}
+namespaceSelector:
+  matchExpressions:
+    - {key: kubernetes.io/metadata.name, operator: In, values: {{ toJson . }}}
+{{- end }}
+{{- end }}
+
+{{- if include "gitopskafka.hasWebhook" . }}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {{- include "gitopskafka.webhookMetadata" . | nindent 2 }}
+webhooks:
+  - name: validate.gitopskafka.io
+    {{- include "gitopskafka.webhookClient" (dict "root" $ "path" "/validate") | nindent 4 }}
+    failurePolicy: {{ .Values.webhook.failurePolicy }}
+    sideEffects: NoneOnDryRun
+    rules: {{- include "gitopskafka.rules.validating" . | fromYamlArray | toYaml | nindent 6 }}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
+metadata: {{- include "gitopskafka.webhookMetadata" . | nindent 2 }}
+webhooks:
+  - name: default.gitopskafka.io
+    {{- include "gitopskafka.webhookClient" (dict "root" $ "path" "/default") | nindent 4 }}
+    failurePolicy: Ignore
+    reinvocationPolicy: IfNeeded
+    sideEffects: None
+    rules: {{- include "gitopskafka.rules.mutating" . | fromYamlArray | toYaml | nindent 6 }}
+{{- end }}

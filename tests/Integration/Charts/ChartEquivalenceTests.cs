@@ -1,0 +1,110 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.TestCluster;
+
+namespace GitOpsKafka.Tests.Integration.Charts;
+
+/// <summary>Checks that the chart and the Kustomize installation create the same objects.</summary>
+public sealed class ChartEquivalenceTests : IDisposable
+{
+    /// <summary>The repository of the base, and none of the features that only Helm needs or can provide.</summary>
+    private const string Values = """
+        settings: {Git__Url: "https://git.example.com/platform.git"}
+        labelNamespace: false
+        removeFinalizersOnUninstall: false
+        podDisruptionBudget: {enabled: false}
+        """;
+
+    /// <summary>The prefixes of the labels and annotations that describe the release and have no effect.</summary>
+    private static readonly string[] ReleaseMetadata = ["app.kubernetes.io/", "helm.sh/", "argocd.argoproj.io/"];
+
+    private static readonly string[] UnorderedLists = ["env", "volumes", "volumeMounts", "rules"];
+
+    private readonly HelmChart _chart = new();
+
+    [SkippableFact]
+    public async Task Chart_equals_the_base_with_the_recommended_component()
+    {
+        var chart = await _chart.RenderAsync(Values, "--namespace=gitopskafka");
+        var kustomization = await BuildKustomizationAsync();
+        var settingsName = RenderedObjects.NameOf(
+            Assert.Single(new RenderedObjects(kustomization).OfKind("ConfigMap"))
+        );
+        var kustomized = new RenderedObjects(
+            kustomization.Replace(settingsName, "gitopskafka-settings", StringComparison.Ordinal)
+        );
+        // Helm creates the namespace outside the release.
+        kustomized.All.Remove(kustomized.Get("Namespace", "gitopskafka"));
+
+        var expected = kustomized.All.ToDictionary(KeyOf, Normalize);
+        var actual = chart.All.ToDictionary(KeyOf, Normalize);
+
+        Assert.Equal(expected.Keys.Order(StringComparer.Ordinal), actual.Keys.Order(StringComparer.Ordinal));
+        Assert.All(expected.Keys, key => Assert.Equal(expected[key], actual[key]));
+    }
+
+    public void Dispose() => _chart.Dispose();
+
+    private static async Task<string> BuildKustomizationAsync()
+    {
+        using var overlay = new TempFolder("overlay");
+        var manifests = Path.GetRelativePath(overlay.Path, Path.Combine(Checkout.Root, "manifests"));
+        await File.WriteAllTextAsync(
+            overlay.File("kustomization.yaml"),
+            $"resources: [{manifests}/install]\ncomponents: [{manifests}/recommended]\n"
+        );
+        var run = await ToolRun.RunAsync(TestDependencies.Current.Kustomize!, ["build", overlay.Path], default);
+        return run.EnsureSuccess().Output;
+    }
+
+    private static string KeyOf(JsonObject item) =>
+        $"{item["kind"]}/{item["metadata"]!["namespace"]}/{RenderedObjects.NameOf(item)}";
+
+    private static string Normalize(JsonObject item)
+    {
+        var metadata = item["metadata"]!.AsObject();
+        RemoveReleaseMetadata(metadata, "labels");
+        RemoveReleaseMetadata(metadata, "annotations");
+        // Kustomize restarts the pods with a suffix on the name of the ConfigMap instead.
+        if (item["spec"]?["template"]?["metadata"] is JsonObject pod && pod["annotations"] is JsonObject annotations)
+        {
+            annotations.Remove("checksum/settings");
+            if (annotations.Count == 0)
+                pod.Remove("annotations");
+        }
+
+        return Sort(item, isUnordered: false)!.ToJsonString();
+    }
+
+    private static void RemoveReleaseMetadata(JsonObject metadata, string field)
+    {
+        if (metadata[field] is not JsonObject entries)
+            return;
+        foreach (var (key, _) in entries.ToList())
+        {
+            if (Array.Exists(ReleaseMetadata, prefix => key.StartsWith(prefix, StringComparison.Ordinal)))
+                entries.Remove(key);
+        }
+
+        if (entries.Count == 0)
+            metadata.Remove(field);
+    }
+
+    /// <summary>Returns a copy in which all fields and the entries of unordered lists are sorted.</summary>
+    private static JsonNode? Sort(JsonNode? node, bool isUnordered)
+    {
+        if (node is JsonObject fields)
+        {
+            var sorted = new JsonObject();
+            foreach (var (name, value) in fields.OrderBy(field => field.Key, StringComparer.Ordinal))
+                sorted[name] = Sort(value, UnorderedLists.Contains(name, StringComparer.Ordinal));
+            return sorted;
+        }
+
+        if (node is not JsonArray list)
+            return node?.DeepClone();
+        var entries = list.Select(entry => Sort(entry, isUnordered: false));
+        if (isUnordered)
+            entries = entries.OrderBy(entry => entry?.ToJsonString(), StringComparer.Ordinal);
+        return new JsonArray([.. entries]);
+    }
+}

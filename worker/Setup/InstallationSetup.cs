@@ -1,0 +1,102 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Worker.Setup;
+
+/// <summary>
+/// Performs the writes that a Helm release cannot perform itself. Helm does not own the release namespace, and it
+/// cannot create a GitSource before the CRD exists and the webhook is running. Each step is idempotent, so all workers
+/// can run it. Thread-safe.
+/// </summary>
+internal sealed class InstallationSetup(IKubernetesApi kubernetes, IOptions<SetupOptions> options)
+{
+    /// <summary>
+    /// The version of the ConfigMap from which a GitSource was last applied. Rule GEN-13 reserves the prefix
+    /// <c>gitopskafka.io/</c> on resources.
+    /// </summary>
+    private const string VersionAnnotation = "setup.gitopskafka.io/config-map-version";
+
+    private static readonly ApplyOptions Apply = new(MetadataKeys.SetupManager);
+
+    /// <summary>Sets the label by which the NetworkPolicies of managed clusters admit GitOpsKafka.</summary>
+    /// <exception cref="KubernetesApiException">The API server did not respond, or rejected the request.</exception>
+    public Task LabelNamespaceAsync(CancellationToken cancellationToken)
+    {
+        var metadata = new JsonObject
+        {
+            ["name"] = options.Value.Namespace,
+            ["labels"] = new JsonObject { [MetadataKeys.Operator] = "true" },
+        };
+        var json = CreateObject(ResourceType.Namespaces, metadata);
+        return kubernetes.ApplyAsync(KubeObject.Of(ResourceType.Namespaces, json), Apply, cancellationToken);
+    }
+
+    /// <summary>
+    /// Applies the GitSource if it is missing or its ConfigMap has changed. As with other objects of a Helm release, a
+    /// manual change lasts until the release changes. A GitSource that a repository manages is left to that repository.
+    /// </summary>
+    /// <returns>The key of the GitSource if it was applied; otherwise null.</returns>
+    /// <exception cref="KubernetesApiException">The API server did not respond, or rejected a request.</exception>
+    /// <exception cref="FormatException">The ConfigMap is missing or invalid.</exception>
+    public async Task<ObjectKey?> ApplySourceAsync(string configMapName, CancellationToken cancellationToken)
+    {
+        var key = new ObjectKey(ResourceType.ConfigMaps, options.Value.Namespace, configMapName);
+        var configMap = await kubernetes.GetAsync(key, cancellationToken)
+            ?? throw new FormatException($"{key} does not exist; create it, or remove Setup:SourceConfigMap");
+        var desired = RenderSource(configMap);
+        var live = await kubernetes.GetAsync(desired.Key, cancellationToken);
+        if (live?.Label(MetadataKeys.Source) is not null)
+            return null;
+        if (live?.Annotation(VersionAnnotation) == desired.Annotation(VersionAnnotation))
+            return null;
+        await kubernetes.ApplyAsync(desired, Apply, cancellationToken);
+        return desired.Key;
+    }
+
+    private static KubeObject RenderSource(KubeObject configMap)
+    {
+        var owner = new JsonObject
+        {
+            ["apiVersion"] = ResourceType.ConfigMaps.ApiVersion,
+            ["kind"] = ResourceType.ConfigMaps.Kind,
+            ["name"] = configMap.Key.Name,
+            ["uid"] = configMap.Uid,
+        };
+        var metadata = new JsonObject
+        {
+            ["name"] = ReadKey(configMap, "name"),
+            ["namespace"] = configMap.Key.Namespace,
+            ["annotations"] = new JsonObject { [VersionAnnotation] = configMap.ResourceVersion },
+            // Kubernetes deletes the GitSource with the ConfigMap. The resources of a deleted GitSource keep running.
+            ["ownerReferences"] = new JsonArray(owner),
+        };
+        var json = CreateObject(ResourceKinds.Sources, metadata);
+        try
+        {
+            json["spec"] = JsonNode.Parse(ReadKey(configMap, "spec"));
+        }
+        catch (JsonException exception)
+        {
+            throw new FormatException($"the key spec of {configMap.Key} must be JSON: {exception.Message}", exception);
+        }
+
+        return KubeObject.Of(ResourceKinds.Sources, json);
+    }
+
+    private static string ReadKey(KubeObject configMap, string key) =>
+        configMap.At("data", key)?.GetString()
+        ?? throw new FormatException($"{configMap.Key} has no key {key}; it needs the keys name and spec");
+
+    private static JsonObject CreateObject(ResourceType type, JsonObject metadata) =>
+        new()
+        {
+            ["apiVersion"] = type.ApiVersion,
+            ["kind"] = type.Kind,
+            ["metadata"] = metadata,
+        };
+}
