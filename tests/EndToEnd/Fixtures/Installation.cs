@@ -16,9 +16,6 @@ internal sealed class Installation(
 {
     public const string Namespace = "gitopskafka";
 
-    /// <summary>The image tag in <c>manifests/install/kustomization.yaml</c>.</summary>
-    private const string Version = "0.1.0";
-
     private static readonly string[] Roles =
     [
         "gitopskafka-reconciler",
@@ -110,31 +107,7 @@ internal sealed class Installation(
     }
 
     /// <summary>Builds the image and loads it on every node.</summary>
-    public async Task BuildImageAsync() =>
-        await cluster.LoadProductImageAsync(Version, Checkout.PublishedFolder ?? await PublishAsync(), None);
-
-    private async Task<string> PublishAsync()
-    {
-        var build = new DirectoryInfo(AppContext.BaseDirectory);
-        (
-            await ToolRun.RunAsync(
-                "dotnet",
-                [
-                    "publish",
-                    "cli",
-                    "--configuration",
-                    build.Parent!.Name,
-                    "--no-build",
-                    "--output",
-                    _folder.File("published"),
-                    "-nodeReuse:false",
-                ],
-                None,
-                folder: Checkout.Root
-            )
-        ).EnsureSuccess();
-        return _folder.File("published");
-    }
+    public Task BuildImageAsync() => ProductImage.LoadAsync(cluster);
 
     private async Task WriteOverlayAsync()
     {
@@ -149,7 +122,7 @@ internal sealed class Installation(
 
     private Task WriteAsync(string file, string text) => File.WriteAllTextAsync(Path.Combine(Overlay, file), text);
 
-    /// <summary>Returns the kustomization from docs/install.md, with generators for the Secrets.</summary>
+    /// <summary>Returns the kustomization from docs/install-kustomize.md, with generators for the Secrets.</summary>
     private string Kustomization() =>
         $$"""
             apiVersion: kustomize.config.k8s.io/v1beta1
