@@ -5,14 +5,20 @@ using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Cli.Commands;
 
 /// <summary>Runs the <c>get</c> command.</summary>
 internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRequest request)
 {
-    // Avoids a busy loop if the API server closes every watch immediately.
-    private static readonly TimeSpan ReconnectDelay = TimeSpan.FromSeconds(1);
+    private readonly ResourceQuery _query = new(
+        api,
+        services.Time,
+        request.Namespace,
+        request.Selector,
+        request.Includes
+    );
 
     private CliConsole Console => services.Console;
 
@@ -20,7 +26,7 @@ internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRe
     {
         var lists = new List<(ResourceKind Kind, ObjectList List)>();
         foreach (var kind in request.Kinds)
-            lists.Add((kind, await ListKindAsync(kind, cancellationToken)));
+            lists.Add((kind, await _query.ListAsync(kind, cancellationToken)));
         var found = lists.SelectMany(entry => entry.List.Items).ToList();
         if (found.Count > 0 || request.Names.IsEmpty)
             Print(lists);
@@ -89,56 +95,16 @@ internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRe
     {
         while (true)
         {
-            var list = await ListKindAsync(kind, cancellationToken);
+            var list = await _query.ListAsync(kind, cancellationToken);
             var table = new ResourceTable(kind, request.Namespace is null, request.Format == "wide", services.Time);
             await printQueue.WriteAsync(() => PrintInitial(kind, list.Items, table), cancellationToken);
-            await WatchChangesAsync(kind, list.ResourceVersion, table, printQueue, cancellationToken);
+            await _query.WatchAsync(
+                kind,
+                list.ResourceVersion,
+                (type, live) => printQueue.WriteAsync(() => PrintChange(kind, live, type, table), cancellationToken),
+                cancellationToken
+            );
         }
-    }
-
-    /// <summary>
-    /// Prints changes until the resource version expires. The caller must then list the resources again.
-    /// </summary>
-    private async Task WatchChangesAsync(
-        ResourceKind kind,
-        string resourceVersion,
-        ResourceTable table,
-        ChannelWriter<Action> printQueue,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            while (true)
-            {
-                await foreach (
-                    var change in api.WatchAsync(
-                        kind.Type,
-                        request.Namespace,
-                        request.Selector,
-                        resourceVersion,
-                        cancellationToken
-                    )
-                )
-                {
-                    resourceVersion = change.ResourceVersion;
-                    if (change.Object is { } live && request.Includes(live))
-                        await printQueue.WriteAsync(
-                            () => PrintChange(kind, live, change.Type, table),
-                            cancellationToken
-                        );
-                }
-
-                await Task.Delay(ReconnectDelay, services.Time, cancellationToken);
-            }
-        }
-        catch (KubernetesApiException failure) when (failure.IsExpired) { }
-    }
-
-    private async Task<ObjectList> ListKindAsync(ResourceKind kind, CancellationToken cancellationToken)
-    {
-        var list = await api.ListAsync(kind.Type, request.Namespace, request.Selector, cancellationToken);
-        return list with { Items = [.. list.Items.Where(request.Includes).OrderBy(live => live.Key)] };
     }
 
     private void Print(List<(ResourceKind Kind, ObjectList List)> lists)

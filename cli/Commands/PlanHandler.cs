@@ -1,5 +1,4 @@
 using GitOpsKafka.Cli.Desired;
-using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Platform.Planning;

@@ -1,9 +1,9 @@
-using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Resources;
 using GitOpsKafka.Simulation.Time;
 using GitOpsKafka.Tests.Simulation.Histories;
 

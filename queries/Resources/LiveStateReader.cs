@@ -4,13 +4,13 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Cli.Observed;
+namespace GitOpsKafka.Queries.Resources;
 
 /// <summary>
 /// Reads once the live state that the reconciler watches: the GitOpsKafka resources in all namespaces, and the objects
-/// that are generated for clusters.
+/// that are generated for them.
 /// </summary>
-internal static class LiveStateReader
+public static class LiveStateReader
 {
     /// <exception cref="KubernetesApiException">
     /// A resource type could not be listed. No partial result is returned.
