@@ -3,7 +3,6 @@ using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Platform.Credentials;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging;

@@ -136,6 +136,11 @@ public static class MetadataKeys
     public const string Rotate = Prefix + "rotate";
 
     /// <summary>
+    /// The annotation that requests the rotation of a CA, on a KafkaCluster or on the Secret of the webhook's CA.
+    /// </summary>
+    public const string RotateCa = Prefix + "rotate-ca";
+
+    /// <summary>
     /// The finalizer that delays the deletion of a KafkaCluster until its nodes have shut down in order, and of a
     /// KafkaUser or KafkaConnector until it has been removed from Kafka.
     /// </summary>

@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Webhook.Certificates.SelfManaged;
 
@@ -15,7 +15,7 @@ namespace GitOpsKafka.Webhook.Certificates.SelfManaged;
 /// <param name="Trusted">The CAs that API servers must trust, with the issuing CA first.</param>
 /// <param name="Key">The private key of the first CA, which is the only one that can issue certificates.</param>
 /// <param name="RotationRequest">
-/// The value of the annotation <see cref="RotationRequests.Annotation"/>. Any value triggers one rotation.
+/// The value of the annotation <see cref="MetadataKeys.RotateCa"/>. Any value triggers one rotation.
 /// </param>
 internal sealed record SharedWebhookCa(
     string Version,
@@ -26,20 +26,23 @@ internal sealed record SharedWebhookCa(
     string? HandledRequest
 )
 {
+    private const string CertificateFile = "ca.crt";
+    private const string KeyFile = "ca.key";
+
     private const string ReplicasFile = "replicas";
 
     public static SharedWebhookCa FromSecret(KubeObject secret) =>
         new(
             secret.ResourceVersion,
-            Certificate.ReadAllOrEmpty(SecretText.Read(secret, CertificateSecrets.CertificateFile)),
-            SecretText.ReadPrivateKey(secret, CertificateSecrets.KeyFile),
+            Certificate.ReadAllOrEmpty(SecretText.Read(secret, CertificateFile)),
+            SecretText.ReadPrivateKey(secret, KeyFile),
             [
                 .. (SecretText.Read(secret, ReplicasFile) ?? "")
                     .Split('\n')
                     .Select(WebhookReplicaRecord.Parse)
                     .OfType<WebhookReplicaRecord>(),
             ],
-            secret.Annotation(RotationRequests.Annotation),
+            secret.Annotation(MetadataKeys.RotateCa),
             secret.Annotation(CertificateAnnotations.HandledRequest)
         );
 
@@ -125,8 +128,8 @@ internal sealed record SharedWebhookCa(
                 },
                 ["data"] = new JsonObject
                 {
-                    [CertificateSecrets.CertificateFile] = Encode(TrustedPem),
-                    [CertificateSecrets.KeyFile] = Encode(Key?.Reveal() ?? ""),
+                    [CertificateFile] = Encode(TrustedPem),
+                    [KeyFile] = Encode(Key?.Reveal() ?? ""),
                     [ReplicasFile] = Encode(string.Join('\n', Replicas)),
                 },
             }

@@ -11,7 +11,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 public static class RotationRequests
 {
     /// <summary>The annotation on a KafkaCluster.</summary>
-    public const string Annotation = MetadataKeys.Prefix + "rotate-ca";
+    public const string Annotation = MetadataKeys.RotateCa;
 
     /// <summary>Returns the request for each CA. Entries that name no CA are ignored.</summary>
     public static ImmutableDictionary<CaKind, string> Parse(string? annotation)
