@@ -14,7 +14,7 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>Runs the demo on in-memory Kubernetes and Kafka, with the real webhook code for admission.</summary>
-internal sealed class EmbeddedPlatform : DemoPlatform
+internal class EmbeddedPlatform : DemoPlatform
 {
     /// <summary>Fast enough for a short demo, and slow enough to show the order of the steps.</summary>
     private static readonly NodeTiming Timing = new(

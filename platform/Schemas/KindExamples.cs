@@ -10,7 +10,10 @@ public static class KindExamples
     /// <returns>The example as YAML.</returns>
     public static string Of(ResourceKind kind)
     {
-        using var stream = typeof(KindExamples).Assembly.GetManifestResourceStream($"{kind.Type.Kind}.yaml")!;
+        using var stream = kind.ClrType.Assembly.GetManifestResourceStream($"{kind.Name}.yaml")
+            ?? throw new InvalidOperationException(
+                $"Kind {kind.Name} has no example. Add docs/examples/{kind.Name}.yaml."
+            );
         using var reader = new StreamReader(stream);
         return reader.ReadToEnd();
     }

@@ -1,0 +1,68 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Tests.Architecture.ToyKind;
+
+/// <summary>Reconciles a Banner. It applies the resource and then writes its text to the notice board.</summary>
+internal sealed class BannerController(
+    ResourceApplier resources,
+    CachedReader cache,
+    DependentDeleter deleter,
+    StatusWriter status,
+    NoticeBoards boards
+) : DependentController(resources, cache)
+{
+    public override string Kind => Banner.KindName;
+
+    public override ResourceKey ParentOf(DesiredResource desired) => ((Banner)desired.Value).ClusterKey;
+
+    public override Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
+        deleter.DeleteFromParentAsync(
+            run,
+            (cluster, effect) => Task.FromResult(boards.Remove(cluster, ((BannerEffect.RemoveBanner)effect).Name)),
+            cancellationToken
+        );
+
+    public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
+        status.WriteAsync(run.Resource, live => StatusOf(live, health, status.Now), cancellationToken);
+
+    public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
+        MissingParent.HealthOf(live, observed) is { } health ? StatusOf(live, health, now) : null;
+
+    protected override Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var cluster = ParentOf(run.Desired);
+        return Task.FromResult(run.Resource.ToObservedState().WithView(cluster, boards.Read(cluster)));
+    }
+
+    protected override async Task<StepResult> ReconcileAsync(
+        ChangeRun run,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var effect in run.Plan(observed)?.Effects.OfType<BannerEffect.ShowBanner>() ?? [])
+        {
+            boards.Show(ParentOf(run.Desired), effect.Name, effect.Text);
+            run.RecordOnce(effect);
+        }
+
+        await ReportAsync(run, new Health.Ready("BannerShown", "the banner is on the board"), cancellationToken);
+        return run.Complete(observed);
+    }
+
+    private BannerStatus StatusOf(KubeObject live, Health health, DateTimeOffset now)
+    {
+        var banner = ResourceJson.Read<Banner>(live.Json);
+        return new BannerStatus
+        {
+            ObservedGeneration = live.Generation,
+            Conditions = Conditions.Next(banner.Status?.Conditions ?? [], health, live.Generation, now),
+            Commit = live.Annotation(MetadataKeys.Commit),
+            Text = boards.Read(banner.ClusterKey).Texts.GetValueOrDefault(banner.Metadata.Name),
+        };
+    }
+}

@@ -1,0 +1,232 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Cli.Demo;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Tests.Architecture.ToyKind;
+using Xunit.Abstractions;
+
+namespace GitOpsKafka.Tests.Architecture;
+
+/// <summary>
+/// Takes a kind that the product does not know from Git to its status. The Git repository, the reconciler, the event
+/// topic client, the worker and the admission code are real. Kubernetes and the brokers are those of the demo.
+/// </summary>
+public sealed class ToyKindTests : IAsyncLifetime, IDisposable
+{
+    private const string BannerFile = "banner.yaml";
+    private const string Name = "welcome";
+
+    private static readonly string Namespace = DemoManifests.Embedded.Namespace;
+    private static readonly ResourceKey Cluster = ResourceKey.Of(KafkaCluster.KindName, Namespace, "orders");
+    private static readonly ResourceKey Resource = ResourceKey.Of(Banner.KindName, Namespace, Name);
+    private static readonly ObjectKey Key = ResourceKinds.ObjectOf(Resource);
+
+    private readonly BannerPlatform _platform = new();
+    private readonly CancellationTokenSource _stop = new();
+    private readonly StringWriter _log = new();
+    private readonly ITestOutputHelper _output;
+    private readonly Timeline _timeline;
+    private readonly DemoStepWaiter _wait;
+    private Task _following = Task.CompletedTask;
+
+    public ToyKindTests(ITestOutputHelper output)
+    {
+        _output = output;
+        _timeline = new Timeline(new CliConsole(_log, _log), TimeProvider.System);
+        _wait = new DemoStepWaiter(_platform, _timeline, _stop.Token);
+    }
+
+    private string? TextOnBoard => _platform.Boards.Read(Cluster).Texts.GetValueOrDefault(Name);
+
+    public async Task InitializeAsync()
+    {
+        await _platform.StartAsync(_timeline, _stop.Token);
+        _following = _timeline.FollowAsync(_platform.AuditLog, _stop.Token);
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _stop.CancelAsync();
+        await _following;
+        await _platform.DisposeAsync();
+        _output.WriteLine(_log.ToString());
+    }
+
+    public void Dispose()
+    {
+        _stop.Dispose();
+        _log.Dispose();
+    }
+
+    [Fact]
+    public async Task Registered_kind_works_from_Git_to_status()
+    {
+        await CreateAsync();
+        await UpdateAsync();
+        await RejectInvalidTextAsync();
+        await RevertDriftInKubernetesAsync();
+        await RevertDriftOnTheServerAsync();
+        await BlockProtectedDeletionAsync();
+        await DeleteAsync();
+    }
+
+    private async Task CreateAsync()
+    {
+        _platform.Git.Write("cluster.yaml", _platform.Manifests.Cluster("4.2.1", 3));
+        Push("Welcome");
+
+        var request = await AppliedAsync(ChangeOperation.Create);
+
+        // The reconciler cannot observe the board of a cluster that does not exist yet, but the worker can.
+        var applied = await _wait.EventAsync<PlatformEvent.ChangeApplied>(done => done.ChangeId == request.ChangeId);
+        Assert.Equal(["applyObject"], request.Effects.Select(effect => effect.Kind));
+        Assert.Equal([$"create {Resource}", $"show banner {Name}"], applied.Effects.AsEnumerable());
+        await AssertShownAsync("Welcome");
+    }
+
+    private async Task UpdateAsync()
+    {
+        Push("Hello");
+
+        var request = await AppliedAsync(ChangeOperation.Update);
+
+        Assert.Contains(request.Deltas, delta => delta.Path == "spec.text");
+        await AssertShownAsync("Hello");
+        Assert.Equal(request.Cause.Commit.Sha, (await GetAsync())!.At("status", "commit")?.GetString());
+    }
+
+    private async Task RejectInvalidTextAsync()
+    {
+        Push("Hello!");
+
+        var rejected = await _wait.EventAsync<PlatformEvent.RevisionRejected>(_ => true);
+        var denial = await Assert.ThrowsAsync<KubernetesApiException>(() => EditAsync("Hello!"));
+
+        var error = Assert.Single(rejected.Errors);
+        Assert.StartsWith($"{BannerFile}:6", error, StringComparison.Ordinal);
+        Assert.Contains("BAN-01", error, StringComparison.Ordinal);
+        Assert.Contains("BAN-01", denial.Message, StringComparison.Ordinal);
+        await AssertShownAsync("Hello");
+    }
+
+    private async Task RevertDriftInKubernetesAsync()
+    {
+        Push("Hello", isProtected: true);
+        await AppliedAsync(ChangeOperation.Update);
+        _wait.Checkpoint();
+
+        await EditAsync("Edited");
+
+        var drift = await _wait.EventAsync<PlatformEvent.DriftDetected>(drift => drift.Resource == Resource);
+        await AppliedAsync(ChangeOperation.Restore);
+        Assert.Equal("kubectl-edit", Assert.Single(drift.Managers));
+        Assert.Equal("spec.text", Assert.Single(drift.Deltas).Path);
+        await AssertShownAsync("Hello");
+    }
+
+    private async Task RevertDriftOnTheServerAsync()
+    {
+        _wait.Checkpoint();
+
+        _platform.Boards.Show(Cluster, Name, "Overwritten");
+
+        var drift = await _wait.EventAsync<PlatformEvent.DriftDetected>(drift => drift.Resource == Resource);
+        await AppliedAsync(ChangeOperation.Restore);
+        Assert.Equal("board.text", Assert.Single(drift.Deltas).Path);
+        await AssertShownAsync("Hello");
+    }
+
+    private async Task BlockProtectedDeletionAsync()
+    {
+        PushDeletion();
+
+        var blocked = await _wait.EventAsync<PlatformEvent.ChangeBlocked>(blocked => blocked.Resource == Resource);
+        await DemoWait.UntilAsync(
+            async () => (await GetAsync())!.IsConditionTrue("Blocked"),
+            "the Blocked condition",
+            _platform.StepTimeout,
+            _stop.Token
+        );
+        var denial = await Assert.ThrowsAsync<KubernetesApiException>(() =>
+            _platform.Simulated.DeleteAsync(Key, uid: null, SimulatedUser.Person, _stop.Token)
+        );
+
+        Assert.Equal("DeletionProtected", blocked.Reason.Code);
+        Assert.Contains("GEN-07", denial.Message, StringComparison.Ordinal);
+        await AssertShownAsync("Hello");
+    }
+
+    private async Task DeleteAsync()
+    {
+        Push("Hello");
+        await AppliedAsync(ChangeOperation.Update);
+        PushDeletion();
+
+        var request = await AppliedAsync(ChangeOperation.Delete);
+
+        Assert.Equal(["removeBanner", "deleteObject"], request.Effects.Select(effect => effect.Kind));
+        Assert.Null(await GetAsync());
+        Assert.Null(TextOnBoard);
+    }
+
+    /// <summary>Waits until a change of the banner has been requested and applied, and returns its request.</summary>
+    private async Task<PlatformEvent.ChangeRequested> AppliedAsync(ChangeOperation operation)
+    {
+        var request = await _wait.EventAsync<PlatformEvent.ChangeRequested>(request =>
+            request.Resource == Resource && request.Operation == operation
+        );
+        await _wait.EventAsync<PlatformEvent.ChangeApplied>(applied => applied.ChangeId == request.ChangeId);
+        return request;
+    }
+
+    private async Task AssertShownAsync(string text)
+    {
+        var live = (await GetAsync())!;
+        var banner = ResourceJson.Read<Banner>(live.Json);
+
+        Assert.Equal((text, text, text), (banner.Spec.Text, banner.Status?.Text, TextOnBoard));
+        Assert.Equal(live.Generation, banner.Status?.ObservedGeneration);
+        Assert.True(live.IsConditionTrue("Ready"));
+    }
+
+    private Task<KubeObject?> GetAsync() => _platform.Kubernetes.GetAsync(Key, _stop.Token);
+
+    private Task<KubeObject> EditAsync(string text) =>
+        _platform.Simulated.PatchAsync(
+            Key,
+            new JsonObject { ["spec"] = new JsonObject { ["text"] = text } },
+            "kubectl-edit",
+            _stop.Token
+        );
+
+    private void Push(string text, bool isProtected = false)
+    {
+        _platform.Git.Write(
+            BannerFile,
+            $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: Banner
+            metadata: {name: {{Name}}, namespace: {{Namespace}}}
+            spec:
+              clusterRef: {name: {{Cluster.Name}}}
+              text: "{{text}}"
+              deletionProtection: {{(isProtected ? "true" : "false")}}
+            """
+        );
+        _wait.Checkpoint();
+        _platform.Push("Edit the banner");
+    }
+
+    private void PushDeletion()
+    {
+        File.Delete(Path.Combine(_platform.Git.Folder, BannerFile));
+        _wait.Checkpoint();
+        _platform.Push("Delete the banner");
+    }
+}
