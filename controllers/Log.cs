@@ -27,6 +27,13 @@ internal static partial class Log
         long elapsedMs
     );
 
+    [LoggerMessage(
+        2070,
+        LogLevel.Information,
+        "Discarded a change of {ResourceKey} from epoch {Epoch}, because its reconciler is no longer the leader"
+    )]
+    public static partial void ChangeFenced(this ILogger logger, ResourceKey resourceKey, long? epoch);
+
     [LoggerMessage(2003, LogLevel.Warning, "Failed to record Kubernetes event {Reason}")]
     public static partial void KubernetesEventFailed(this ILogger logger, Exception exception, string reason);
 

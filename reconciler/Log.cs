@@ -45,6 +45,9 @@ internal static partial class Log
     [LoggerMessage(1005, LogLevel.Warning, "Failed to query {ResourceKey}; its state is unknown: {Explanation}")]
     public static partial void DependencyUnreachable(this ILogger logger, ResourceKey resourceKey, string explanation);
 
+    [LoggerMessage(1013, LogLevel.Warning, "This reconciler is no longer the leader; exiting to restart as a standby")]
+    public static partial void LeadershipEnded(this ILogger logger);
+
     [LoggerMessage(1008, LogLevel.Information, "{ResourceKey} is reachable again")]
     public static partial void DependencyReachable(this ILogger logger, ResourceKey resourceKey);
 

@@ -58,6 +58,18 @@ public sealed class ReconcilerOptions
     [DurationRange("1s", "1h")]
     public TimeSpan ResyncInterval { get; set; } = TimeSpan.FromSeconds(30);
 
+    /// <summary>
+    /// The Lease that the replicas of this reconciler contend for if leader election is enabled. Reconcilers that
+    /// track different repositories from one namespace need different names.
+    /// </summary>
+    /// <value>The default is <c>gitopskafka-reconciler</c>.</value>
+    [Required]
+    [RegularExpression(
+        "^[a-z0-9]([a-z0-9-]{0,200}[a-z0-9])?$",
+        ErrorMessage = "{0} must have at most 202 lowercase letters, digits and inner dashes."
+    )]
+    public string LeaseName { get; set; } = "gitopskafka-reconciler";
+
     internal PlanPolicy Policy =>
         new()
         {

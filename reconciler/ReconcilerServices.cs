@@ -64,12 +64,14 @@ public static class ReconcilerServices
                 provider.GetRequiredService<WatchCaches>().WhyNotReady
             ))
             // The readiness probe excludes this check. Otherwise a wrong URL would block the rollout that corrects it.
+            .AddSingleton(CreateSourceCheck)
+            .AddSingleton<Leadership>()
             .AddSingleton(provider => new ReadinessCheck(
-                "source",
-                provider.GetRequiredService<ReconcileLoop>().WhyNotReady
+                "lease",
+                provider.GetRequiredService<Leadership>().WhyNotReady
             ));
         if (configuration.GetSection(HookOptions.Section).Exists())
-            builder.Services.AddHooks(configuration.GetSection(HookOptions.Section));
+            builder.Services.AddHooks(configuration.GetSection(HookOptions.Section)).AddSingleton<PushRelay>();
     }
 
     internal static void MapReconciler(this WebApplication application)
@@ -115,6 +117,14 @@ public static class ReconcilerServices
             services.AddEmptySource(git);
         else
             services.AddGitSource(git, provider => CreateReading(provider.GetRequiredService<WatchCaches>()));
+    }
+
+    /// <summary>Returns the check that the repository was read and planned, which does not apply to a standby.</summary>
+    private static ReadinessCheck CreateSourceCheck(IServiceProvider provider)
+    {
+        var leadership = provider.GetRequiredService<Leadership>();
+        var loop = provider.GetRequiredService<ReconcileLoop>();
+        return new ReadinessCheck("source", () => leadership.IsStandby ? null : loop.WhyNotReady());
     }
 
     private static LoopIntervals CreateIntervals(IServiceProvider provider) =>

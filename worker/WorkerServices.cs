@@ -42,11 +42,18 @@ public static class WorkerServices
             .Services.AddAdapters(configuration, "worker")
             .AddWorker(configuration)
             .AddSetup(configuration)
+            .AddHostedService(CreateFallback)
             .AddSingleton(provider => new ReadinessCheck(
                 "cluster",
                 provider.GetRequiredService<WatchCaches>().WhyNotReady
             ));
     }
+
+    private static OwnershipFallback CreateFallback(IServiceProvider provider) =>
+        ActivatorUtilities.CreateInstance<OwnershipFallback>(
+            provider,
+            provider.GetRequiredService<IOptions<PumpOptions>>().Value.GroupId
+        );
 
     private static Func<ChangeDelivery, CancellationToken, Task> CreateDeliveryHandler(IServiceProvider provider) =>
         provider.GetRequiredService<ChangeConsumer>().ConsumeAsync;

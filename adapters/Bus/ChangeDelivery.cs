@@ -20,6 +20,7 @@ public sealed class ChangeDelivery
 
     // Null for a blocked or unblocked event.
     private readonly (ResourceKey Source, long Sequence)? _commit;
+    private readonly LeaderTerm? _term;
     private EventEnvelope? _envelope;
     private volatile ChangeDelivery? _supersededBy;
 
@@ -30,6 +31,7 @@ public sealed class ChangeDelivery
         Partition = record.Partition;
         Offset = record.Offset;
         Lane = LaneKey.Of(envelope.Data);
+        _term = LeaderTerm.Of(envelope.Data);
         if (envelope.Data is PlatformEvent.ChangeRequested { Cause.Commit: var commit })
             _commit = (commit.Source, commit.Sequence);
     }
@@ -70,9 +72,11 @@ public sealed class ChangeDelivery
         _superseded.Cancel();
     }
 
-    // Commit sequences of different repositories are not comparable.
+    // Commit sequences of different repositories are not comparable. A late event of a former leader will be discarded,
+    // so it replaces nothing.
     private bool IsOlderThan(ChangeDelivery other) =>
-        (_commit, other._commit) switch
+        other._term?.Precedes(_term) != true
+        && (_commit, other._commit) switch
         {
             ({ } older, { } newer) => older.Source == newer.Source && older.Sequence < newer.Sequence,
             (null, null) => true,

@@ -94,8 +94,20 @@ internal sealed class PumpThread
         }
         finally
         {
+            Close();
+        }
+    }
+
+    private void Close()
+    {
+        try
+        {
             // Close calls the revocation handler, which waits for the running handlers.
             _consumer.Close();
+        }
+        finally
+        {
+            _assignment.LeaveGroup();
         }
     }
 
@@ -222,6 +234,8 @@ internal sealed class PumpThread
     {
         var partitionIds = partitions.ConvertAll(partition => partition.Partition.Value);
         _dispatcher.Abort(partitionIds);
+        _hasAssignmentChanged = false;
+        _assignment.LeaveGroup();
         _logger.PartitionsLost(string.Join(", ", partitionIds));
     }
 

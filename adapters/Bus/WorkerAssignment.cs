@@ -5,13 +5,17 @@ namespace GitOpsKafka.Adapters.Bus;
 
 /// <summary>
 /// Identifies the resources whose events this process receives. Each resource belongs to exactly one of the workers on
-/// an event topic. The process owns all resources until Kafka has assigned its partitions, and the assignment does not
-/// change while Kafka is unreachable. Thread-safe.
+/// an event topic. With leader election, a Lease decides what the process owns while it is outside the consumer group.
+/// Otherwise it owns all resources until Kafka has assigned its partitions, and the assignment does not change while
+/// Kafka is unreachable. Thread-safe.
 /// </summary>
 public sealed class WorkerAssignment
 {
     private volatile Partitions? _partitions;
     private volatile bool _isBacklogged;
+    private volatile bool _isInGroup;
+    private volatile bool _hasFallback;
+    private volatile bool _ownsAllOutsideGroup;
 
     /// <summary>Raised after each update, on the thread that made the update.</summary>
     public event Action? Changed;
@@ -23,14 +27,37 @@ public sealed class WorkerAssignment
         internal set => _isBacklogged = value;
     }
 
-    public bool Owns(ResourceKey resource) =>
-        _partitions is not { } partitions
-        || partitions.Assigned.Contains(KeyPartitioner.PartitionFor(resource.ToString(), partitions.Count));
+    /// <summary>Whether the process is a member of the consumer group and has at least one partition.</summary>
+    public bool IsInGroup => _isInGroup;
+
+    public bool Owns(ResourceKey resource)
+    {
+        if (_hasFallback && !_isInGroup)
+            return _ownsAllOutsideGroup;
+        return _partitions is not { } partitions
+            || partitions.Assigned.Contains(KeyPartitioner.PartitionFor(resource.ToString(), partitions.Count));
+    }
+
+    /// <summary>Sets whether the process owns all resources or none while it is outside the consumer group.</summary>
+    public void SetOwnsAllOutsideGroup(bool ownsAll)
+    {
+        _ownsAllOutsideGroup = ownsAll;
+        _hasFallback = true;
+        Changed?.Invoke();
+    }
+
+    /// <summary>Records that the session has expired or the consumer has stopped.</summary>
+    internal void LeaveGroup()
+    {
+        _isInGroup = false;
+        Changed?.Invoke();
+    }
 
     /// <param name="partitionCount">The partition count of the topic; 0 if the topic does not exist.</param>
     internal void Update(ImmutableHashSet<int> assigned, int partitionCount)
     {
         _partitions = partitionCount == 0 ? null : new Partitions(assigned, partitionCount);
+        _isInGroup = partitionCount > 0 && !assigned.IsEmpty;
         Changed?.Invoke();
     }
 

@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Faults;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Adapters.Leases;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -25,6 +26,7 @@ public static class AdapterServices
         services
             .AddKubernetes(configuration.GetSection("Kubernetes").Bind)
             .AddKubernetesWatches()
+            .AddLeaderElection(configuration.GetSection(LeaderElectionOptions.Section))
             .AddKafkaAdmins(configuration.GetSection("Kafka").Bind)
             .AddBus(configuration.GetSection("Bus"))
             .AddEventPublisher(new PublisherName(role, "/" + role))

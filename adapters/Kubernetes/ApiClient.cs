@@ -1,5 +1,6 @@
 using System.Net;
 using GitOpsKafka.Adapters.Kubernetes.Access;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kubernetes;
@@ -30,6 +31,9 @@ internal sealed class ApiClient(ApiServerTarget target, TimeSpan timeout, TimePr
     // The semaphores are not disposed of, because a request may end after the client. They hold no wait handle.
     private readonly SemaphoreSlim _readSlots = new(MaxConcurrentRequests);
     private readonly SemaphoreSlim _writeSlots = new(MaxConcurrentRequests);
+
+    /// <summary>The slots for Leases, which would expire if their renewals waited behind slow writes.</summary>
+    private readonly SemaphoreSlim _leaseSlots = new(MaxConcurrentRequests);
 
     public long RequestCount => _meter.SentCount;
 
@@ -114,7 +118,7 @@ internal sealed class ApiClient(ApiServerTarget target, TimeSpan timeout, TimePr
     {
         using var deadline = new CancellationTokenSource(timeout, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var slots = request.Method == HttpMethod.Get ? _readSlots : _writeSlots;
+        var slots = SlotsFor(request);
         await slots.WaitAsync(linked.Token);
         HttpResponseMessage? response = null;
         try
@@ -132,6 +136,13 @@ internal sealed class ApiClient(ApiServerTarget target, TimeSpan timeout, TimePr
         {
             slots.Release();
         }
+    }
+
+    private SemaphoreSlim SlotsFor(ApiRequest request)
+    {
+        if (request.Type == ResourceType.Leases)
+            return _leaseSlots;
+        return request.Method == HttpMethod.Get ? _readSlots : _writeSlots;
     }
 
     private async Task<HttpResponseMessage> SendOnceAsync(

@@ -14,6 +14,7 @@ namespace GitOpsKafka.Controllers.Runner;
 /// </summary>
 internal sealed class BlockReporter(
     UncachedObserver observer,
+    LeaderFence fence,
     StatusWriter status,
     KubernetesEventRecorder events,
     ILogger<BlockReporter> logger
@@ -33,6 +34,9 @@ internal sealed class BlockReporter(
             notification is PlatformEvent.ChangeBlocked { Resource: var resource, Reason: var reason }
             && !ReportedBlock.BelongsInStatus(resource, reason)
         )
+            return;
+        // The new leader publishes the blocks that still apply.
+        if (await fence.HasTermEndedAsync(notification, stoppingToken))
             return;
         // A resource that does not exist has no status. The block then appears only in the audit log.
         if (

@@ -14,6 +14,7 @@ namespace GitOpsKafka.Controllers.Runner;
 internal sealed class ChangeHandler(
     IKubernetesApi kubernetes,
     CachedReader cache,
+    LeaderFence fence,
     KindControllers controllers,
     ChangeRunner runner,
     EventBudget eventBudget,
@@ -44,6 +45,12 @@ internal sealed class ChangeHandler(
         var key = ResourceKinds.ObjectOf(request.Resource);
         var manifest = KubeObject.Of(key.Type, request.Manifest);
         var isDelete = request.Operation == ChangeOperation.Delete;
+        if (await IsFencedAsync(request, manifest, key, stoppingToken))
+        {
+            await reporter.ReportFencedAsync(request, stoppingToken);
+            return;
+        }
+
         var resource = await FindResourceAsync(request, key, stoppingToken);
         var hasEvents = HasNormalEvents(manifest);
         var superseded = resource.FindNewerCommit(request);
@@ -71,6 +78,23 @@ internal sealed class ChangeHandler(
         var eventSubject =
             hasEvents || outcome is Outcome.Failed ? await FindEventSubjectAsync(request, resource) : null;
         await reporter.ReportOutcomeAsync(request, outcome, eventSubject, CancellationToken.None);
+    }
+
+    /// <summary>Returns whether the request comes from a former leader and would start something new.</summary>
+    private async Task<bool> IsFencedAsync(
+        PlatformEvent.ChangeRequested request,
+        KubeObject manifest,
+        ObjectKey key,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!await fence.HasTermEndedAsync(request, cancellationToken))
+            return false;
+        var resource = new TrackedResource(key);
+        resource.Confirm(await kubernetes.GetAsync(key, cancellationToken));
+        if (request.Operation == ChangeOperation.Delete)
+            return !StartedChanges.IsDeletionContinued(resource.Live);
+        return !StartedChanges.IsContinued(request, DesiredOf(request, manifest, resource), resource.Live);
     }
 
     /// <summary>

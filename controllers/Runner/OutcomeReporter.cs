@@ -155,6 +155,24 @@ internal sealed class OutcomeReporter(
         await events.RecordAsync(live, "Progressing", $"waiting for {reason}", isWarning: false, cancellationToken);
     }
 
+    /// <summary>
+    /// Reports that the request of a former leader was discarded. The status stays as it is, because it may report a
+    /// change of the new leader.
+    /// </summary>
+    public Task ReportFencedAsync(PlatformEvent.ChangeRequested request, CancellationToken cancellationToken)
+    {
+        logger.ChangeFenced(request.Resource, request.Leader?.Epoch);
+        return publisher.PublishAsync(
+            [
+                new PlatformEvent.ChangeSuperseded(request.ChangeId, request.Resource, 0)
+                {
+                    FormerLeader = request.Leader,
+                },
+            ],
+            cancellationToken
+        );
+    }
+
     public async Task ReportOutcomeAsync(
         PlatformEvent.ChangeRequested request,
         Outcome outcome,

@@ -23,6 +23,7 @@ internal static class RunnerServices
             .AddSingleton<EventBudget>()
             .AddSingleton<OutcomeReporter>()
             .AddSingleton<MoveReporter>()
+            .AddSingleton<LeaderFence>()
             .AddSingleton<BlockReporter>()
             .AddSingleton<UncachedObserver>()
             .AddSingleton<CachedReader>()

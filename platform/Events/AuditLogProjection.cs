@@ -82,7 +82,14 @@ public sealed class AuditLogProjection
                 LastFailure = null,
             },
             PlatformEvent.ChangeBlocked => history with { Blocked = envelope },
-            PlatformEvent.ChangeStarted => history with { Started = history.Started.Add(envelope) },
+            // The request of a new leader can precede the outcome that discards the same request of its predecessor.
+            PlatformEvent.ChangeStarted => history with
+            {
+                Started = history.Started.Add(envelope),
+                Outcome = history.Outcome?.Data is PlatformEvent.ChangeSuperseded { FormerLeader: not null }
+                    ? null
+                    : history.Outcome,
+            },
             PlatformEvent.ChangeProgressed => history with { Progress = envelope },
             PlatformEvent.ChangeFailed { IsRetried: true } => history with { LastFailure = envelope },
             PlatformEvent.ChangeFailed => history with { LastFailure = envelope, Outcome = envelope },

@@ -73,6 +73,10 @@ public abstract record PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.requested.v1";
 
+        /// <summary>The term of the reconciler that published the event. Absent without leader election.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public LeaderTerm? Leader { get; init; }
+
         public override string EventType => TypeName;
 
         public override ResourceKey About => Resource;
@@ -92,6 +96,10 @@ public abstract record PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.blocked.v1";
 
+        /// <summary>The term of the reconciler that published the event. Absent without leader election.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public LeaderTerm? Leader { get; init; }
+
         public override string EventType => TypeName;
 
         public override ResourceKey About => Resource;
@@ -110,6 +118,10 @@ public abstract record PlatformEvent
     public sealed record ChangeUnblocked(ResourceKey Resource, string Reason, DateTimeOffset Since) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.unblocked.v1";
+
+        /// <summary>The term of the reconciler that published the event. Absent without leader election.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public LeaderTerm? Leader { get; init; }
 
         public override string EventType => TypeName;
 
@@ -225,6 +237,13 @@ public abstract record PlatformEvent
     public sealed record ChangeSuperseded(string ChangeId, ResourceKey Resource, long By) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.superseded.v1";
+
+        /// <summary>
+        /// The term of the request, if it was discarded because its reconciler is no longer the leader. The new leader
+        /// requests the change again if it is still needed. Absent otherwise.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public LeaderTerm? FormerLeader { get; init; }
 
         public override string EventType => TypeName;
 

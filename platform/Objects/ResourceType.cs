@@ -39,6 +39,8 @@ public sealed record ResourceType(string Group, string Version, string Plural, s
 
     public static ResourceType Events { get; } = new("", "v1", "events", "Event");
 
+    public static ResourceType Leases { get; } = new("coordination.k8s.io", "v1", "leases", "Lease");
+
     /// <summary>Validating webhook configurations, which are cluster-scoped.</summary>
     public static ResourceType ValidatingWebhookConfigurations { get; } =
         new("admissionregistration.k8s.io", "v1", "validatingwebhookconfigurations", "ValidatingWebhookConfiguration");

@@ -54,6 +54,7 @@ public static class EventText
                 + $"{Durations.Format(TimeSpan.FromMilliseconds(change.DurationMs))}{(change.IsResumed ? ", resumed" : "")}",
             PlatformEvent.ChangeFailed change => $"{change.Message} [{change.Reason}] attempt {change.Attempt}, "
                 + $"{(change.IsRetried ? "will be retried" : "requires manual action or a new commit")}",
+            PlatformEvent.ChangeSuperseded { FormerLeader: not null } => "by a new leader",
             PlatformEvent.ChangeSuperseded { By: 0 } => "by a newer change",
             PlatformEvent.ChangeSuperseded change => $"by commit number {change.By}",
             PlatformEvent.ChangeUnchanged => "the live state already matched",

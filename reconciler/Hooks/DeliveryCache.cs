@@ -24,6 +24,13 @@ internal sealed class DeliveryCache(TimeSpan retention, int capacity, TimeProvid
         }
     }
 
+    /// <summary>Removes a delivery that was not processed, so that the sender can repeat it.</summary>
+    public void Remove(string id)
+    {
+        lock (_gate)
+            _ids.Remove(id);
+    }
+
     private void Evict()
     {
         while (

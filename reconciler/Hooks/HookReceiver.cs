@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Loop;
 using Microsoft.Extensions.Options;
 
@@ -7,14 +8,18 @@ namespace GitOpsKafka.Reconciler.Hooks;
 /// Receives push notifications and triggers a poll of the sources that track the repository. A notification is only a
 /// trigger: all content is read from the repository itself. Responds with 202 if it triggered a poll or ignored another
 /// branch, 200 for a duplicate delivery, 401 without valid credentials, 413 for a body that is too large, 408 for a
-/// body that is too slow, and 503 while the secret cannot be read. Thread-safe.
+/// body that is too slow, and 503 while the secret cannot be read or a standby cannot reach the leader. Thread-safe.
 /// </summary>
+/// <param name="leadership">Null if the host has no leader election.</param>
+/// <param name="relay">Null if the host has no leader election.</param>
 internal sealed class HookReceiver(
     IOptions<HookOptions> options,
     WakeUpSignal wakeUp,
     TrackedSources sources,
     TimeProvider time,
-    ILogger<HookReceiver> logger
+    ILogger<HookReceiver> logger,
+    Leadership? leadership = null,
+    PushRelay? relay = null
 )
 {
     private const string WrongSecret =
@@ -54,10 +59,8 @@ internal sealed class HookReceiver(
                 $"the body did not arrive within {options.Value.ReadTimeout.TotalSeconds:0.#} s"
             ),
             HookBody.Read read
-                when hasToken || credentials.SignatureMatches(read.Bytes.Span, secret, time.GetUtcNow()) => Accept(
-                headers,
-                read.Bytes
-            ),
+                when hasToken || credentials.SignatureMatches(read.Bytes.Span, secret, time.GetUtcNow()) =>
+                await AcceptAsync(headers, read.Bytes),
             HookBody.Read => Reject(context, StatusCodes.Status401Unauthorized, WrongSecret),
             _ => throw new System.Diagnostics.UnreachableException(),
         };
@@ -79,13 +82,15 @@ internal sealed class HookReceiver(
         );
     }
 
-    private IResult Accept(IHeaderDictionary headers, ReadOnlyMemory<byte> body)
+    private async Task<IResult> AcceptAsync(IHeaderDictionary headers, ReadOnlyMemory<byte> body)
     {
         var push = PushEvent.Read(body);
         var identity = Delivery.Find(headers, push, body.Span);
         var deliveryId = identity?.Id;
         if (identity is not null && !_deliveries.Add(identity.Key))
             return Ignore(StatusCodes.Status200OK, "already seen", deliveryId);
+        if (leadership is { IsStandby: true } && relay is not null)
+            return await RelayAsync(relay, push, identity);
         var trackers = sources.All.ToList();
         // If no source is tracked yet, the signal is kept for the first poll.
         List<WakeUpSignal> triggers =
@@ -98,6 +103,28 @@ internal sealed class HookReceiver(
             return Ignore(StatusCodes.Status202Accepted, "ignored: another branch", deliveryId);
         triggers.ForEach(trigger => trigger.Signal());
         logger.HookAccepted(deliveryId ?? "(no id)");
+        return Results.Text("accepted\n", statusCode: StatusCodes.Status202Accepted);
+    }
+
+    private async Task<IResult> RelayAsync(PushRelay toLeader, PushEvent push, Delivery? delivery)
+    {
+        try
+        {
+            // The push is passed on even if the sender disconnects. The API client has its own timeout.
+            await toLeader.SendAsync(push, CancellationToken.None);
+        }
+        catch (KubernetesApiException failure)
+        {
+            if (delivery is not null)
+                _deliveries.Remove(delivery.Key);
+            logger.HookRelayFailed(failure.Message);
+            return Results.Text(
+                "this replica is a standby and cannot notify the leader; send the request again\n",
+                statusCode: StatusCodes.Status503ServiceUnavailable
+            );
+        }
+
+        logger.HookRelayed(delivery?.Id ?? "(no id)");
         return Results.Text("accepted\n", statusCode: StatusCodes.Status202Accepted);
     }
 

@@ -14,6 +14,15 @@ internal static partial class Log
     [LoggerMessage(1102, LogLevel.Debug, "Ignored a Git webhook: {Why}; delivery {Delivery}")]
     public static partial void HookIgnored(this ILogger logger, string why, string delivery);
 
+    [LoggerMessage(1104, LogLevel.Information, "Passed a Git webhook to the leader; delivery {Delivery}")]
+    public static partial void HookRelayed(this ILogger logger, string delivery);
+
+    [LoggerMessage(1105, LogLevel.Warning, "Failed to pass a Git webhook to the leader: {Problem}")]
+    public static partial void HookRelayFailed(this ILogger logger, string problem);
+
+    [LoggerMessage(1106, LogLevel.Warning, "Failed to watch the Git webhooks of other replicas; retrying: {Problem}")]
+    public static partial void RelayWatchFailed(this ILogger logger, string problem);
+
     [LoggerMessage(
         1103,
         LogLevel.Error,

@@ -11,8 +11,6 @@ internal sealed record PushEvent(IReadOnlyList<string> Refs, IReadOnlyList<strin
 {
     private const string BranchPrefix = "refs/heads/";
 
-    private static readonly PushEvent Unknown = new([], [], null);
-
     private static readonly string[] RefPaths =
     [
         "ref", // GitHub, GitLab, Gitea, Forgejo
@@ -36,6 +34,9 @@ internal sealed record PushEvent(IReadOnlyList<string> Refs, IReadOnlyList<strin
         "resource.repository.name",
         "resource.repository.remoteUrl",
     ];
+
+    /// <summary>A push without details, which may concern any source.</summary>
+    public static PushEvent Unknown { get; } = new([], [], null);
 
     /// <summary>Reads the payload of any supported Git host. Any other body yields an event without details.</summary>
     public static PushEvent Read(ReadOnlyMemory<byte> body)

@@ -11,12 +11,14 @@ namespace GitOpsKafka.Reconciler.Loop;
 /// It is level-triggered: each event is only a request, and anything that still differs later is requested again. Not
 /// thread-safe; passes run one at a time.
 /// </summary>
+/// <param name="leadership">Provides the term for the events; null if the host has no leader election.</param>
 internal sealed class Reconciler(
     IEventPublisher publisher,
     PlanPolicy policy,
     TimeProvider time,
     RequestLog requests,
-    ILogger<Reconciler> logger
+    ILogger<Reconciler> logger,
+    Leadership? leadership = null
 )
 {
     /// <summary>
@@ -112,6 +114,8 @@ internal sealed class Reconciler(
         var isNew =
             revision.Commit.Sequence > _lastPublished.Sequence
             || (revision.Commit.Sequence == _lastPublished.Sequence && revision.IsValid != _lastPublished.IsUsable);
+        if (leadership?.Term is { } term)
+            events = events.Select(term.AddTo);
         PlatformEvent[] batch = [.. isNew ? [ReconcilerEvents.Of(revision)] : Array.Empty<PlatformEvent>(), .. events];
         if (batch.Length > 0)
             await PublishAsync(batch, cancellationToken);

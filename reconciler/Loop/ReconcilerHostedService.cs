@@ -1,29 +1,41 @@
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Reconciler.Hooks;
 using GitOpsKafka.Reconciler.Sources;
 
 namespace GitOpsKafka.Reconciler.Loop;
 
 /// <summary>
-/// Runs the reconcile loop and tracks the GitSource resources for the lifetime of the host. If a Kubernetes cluster has
-/// several reconcilers, only one of them tracks the GitSources.
+/// Runs the reconcile loop and tracks the GitSource resources while this process is the leader. If a Kubernetes
+/// cluster has several installations, only one of them tracks the GitSources.
 /// </summary>
+/// <param name="leadership">Null if the host has no leader election.</param>
+/// <param name="relay">Null if the host has no leader election or no Git webhook.</param>
 internal sealed class ReconcilerHostedService(
     ReconcileLoop loop,
     StoredSources gitSources,
     TrackedSources sources,
     PlanPolicy policy,
     LoopSupervisor supervisor,
-    IMeterFactory meters
+    IMeterFactory meters,
+    Leadership? leadership = null,
+    PushRelay? relay = null
 ) : BackgroundService
 {
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
         SourceMetrics.Register(sources, meters);
-        var primaryLoop = supervisor.RunAsync(nameof(ReconcileLoop), loop.RunAsync, stoppingToken);
-        return policy.ReconcileUnmanaged
-            ? Task.WhenAll(primaryLoop, supervisor.RunAsync(nameof(StoredSources), gitSources.RunAsync, stoppingToken))
-            : primaryLoop;
+        return leadership is null ? RunLoopsAsync(stoppingToken) : leadership.RunAsync(RunLoopsAsync, stoppingToken);
+    }
+
+    private Task RunLoopsAsync(CancellationToken cancellationToken)
+    {
+        List<Task> loops = [supervisor.RunAsync(nameof(ReconcileLoop), loop.RunAsync, cancellationToken)];
+        if (policy.ReconcileUnmanaged)
+            loops.Add(supervisor.RunAsync(nameof(StoredSources), gitSources.RunAsync, cancellationToken));
+        if (relay is not null && leadership?.Term is not null)
+            loops.Add(supervisor.RunAsync(nameof(PushRelay), relay.ReceiveAsync, cancellationToken));
+        return Task.WhenAll(loops);
     }
 }

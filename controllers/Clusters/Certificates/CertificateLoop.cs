@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
@@ -15,6 +16,7 @@ namespace GitOpsKafka.Controllers.Clusters.Certificates;
 /// </summary>
 internal sealed class CertificateLoop(
     WatchCaches caches,
+    WorkerAssignment assignment,
     CertificateReconciler reconciler,
     ServedCertificateReader servedReader,
     BrokerCertificateReloader reloader,
@@ -94,6 +96,10 @@ internal sealed class CertificateLoop(
         if (await reconciler.ReconcileAsync(cluster, observed, presented, cancellationToken) is not { } result)
             return false;
         await reporter.ReportAsync(cluster.Key, result, cancellationToken);
+        // Every worker needs the certificates for its metrics, and writes to their Secrets have preconditions. Reloads
+        // and restart annotations have none, so only the owner writes them.
+        if (!assignment.Owns(cluster.Key))
+            return false;
         await reloader.ReloadAsync(
             cluster.Key,
             [.. nodes.Where(node => presented.ContainsKey(node.Pod) && result.Plan.NodesToReload.Contains(node.Pod))],

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -11,10 +12,12 @@ namespace GitOpsKafka.Controllers.Clusters.Scaling;
 
 /// <summary>
 /// Removes replication throttles that outlived their reassignments, for example because the worker was killed or
-/// stopped while replicas were moving. It checks all clusters every five minutes, except those that are scaling.
+/// stopped while replicas were moving. It checks the clusters of this worker every five minutes, except those that
+/// are scaling.
 /// </summary>
 internal sealed class ThrottleLoop(
     WatchCaches caches,
+    WorkerAssignment assignment,
     IKafkaAdminProvider kafka,
     TimeProvider time,
     ILogger<ThrottleLoop> logger
@@ -34,6 +37,7 @@ internal sealed class ThrottleLoop(
                 .Of(ResourceKinds.Clusters)
                 .Snapshot.Values.Where(cluster => !cluster.IsTerminating && !IsScaling(cluster))
                 .Select(cluster => ResourceKinds.ResourceOf(cluster.Key))
+                .Where(assignment.Owns)
                 .Order()
                 .ToList();
             var results = await Task.WhenAll(

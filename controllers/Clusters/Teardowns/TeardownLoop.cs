@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
@@ -14,6 +15,7 @@ namespace GitOpsKafka.Controllers.Clusters.Teardowns;
 /// </summary>
 internal sealed class TeardownLoop(
     WatchCaches caches,
+    WorkerAssignment assignment,
     IKubernetesApi kubernetes,
     ClusterReader observer,
     TeardownReporter reporter,
@@ -32,6 +34,9 @@ internal sealed class TeardownLoop(
         CancellationToken cancellationToken
     )
     {
+        // No watch event signals that the cluster was reassigned to this worker, so it is checked again shortly.
+        if (!assignment.Owns(ResourceKinds.ResourceOf(cluster.Key)))
+            return false;
         try
         {
             var hasAdvanced = await AdvanceAsync(cluster, observed, cancellationToken);

@@ -35,6 +35,7 @@ internal static class ProcessInterface
         "Hooks",
         "Kafka",
         "Kubernetes",
+        "LeaderElection",
         "Pump",
         "Reconciler",
         "Setup",

@@ -190,6 +190,7 @@ internal static class AnnotationsPage
                 + "partitions or the quorum at risk.",
         ],
         ["gitopskafka-hand-applied", "The metadata that GitOpsKafka adds to resources that are not managed by Git."],
+        ["gitopskafka-lease", "The Leases for leader election. `gitopskafka-lease-create` creates them."],
         [
             "gitopskafka-node",
             "The rack and address annotations on pods, and the marker in the ConfigMap of the controllers "

@@ -6,6 +6,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Adapters.Leases;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Health;
@@ -79,6 +80,7 @@ internal static partial class ConfigurationPage
             ["Hooks"] = new HookOptions(),
             ["Kafka"] = new KafkaAdminOptions(),
             ["Kubernetes"] = new KubernetesApiOptions(),
+            ["LeaderElection"] = new LeaderElectionOptions(),
             ["Pump"] = new PumpOptions(),
             ["Reconciler"] = new ReconcilerOptions(),
             ["Setup"] = new SetupOptions(),

@@ -29,6 +29,7 @@ internal static class EventsPage
         ["CopyProgressData"] = "Copy progress",
         ["EffectData"] = "Effect",
         ["FieldDelta"] = "Field difference",
+        ["LeaderTerm"] = "Leader term",
         ["PartitionMove"] = "Partition move",
     };
 

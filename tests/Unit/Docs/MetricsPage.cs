@@ -16,6 +16,7 @@ internal static class MetricsPage
         ["cluster"] = "Clusters and resources (worker)",
         ["resources"] = "Clusters and resources (worker)",
         ["kubernetes"] = "Kubernetes API (all processes)",
+        ["lease"] = "Leader election (reconciler and worker)",
         ["loop"] = "Control loops (reconciler and worker)",
         ["source"] = "Git sources (reconciler)",
         ["webhook"] = "Admission (webhook)",
@@ -34,6 +35,7 @@ internal static class MetricsPage
         ["cluster.voter.lag"] = $"{Cluster}, `node`",
         ["kubernetes.requests"] =
             "`verb`, `resource`, `status` (the HTTP status code, or `0` if there was no response)",
+        ["lease.held"] = "`lease`",
         ["loop.failures"] = "`loop`",
         ["resources"] = "`kind`, `ready` (`true`, `false`, or `unknown` during a change or before the first status)",
         ["source.failures"] = "`namespace`, `source`",

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Scaling;
@@ -90,9 +91,13 @@ public sealed class ThrottleLoopTests
         using var stop = new CancellationTokenSource();
         var running = Task.WhenAll(
             caches.RunAsync(stop.Token),
-            new ThrottleLoop(caches, platform.Kafka, platform.Clock, NullLogger<ThrottleLoop>.Instance).RunAsync(
-                stop.Token
-            )
+            new ThrottleLoop(
+                caches,
+                new WorkerAssignment(),
+                platform.Kafka,
+                platform.Clock,
+                NullLogger<ThrottleLoop>.Instance
+            ).RunAsync(stop.Token)
         );
         await platform.WaitAsync(660);
 #pragma warning disable VSTHRD103 // CancelAsync would leave the simulation's thread.

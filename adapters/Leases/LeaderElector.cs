@@ -1,0 +1,182 @@
+using GitOpsKafka.Platform.Events;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Adapters.Leases;
+
+/// <summary>
+/// Contends for one Lease, and runs work while this process holds it (decision 0040). It measures time only with the
+/// local monotonic clock, so the clocks of the nodes need not agree. The properties are thread-safe; call only one
+/// method at a time.
+/// </summary>
+public sealed class LeaderElector
+{
+    private readonly LeaseClient _client;
+    private readonly string _identity;
+    private readonly LeaderElectionOptions _options;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private volatile Renewal? _renewal;
+    private volatile bool _hasSeenOtherLeader;
+    private bool _hasLed;
+
+    internal LeaderElector(
+        LeaseClient client,
+        string identity,
+        LeaderElectionOptions options,
+        TimeProvider time,
+        ILogger logger
+    )
+    {
+        _client = client;
+        _identity = identity;
+        _options = options;
+        _time = time;
+        _logger = logger;
+    }
+
+    /// <summary>Whether this process holds the Lease and has renewed it in time.</summary>
+    public bool IsLeader => _renewal is { } renewal && TimeLeft(renewal) > TimeSpan.Zero;
+
+    /// <summary>Whether this process has ever waited for another holder.</summary>
+    public bool HasSeenOtherLeader => _hasSeenOtherLeader;
+
+    /// <summary>
+    /// Waits for the Lease, and runs the work until another process has acquired the Lease or it was deleted. After a
+    /// cancellation or a failure of the work, it releases the Lease.
+    /// </summary>
+    /// <param name="lead">
+    /// Runs until it is canceled, which happens before another process can acquire the Lease. If a late renewal
+    /// succeeds, the function is called again with the same term.
+    /// </param>
+    public async Task RunTermAsync(Func<LeaderTerm, CancellationToken, Task> lead, CancellationToken cancellationToken)
+    {
+        var term = await AcquireAsync(cancellationToken);
+        _logger.LeaseAcquired(_client.Key, _identity, term.Epoch);
+        using var work = new LeaderWork(token => lead(term, token), _time);
+        try
+        {
+            while (_renewal is { } renewal)
+            {
+                if (await work.RunForAsync(() => TimeLeft(renewal)))
+                    _logger.LeaseExpired(_client.Key);
+                await Task.Delay(_options.RetryPeriod, _time, cancellationToken);
+                await _client.TryAsync(token => RenewAsync(term, token), cancellationToken);
+            }
+
+            _logger.LeaseLost(_client.Key, term.Epoch);
+        }
+        finally
+        {
+            await StopAsync(work, term);
+        }
+    }
+
+    /// <summary>
+    /// Renews the Lease for a holder that several processes share, until it is canceled. It replaces any other holder
+    /// without waiting, so no process can lead while one of them is running.
+    /// </summary>
+    public async Task ReserveAsync(string sharedHolder, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await _client.TryAsync(WriteAsync, cancellationToken);
+            await Task.Delay(_options.RetryPeriod, _time, cancellationToken);
+        }
+
+        async Task WriteAsync(CancellationToken token)
+        {
+            var lease = await _client.ReadOrCreateAsync(token);
+            var desired =
+                lease.Holder == sharedHolder
+                    ? lease.Renew(_options.LeaseDuration, _time.GetUtcNow())
+                    : lease.Acquire(sharedHolder, _options.LeaseDuration, _time.GetUtcNow());
+            await _client.WriteAsync(desired, token);
+        }
+    }
+
+    private async Task<LeaderTerm> AcquireAsync(CancellationToken cancellationToken)
+    {
+        Lease? observed = null;
+        var observedAt = 0L;
+        while (true)
+        {
+            await _client.TryAsync(ContendAsync, cancellationToken);
+            if (_renewal is { } renewal)
+                return renewal.Term;
+            await Task.Delay(_options.RetryPeriod, _time, cancellationToken);
+        }
+
+        async Task ContendAsync(CancellationToken token)
+        {
+            var lease = await _client.ReadOrCreateAsync(token);
+            var isNewHolder = lease.Holder != observed?.Holder;
+            if (lease.ResourceVersion != observed?.ResourceVersion)
+                observedAt = _time.GetTimestamp();
+            observed = lease;
+
+            // Before this process has led, a holder with its name is its predecessor, which has terminated.
+            var isFree = lease.Holder.Length == 0 || (lease.Holder == _identity && !_hasLed);
+            if (!isFree && _time.GetElapsedTime(observedAt) < lease.Duration)
+            {
+                _hasSeenOtherLeader = true;
+                if (isNewHolder)
+                    _logger.LeaseHeldElsewhere(_client.Key, lease.Holder);
+                return;
+            }
+
+            var sentAt = _time.GetTimestamp();
+            var desired = lease.Acquire(_identity, _options.LeaseDuration, _time.GetUtcNow());
+            _renewal = new Renewal((await _client.WriteAsync(desired, token)).Term, sentAt);
+            _hasLed = true;
+        }
+    }
+
+    /// <summary>Reads the Lease first, because an earlier write may have succeeded without a response.</summary>
+    private async Task RenewAsync(LeaderTerm term, CancellationToken cancellationToken)
+    {
+        if (await ReadOwnAsync(term, cancellationToken) is not { } lease)
+        {
+            _renewal = null;
+            return;
+        }
+
+        var sentAt = _time.GetTimestamp();
+        await _client.WriteAsync(lease.Renew(_options.LeaseDuration, _time.GetUtcNow()), cancellationToken);
+        _renewal = new Renewal(term, sentAt);
+    }
+
+    /// <summary>Stops the work, and only then releases the Lease.</summary>
+    private async Task StopAsync(LeaderWork work, LeaderTerm term)
+    {
+        var isHeld = _renewal is not null;
+        _renewal = null;
+        try
+        {
+            await work.StopAsync();
+        }
+        finally
+        {
+            // The caller's token is usually canceled. The attempt has its own timeout, and if it fails, the Lease expires.
+            if (isHeld)
+                await _client.TryAsync(token => ReleaseAsync(term, token), CancellationToken.None);
+        }
+    }
+
+    private async Task ReleaseAsync(LeaderTerm term, CancellationToken cancellationToken)
+    {
+        if (await ReadOwnAsync(term, cancellationToken) is { } lease)
+            await _client.WriteAsync(lease.Release(_time.GetUtcNow()), cancellationToken);
+    }
+
+    /// <returns>Null if the term has ended.</returns>
+    private async Task<Lease?> ReadOwnAsync(LeaderTerm term, CancellationToken cancellationToken)
+    {
+        var lease = await _client.ReadAsync(cancellationToken);
+        return lease is not null && lease.Holder == _identity && lease.Term == term ? lease : null;
+    }
+
+    private TimeSpan TimeLeft(Renewal renewal) => _options.RenewDeadline - _time.GetElapsedTime(renewal.SentAt);
+
+    /// <param name="SentAt">The timestamp before the write. Other processes cannot have seen it earlier.</param>
+    private sealed record Renewal(LeaderTerm Term, long SentAt);
+}

@@ -1,0 +1,84 @@
+using System.Net;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Adapters.Leases;
+
+/// <summary>Reads and writes one Lease for a loop that retries. Not thread-safe.</summary>
+internal sealed class LeaseClient(
+    IKubernetesApi api,
+    ObjectKey key,
+    TimeSpan attemptTimeout,
+    TimeProvider time,
+    ILogger logger
+)
+{
+    private static readonly ApplyOptions Apply = new(Lease.FieldManager);
+
+    /// <summary>
+    /// A separate field manager, so that a process that loses the race to create the Lease removes no field from it.
+    /// </summary>
+    private static readonly ApplyOptions CreateOptions = new(Lease.FieldManager + "-create");
+
+    private string? _lastProblem;
+
+    public ObjectKey Key => key;
+
+    /// <summary>Runs requests within the timeout of one attempt, and logs a repeated failure only once.</summary>
+    /// <returns>False if a request failed, or lost a race with another process.</returns>
+    public async Task<bool> TryAsync(Func<CancellationToken, Task> attempt, CancellationToken cancellationToken)
+    {
+        using var timeout = new CancellationTokenSource(attemptTimeout, time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        try
+        {
+            await attempt(linked.Token);
+            _lastProblem = null;
+            return true;
+        }
+        catch (KubernetesApiException failure) when (failure.IsConflict)
+        {
+            // Another process wrote first. The next attempt reads its write.
+        }
+        catch (KubernetesApiException failure) when (failure.Status == HttpStatusCode.Forbidden)
+        {
+            Report($"{failure.Message}; grant access to Leases, or run one replica with LeaderElection:Enabled=false");
+        }
+        catch (KubernetesApiException failure)
+        {
+            Report(failure.Message);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            Report("the API server did not respond in time");
+        }
+
+        return false;
+    }
+
+    /// <returns>Null if the Lease does not exist.</returns>
+    public async Task<Lease?> ReadAsync(CancellationToken cancellationToken) =>
+        await api.GetAsync(key, cancellationToken) is { } live ? new Lease(live) : null;
+
+    /// <summary>Reads the Lease, and first creates it without a holder if it does not exist.</summary>
+    public async Task<Lease> ReadOrCreateAsync(CancellationToken cancellationToken) =>
+        await ReadAsync(cancellationToken)
+        ?? await WriteAsync(KubeObject.Of(key.Type, Lease.CreateManifest(key)), CreateOptions, cancellationToken);
+
+    public Task<Lease> WriteAsync(KubeObject desired, CancellationToken cancellationToken) =>
+        WriteAsync(desired, Apply, cancellationToken);
+
+    private async Task<Lease> WriteAsync(
+        KubeObject desired,
+        ApplyOptions options,
+        CancellationToken cancellationToken
+    ) => new(await api.ApplyAsync(desired, options, cancellationToken));
+
+    private void Report(string problem)
+    {
+        if (problem != _lastProblem)
+            logger.LeaseRequestFailed(key, problem);
+        _lastProblem = problem;
+    }
+}

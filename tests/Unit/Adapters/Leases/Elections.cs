@@ -1,0 +1,34 @@
+using System.Diagnostics.Metrics;
+using GitOpsKafka.Adapters.Leases;
+using GitOpsKafka.Platform.Ports;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Tests.Unit.Adapters.Leases;
+
+/// <summary>Creates the leader election of one process, with the default Lease duration of 15 seconds.</summary>
+internal static class Elections
+{
+    public const string Namespace = "gitopskafka";
+
+    public static LeaderElection Create(IKubernetesApi api, string identity, TimeProvider time, bool isEnabled = true)
+    {
+        var options = new LeaderElectionOptions
+        {
+            Enabled = isEnabled,
+            Namespace = Namespace,
+            Identity = identity,
+        };
+        using var meters = new UnobservedMeters();
+        return new LeaderElection(api, Options.Create(options), meters, time, NullLogger<LeaderElection>.Instance);
+    }
+
+    private sealed class UnobservedMeters : IMeterFactory
+    {
+        private readonly Meter _meter = new("Unobserved");
+
+        public Meter Create(MeterOptions options) => _meter;
+
+        public void Dispose() => _meter.Dispose();
+    }
+}
