@@ -89,8 +89,8 @@ podSecurityContext: {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fs
 containerSecurityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
 
 reconciler:
-  # The number of reconcilers: 1, or 0 to stop requesting changes.
-  replicas: 1
+  # The number of reconcilers. One of them is the leader. Set it to 0 to stop requesting changes.
+  replicas: 2
   # The optional Secret whose key `secret` authenticates push webhooks.
   hookSecretName: gitopskafka-hooks
   storage:
@@ -122,8 +122,8 @@ reconciler:
   extraVolumeMounts: []
 
 worker:
-  # The number of workers.
-  replicas: 1
+  # The number of workers. They share the work.
+  replicas: 2
   storage:
     # The size of the PVC of each replica. Kubernetes does not allow you to change it in an upgrade.
     size: 2Gi

@@ -6,6 +6,7 @@ namespace: gitopskafka
 resources:
   - ../crds
   - namespace.yaml
+  - leases.yaml
   - readers.yaml
   - reconciler.yaml
   - worker.yaml

@@ -1,4 +1,4 @@
-# The reconciler tracks Git repositories and requests changes. Its only write to Kubernetes is the status of GitSources.
+# The reconciler tracks Git repositories and requests changes. It writes only its Leases and the status of GitSources.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -89,6 +89,7 @@ metadata:
   labels: {app.kubernetes.io/name: gitopskafka, app.kubernetes.io/component: reconciler}
 spec:
   serviceName: gitopskafka-reconciler
+  # manifests/recommended adds a second replica.
   replicas: 1
   selector:
     matchLabels: {app.kubernetes.io/name: gitopskafka, app.kubernetes.io/component: reconciler}
@@ -99,6 +100,14 @@ spec:
       serviceAccountName: gitopskafka-reconciler
       enableServiceLinks: false
       securityContext: {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532, seccompProfile: {type: RuntimeDefault}}
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels: {app.kubernetes.io/name: gitopskafka, app.kubernetes.io/component: reconciler}
       containers:
         - name: reconciler
           image: gitopskafka
@@ -110,6 +119,7 @@ spec:
             # GitSources in this namespace may manage resources in all namespaces. Other GitSources are limited to their
             # own namespace.
             - {name: Git__Namespace, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+            - {name: LeaderElection__Identity, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: Bus__SpoolDirectory, value: /var/lib/gitopskafka/spool}
             - {name: SettingsDirectory, value: /etc/gitopskafka/bus}
           ports: [{name: http, containerPort: 8080, protocol: TCP}]

@@ -84,6 +84,7 @@ metadata:
   labels: {app.kubernetes.io/name: gitopskafka, app.kubernetes.io/component: worker}
 spec:
   serviceName: gitopskafka-worker
+  # manifests/recommended adds a second replica.
   replicas: 1
   podManagementPolicy: Parallel
   selector:
@@ -95,6 +96,14 @@ spec:
       serviceAccountName: gitopskafka-worker
       enableServiceLinks: false
       securityContext: {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532, seccompProfile: {type: RuntimeDefault}}
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels: {app.kubernetes.io/name: gitopskafka, app.kubernetes.io/component: worker}
       containers:
         - name: worker
           image: gitopskafka
@@ -102,6 +111,7 @@ spec:
           envFrom:
             - configMapRef: {name: gitopskafka-settings}
           env:
+            - {name: LeaderElection__Identity, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: Bus__SpoolDirectory, value: /var/lib/gitopskafka/spool}
             - {name: SettingsDirectory, value: /etc/gitopskafka/bus}
           ports: [{name: http, containerPort: 8080, protocol: TCP}]

@@ -2,6 +2,13 @@
 # they can break an existing installation. To add them to one, see "Upgrade" in docs/install-kustomize.md.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
+# Kubernetes 1.20 does not serve policy/v1.
+resources:
+  - disruption-budgets.yaml
+# Each additional replica needs a volume of its own.
+replicas:
+  - {name: gitopskafka-reconciler, count: 2}
+  - {name: gitopskafka-worker, count: 2}
 patches:
   # With OrderedReady, Kubernetes never replaces a pod that fails on its configuration (kubernetes/kubernetes#67250).
   # The field is immutable.

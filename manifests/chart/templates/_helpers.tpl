@@ -24,6 +24,15 @@ Templates that describe one component take (dict "root" $ "component" NAME).
 {{- if and .Values.webhook.enabled (not .Values.namespaceScoped) }}true{{ end -}}
 {{- end }}
 
+{{/* Not empty unless the settings disable leader election. */}}
+{{- define "gitopskafka.hasLeaderElection" -}}
+{{- if ne (lower (toString (get .Values.settings "LeaderElection__Enabled"))) "false" -}}
+true
+{{- else if gt (int .Values.reconciler.replicas) 1 -}}
+{{- fail "settings.LeaderElection__Enabled is false, so reconciler.replicas must be 1" -}}
+{{- end -}}
+{{- end }}
+
 {{/* Not empty if the worker labels the release namespace. */}}
 {{- define "gitopskafka.labelsNamespace" -}}
 {{- if and .Values.labelNamespace (not .Values.namespaceScoped) }}true{{ end -}}
@@ -79,6 +88,7 @@ labels: {{- include "gitopskafka.labels" . | nindent 2 }}
 {{- $events := .Values.events -}}
 {{- $settings := dict
   "Bus__BootstrapServers" (required "events.bootstrapServers is required: set it to the Kafka cluster for the event topic" $events.bootstrapServers)
+  "LeaderElection__Enabled" "true"
   "Hooks__SecretFile" "/etc/gitopskafka/hooks/secret" -}}
 {{- if not (hasKey .Values.settings "Git__Url") }}{{ $_ := set $settings "Reconciler__GitSourcesOnly" "true" }}{{ end -}}
 {{- with $events.topic }}{{ $_ := set $settings "Bus__Topic" . }}{{ end -}}

@@ -52,3 +52,12 @@ get their own ClusterRole if the namespaces are listed, and are omitted from a n
 {{ include "gitopskafka.role" (merge (dict "rules" (print $rules "\n" $clusterRules)) $role) }}
 {{- end }}
 {{- end }}
+
+{{/* Grants a component access to the Leases in the release namespace, unless leader election is disabled. */}}
+{{- define "gitopskafka.leaseRole" -}}
+{{- if include "gitopskafka.hasLeaderElection" .root -}}
+{{- $rules := include (printf "gitopskafka.leaseRules.%s" .component) .root -}}
+{{- $name := printf "gitopskafka-%s-leases" .component -}}
+{{ include "gitopskafka.role" (merge (dict "name" $name "namespace" .root.Release.Namespace "rules" $rules) (pick . "root" "component")) }}
+{{- end }}
+{{- end }}

@@ -37,6 +37,18 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 
 {{- define "gitopskafka.clusterRules.reconciler" }}{{ end }}
 
+{{- define "gitopskafka.leaseRules.reconciler" }}
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  verbs: [get, list, watch, create, patch]
+{{- end }}
+
+{{- define "gitopskafka.leaseRules.worker" }}
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  verbs: [get, create, patch]
+{{- end }}
+
 {{- define "gitopskafka.rules.reconcilerSecrets" }}
 - {apiGroups: [""], resources: [secrets], verbs: [get]}
 {{- end }}

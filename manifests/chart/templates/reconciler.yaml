@@ -1,6 +1,7 @@
 {{- $self := dict "root" $ "component" "reconciler" }}
 {{ include "gitopskafka.serviceAccount" $self }}
 {{ include "gitopskafka.componentRoles" $self }}
+{{ include "gitopskafka.leaseRole" $self }}
 {{ include "gitopskafka.grant" (merge (dict "name" "gitopskafka-operator-certificates" "rules" (include "gitopskafka.rules.reconcilerSecrets" .)) $self) }}
 ---
 apiVersion: v1
@@ -37,6 +38,7 @@ spec:
             - {name: {{ $name }}, value: {{ quote $value }}}
             {{- end }}
             {{- end }}
+            - {name: LeaderElection__Identity, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             {{- include "gitopskafka.env" $self | nindent 12 }}
           volumeMounts:
             - {name: git, mountPath: /etc/gitopskafka/git, readOnly: true}

@@ -1,6 +1,7 @@
 {{- $self := dict "root" $ "component" "worker" }}
 {{ include "gitopskafka.serviceAccount" $self }}
 {{ include "gitopskafka.componentRoles" $self }}
+{{ include "gitopskafka.leaseRole" $self }}
 ---
 apiVersion: v1
 kind: Service
@@ -37,6 +38,7 @@ spec:
             {{- if .Values.source.url }}
             - {name: Setup__SourceConfigMap, value: gitopskafka-source-{{ .Values.source.name }}}
             {{- end }}
+            - {name: LeaderElection__Identity, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             {{- include "gitopskafka.env" $self | nindent 12 }}
           volumeMounts: {{- include "gitopskafka.volumeMounts" $self | nindent 12 }}
       volumes: {{- include "gitopskafka.volumes" $self | nindent 8 }}

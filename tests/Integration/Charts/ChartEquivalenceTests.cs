@@ -11,7 +11,6 @@ public sealed class ChartEquivalenceTests : IDisposable
         settings: {Git__Url: "https://git.example.com/platform.git"}
         labelNamespace: false
         removeFinalizersOnUninstall: false
-        podDisruptionBudget: {enabled: false}
         """;
 
     /// <summary>The prefixes of the labels and annotations that describe the release and have no effect.</summary>

@@ -197,7 +197,7 @@ public sealed class ChartRenderingTests : IDisposable
     public async Task Replicated_components_get_a_disruption_budget(string version, string apiVersion)
     {
         var chart = await RenderAsync(
-            "{worker: {replicas: 3}, podDisruptionBudget: {maxUnavailable: 50%}}",
+            "{reconciler: {replicas: 1}, worker: {replicas: 3}, podDisruptionBudget: {maxUnavailable: 50%}}",
             $"--kube-version={version}"
         );
 
@@ -206,6 +206,14 @@ public sealed class ChartRenderingTests : IDisposable
         Assert.All(budgets, budget => AssertIs(apiVersion, budget["apiVersion"]));
         Assert.All(budgets, budget => AssertIs("50%", budget["spec"]!["maxUnavailable"]));
         Assert.NotNull(chart.Pod("worker")["affinity"]!["podAntiAffinity"]);
+    }
+
+    [SkippableFact]
+    public async Task Single_reconciler_can_run_without_access_to_leases()
+    {
+        var chart = await RenderAsync("{reconciler: {replicas: 1}, settings: {LeaderElection__Enabled: false}}");
+
+        Assert.All(chart.All, item => Assert.DoesNotMatch("coordination.k8s.io", item.ToJsonString()));
     }
 
     [SkippableFact]

@@ -28,7 +28,7 @@ public sealed class ChartValuesTests : IDisposable
             proxy: {https: "http://ada:s3cret@proxy.example.com"}
             commonLabels: {app.kubernetes.io/name: other}
             arbitraryUserId: "yes"
-            reconciler: {replicas: 2, storage: {size: big}}
+            reconciler: {replicas: -1, storage: {size: big}}
             worker: {resource: {}, extraEnv: [{value: a}]}
             webhook: {port: 443, failurePolicy: Open, caCertificate: ca.crt}
             podDisruptionBudget: {maxUnavailable: 0}

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Leases;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Hooks;
@@ -19,6 +20,7 @@ public sealed partial class InstallManifestTests
         ["Git"] = typeof(GitSourceOptions),
         ["Bus"] = typeof(BusOptions),
         ["Hooks"] = typeof(HookOptions),
+        ["LeaderElection"] = typeof(LeaderElectionOptions),
         ["Webhook"] = typeof(WebhookOptions),
     };
 
@@ -149,6 +151,6 @@ public sealed partial class InstallManifestTests
         where template.Name is not null
         select template;
 
-    [GeneratedRegex(@"\b(?<section>[A-Z][a-z]+)__(?<name>[A-Z][A-Za-z]+)", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(@"\b(?<section>[A-Z][A-Za-z]+)__(?<name>[A-Z][A-Za-z]+)", RegexOptions.ExplicitCapture)]
     private static partial Regex ConfigurationKeys();
 }

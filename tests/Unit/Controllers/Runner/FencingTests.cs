@@ -92,6 +92,23 @@ public sealed class FencingTests
             }
         );
 
+    [Fact]
+    public void Interrupted_change_is_completed_although_its_leader_was_replaced() =>
+        _fixture.Run(
+            async (worker, _) =>
+            {
+                var request = Request(World.Topic(), await StartTermAsync(1), World.Commit.Sequence);
+                var change = Planner.PlanOne(World.Topic(), World.Commit, new World().Observed, request.ChangeId);
+                await _fixture.Platform.ApplyAsync(((Effect.ApplyObject)change!.Effects[0]).Desired);
+                await StartTermAsync(2);
+
+                await HandleAsync(worker, request);
+
+                Assert.IsType<PlatformEvent.ChangeApplied>(_fixture.Events[^1]);
+                Assert.True((await _fixture.FindAsync(World.Topic()))!.IsConditionTrue("Ready"));
+            }
+        );
+
     [Theory]
     [InlineData(ChangeOperation.Update, 6, true)]
     [InlineData(ChangeOperation.Update, 12, false)]
