@@ -2,9 +2,11 @@ using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers;
+using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Reconciler.EventClusters;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Hooks;
 using GitOpsKafka.Reconciler.Loop;
@@ -25,7 +27,7 @@ public static class ReconcilerServices
             .Bind(configuration.GetSection(ReconcilerOptions.Section));
         AddPrimarySource(services, configuration);
         services.AddSingleton<WakeUpSignal>();
-        services.AddSingleton(provider => provider.GetRequiredService<IOptions<ReconcilerOptions>>().Value.Policy);
+        services.AddSingleton(CreatePolicy);
         services.AddSingleton(CreateIntervals);
         services.AddSingleton<DependencyStates>();
         services.AddSingleton<DependencyMonitor>();
@@ -59,6 +61,7 @@ public static class ReconcilerServices
         builder
             .Services.AddAdapters(configuration, "reconciler")
             .AddReconciler(configuration)
+            .AddEventClusterOutbox(configuration)
             .AddSingleton(provider => new ReadinessCheck(
                 "cluster",
                 provider.GetRequiredService<WatchCaches>().WhyNotReady
@@ -126,6 +129,12 @@ public static class ReconcilerServices
         var loop = provider.GetRequiredService<ReconcileLoop>();
         return new ReadinessCheck("source", () => leadership.IsStandby ? null : loop.WhyNotReady());
     }
+
+    private static PlanPolicy CreatePolicy(IServiceProvider provider) =>
+        provider.GetRequiredService<IOptions<ReconcilerOptions>>().Value.Policy with
+        {
+            SystemResources = provider.GetService<EventCluster>(),
+        };
 
     private static LoopIntervals CreateIntervals(IServiceProvider provider) =>
         LoopIntervals.Default with

@@ -57,7 +57,7 @@ internal static class WebhookServices
             provider.GetRequiredService<ILogger<WarmUp>>()
         ));
         services.AddHostedService(provider => provider.GetRequiredService<WarmUp>());
-        AddAuditLog(services, builder.Configuration.GetSection("Bus"));
+        AddAuditLog(services, builder.Configuration);
         // Create the instruments with the metrics endpoint instead of the first review, because a certificate may
         // expire before any review arrives.
         services
@@ -112,11 +112,13 @@ internal static class WebhookServices
     /// Publishes admission events to the audit log if a spool directory is configured. The queue is registered after
     /// the publisher, so that the publisher stops last.
     /// </summary>
-    private static void AddAuditLog(IServiceCollection services, IConfiguration bus)
+    private static void AddAuditLog(IServiceCollection services, IConfiguration configuration)
     {
+        var bus = configuration.GetSection("Bus");
         if (bus[nameof(BusOptions.SpoolDirectory)] is { Length: > 0 })
         {
-            services.AddBus(bus).AddEventPublisher(new PublisherName("webhook", "/webhook"));
+            services.AddBus(bus).AddEventCluster(configuration);
+            services.AddEventPublisher(new PublisherName("webhook", "/webhook"));
             services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddMeter(BusMetrics.Name));
         }
 

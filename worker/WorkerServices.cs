@@ -4,6 +4,7 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Worker.Consuming;
+using GitOpsKafka.Worker.EventClusters;
 using GitOpsKafka.Worker.Setup;
 using Microsoft.Extensions.Options;
 
@@ -47,6 +48,8 @@ public static class WorkerServices
                 "cluster",
                 provider.GetRequiredService<WatchCaches>().WhyNotReady
             ));
+        if (configuration.UsesEventCluster())
+            builder.Services.AddEventClusterManager();
     }
 
     private static OwnershipFallback CreateFallback(IServiceProvider provider) =>

@@ -13,6 +13,9 @@ public sealed class AuditLogReader(BusOptions options, ILogger<AuditLogReader> l
 {
     private readonly BusClientFactory _clients = new(options, logger);
 
+    internal AuditLogReader(BusClientFactory clients, ILogger<AuditLogReader> logger)
+        : this(clients.Options, logger) => _clients = clients;
+
     /// <summary>
     /// Returns the records, in offset order within each partition, up to the end offsets at the start of the call. With
     /// <paramref name="follow"/>, it waits for the topic to exist and then returns new records until it is canceled. It

@@ -4,7 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Adapters.Bus;
 
 /// <summary>Creates the librdkafka clients for the event topic from the options. Thread-safe.</summary>
-internal sealed class BusClientFactory(BusOptions options, ILogger logger)
+/// <param name="endpoint">Returns the current credentials for the managed event cluster, if it is used.</param>
+internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<BusEndpoint?>? endpoint = null)
 {
     public BusOptions Options => options;
 
@@ -52,14 +53,21 @@ internal sealed class BusClientFactory(BusOptions options, ILogger logger)
         return config;
     }
 
-    private Dictionary<string, string> CommonConfig() =>
-        new(options.Kafka)
+    private Dictionary<string, string> CommonConfig()
+    {
+        var config = new Dictionary<string, string>(options.Kafka)
         {
             ["bootstrap.servers"] = options.BootstrapServers,
             ["client.id"] = options.Kafka.GetValueOrDefault("client.id", "gitopskafka"),
             // Nagle's algorithm would hold back a small request until the previous one is acknowledged.
             ["socket.nagle.disable"] = options.Kafka.GetValueOrDefault("socket.nagle.disable", "true"),
         };
+        if (endpoint?.Invoke() is not { } managed)
+            return config;
+        foreach (var (name, value) in managed.Kafka)
+            config[name] = value;
+        return config;
+    }
 
     private void LogError(Error error)
     {

@@ -7,6 +7,7 @@ namespace GitOpsKafka.Adapters.Bus;
 public sealed class BusOptions
 {
     /// <summary>The bootstrap brokers, as a comma-separated list of <c>host:port</c>.</summary>
+    /// <remarks>Leave it empty and set <c>EventCluster:Namespace</c> to use the managed event cluster.</remarks>
     [Required]
     public string BootstrapServers { get; set; } = "";
 

@@ -36,7 +36,8 @@ public static class BusServices
             name,
             provider.GetRequiredService<TimeProvider>(),
             provider.GetRequiredService<BusMetrics>(),
-            provider.GetRequiredService<ILoggerFactory>()
+            provider.GetRequiredService<ILoggerFactory>(),
+            provider.GetService<BusConnection>()
         ));
         services.AddSingleton<IEventPublisher>(provider => provider.GetRequiredService<KafkaEventPublisher>());
         return services.AddHostedService(provider => provider.GetRequiredService<KafkaEventPublisher>());
@@ -62,7 +63,8 @@ public static class BusServices
                 provider.GetRequiredService<TimeProvider>(),
                 provider.GetRequiredService<BusMetrics>(),
                 provider.GetRequiredService<ILogger<EventPump>>(),
-                provider.GetService<WorkerAssignment>()
+                provider.GetService<WorkerAssignment>(),
+                provider.GetService<BusConnection>()
             );
         });
     }

@@ -18,6 +18,7 @@ public sealed class EventPump : BackgroundService
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly WorkerAssignment _assignment;
+    private readonly BusConnection? _connection;
 
     /// <param name="handler">
     /// Completes when the event is handled. If it throws, the pump retries the event later. The token is canceled when
@@ -25,6 +26,7 @@ public sealed class EventPump : BackgroundService
     /// is then not stored, and the next owner receives the event.
     /// </param>
     /// <param name="assignment">Updated with the partitions that are assigned to this pump.</param>
+    /// <param name="connection">The connection to the managed event cluster; null for an external Kafka.</param>
     public EventPump(
         BusOptions bus,
         PumpOptions options,
@@ -32,11 +34,13 @@ public sealed class EventPump : BackgroundService
         TimeProvider time,
         BusMetrics metrics,
         ILogger<EventPump> logger,
-        WorkerAssignment? assignment = null
+        WorkerAssignment? assignment = null,
+        BusConnection? connection = null
     )
     {
         _assignment = assignment ?? new WorkerAssignment();
-        (_clients, _options, _time, _logger) = (new BusClientFactory(bus, logger), options, time, logger);
+        _clients = new BusClientFactory(bus, logger, () => connection?.Current?.Endpoint);
+        (_options, _time, _logger, _connection) = (options, time, logger, connection);
         _dispatcher = new PumpDispatcher(options, handler, time, metrics, logger);
         metrics.ObserveOpen(() => _dispatcher.OpenCount);
     }
@@ -47,8 +51,10 @@ public sealed class EventPump : BackgroundService
         {
             try
             {
-                await EventTopic.EnsureAsync(_clients, _logger, stoppingToken);
-                await PumpThread.RunAsync(_clients, _options, _dispatcher, _assignment, _logger, stoppingToken);
+                if (_connection is null)
+                    await ConsumeAsync(stoppingToken);
+                else
+                    await _connection.RunAsync((_, token) => ConsumeAsync(token), stoppingToken);
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
             {
@@ -61,5 +67,11 @@ public sealed class EventPump : BackgroundService
 
             await Task.Delay(RestartDelay, _time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
+    }
+
+    private async Task ConsumeAsync(CancellationToken cancellationToken)
+    {
+        await EventTopic.EnsureAsync(_clients, _logger, cancellationToken);
+        await PumpThread.RunAsync(_clients, _options, _dispatcher, _assignment, _logger, cancellationToken);
     }
 }

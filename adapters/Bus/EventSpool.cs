@@ -70,14 +70,15 @@ internal sealed class EventSpool : IDisposable
     /// Seals the events as the next links of the chain. It is called under the lock. If it throws, the spool is
     /// unchanged.
     /// </param>
+    /// <param name="reserveBytes">The size by which these events may exceed the limit of the spool.</param>
     /// <exception cref="SpoolException">The spool is full or its disk failed.</exception>
-    public async Task AppendAsync(Func<ChainHead, IReadOnlyList<SealedEvent>> seal)
+    public async Task AppendAsync(Func<ChainHead, IReadOnlyList<SealedEvent>> seal, long reserveBytes = 0)
     {
         long batch;
         lock (_sync)
         {
             _file.ThrowIfBroken();
-            Append([.. seal(Head).Select(PendingEvent.From)]);
+            Append([.. seal(Head).Select(PendingEvent.From)], reserveBytes);
             batch = _flush.RecordAppend();
         }
 
@@ -168,10 +169,10 @@ internal sealed class EventSpool : IDisposable
         _flush.Dispose();
     }
 
-    private void Append(PendingEvent[] events)
+    private void Append(PendingEvent[] events, long reserveBytes)
     {
         var bytes = events.Sum(pending => (long)pending.Bytes.Length);
-        if (_state.PendingBytes + bytes > _maxPendingBytes)
+        if (_state.PendingBytes + bytes - reserveBytes > _maxPendingBytes)
             throw new SpoolException(
                 $"the spool is full: {PendingCount} unconfirmed events use {_state.PendingBytes} of "
                     + $"{_maxPendingBytes} bytes; restore the connection to Kafka"

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Threading.Channels;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
@@ -14,6 +15,9 @@ namespace GitOpsKafka.Adapters.Bus;
 /// </summary>
 public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
 {
+    /// <summary>The space beyond the limit of the spool for the events that a repair of the event cluster needs.</summary>
+    private const long ReserveBytes = 16L << 20;
+
     private static readonly TimeSpan InitialRetryDelay = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromSeconds(5);
 
@@ -28,15 +32,18 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
     private readonly EventSpool _spool;
     private readonly BusClientFactory _clients;
     private readonly AuditLogReader _reader;
+    private readonly BusConnection? _connection;
     private volatile int _maxEventBytes;
 
+    /// <param name="connection">The connection to the managed event cluster; null for an external Kafka.</param>
     /// <exception cref="SpoolException">Another process uses the spool directory.</exception>
     public KafkaEventPublisher(
         BusOptions options,
         PublisherName name,
         TimeProvider time,
         BusMetrics metrics,
-        ILoggerFactory loggers
+        ILoggerFactory loggers,
+        BusConnection? connection = null
     )
     {
         (_options, _name, _time, _metrics, _logger) = (
@@ -47,8 +54,9 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
             loggers.CreateLogger<KafkaEventPublisher>()
         );
         _spool = EventSpool.Open(options.SpoolDirectory, name.Role, options.MaxSpoolBytes, _logger);
-        _clients = new BusClientFactory(options, _logger);
-        _reader = new AuditLogReader(options, loggers.CreateLogger<AuditLogReader>());
+        _connection = connection;
+        _clients = new BusClientFactory(options, _logger, () => connection?.Current?.Endpoint);
+        _reader = new AuditLogReader(_clients, loggers.CreateLogger<AuditLogReader>());
         _maxEventBytes = options.MaxEventBytes;
         metrics.ObservePending(() => _spool.PendingCount);
     }
@@ -78,9 +86,10 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
         cancellationToken.ThrowIfCancellationRequested();
         if (events.Count == 0)
             return;
+        var isUrgent = _connection is not null && events.All(data => _connection.Cluster.Contains(data.About));
         try
         {
-            await _spool.AppendAsync(head => Seal(events, head));
+            await _spool.AppendAsync(head => Seal(events, head), isUrgent ? ReserveBytes : 0);
         }
         finally
         {
@@ -114,7 +123,10 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
         {
             try
             {
-                await ConnectAsync(isBatching, stoppingToken);
+                if (_connection is null)
+                    await ConnectAsync(isBatching, stoppingToken);
+                else
+                    await ConnectToEventClusterAsync(_connection, isBatching, stoppingToken);
                 retryDelay = InitialRetryDelay;
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
@@ -145,6 +157,45 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
 
             await Task.Delay(retryDelay, _time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
+    }
+
+    private async Task ConnectToEventClusterAsync(
+        BusConnection connection,
+        bool isBatching,
+        CancellationToken cancellationToken
+    )
+    {
+        await connection.RunAsync(
+            async (target, token) =>
+            {
+                await ReportRecreatedTopicAsync(connection.Cluster.TopicKey, target.TopicId);
+                await ConnectAsync(isBatching, token);
+            },
+            cancellationToken
+        );
+        IsConnected = false;
+    }
+
+    /// <summary>
+    /// Records in the audit log that this spool has sent its earlier events to another topic. The cluster id cannot
+    /// show that, because it is derived from the name of the KafkaCluster.
+    /// </summary>
+    private async Task ReportRecreatedTopicAsync(ResourceKey topic, string topicId)
+    {
+        var file = new TopicIdFile(_options.SpoolDirectory);
+        var previousId = file.Read();
+        if (previousId == topicId)
+            return;
+        if (previousId is not null)
+        {
+            _logger.TopicRecreated(_options.Topic, previousId, topicId);
+            // This event ignores the limit, because a full spool cannot drain before it is written.
+            var recreated = new PlatformEvent.TopicRecreated(topic, previousId, topicId);
+            await _spool.AppendAsync(head => Seal([recreated], head), reserveBytes: long.MaxValue);
+            _metrics.RecordPublished(1);
+        }
+
+        file.Write(topicId);
     }
 
     private async Task ConnectAsync(bool isBatching, CancellationToken cancellationToken)

@@ -101,6 +101,24 @@ internal static partial class Log
     [LoggerMessage(4022, LogLevel.Warning, "Stopped with {Pending} unconfirmed events in the spool")]
     public static partial void StoppedWithPending(this ILogger logger, int pending);
 
+    [LoggerMessage(4023, LogLevel.Warning, "The event cluster is unavailable, so events stay in the spool: {Reason}")]
+    public static partial void EventClusterUnavailable(this ILogger logger, string reason);
+
+    [LoggerMessage(
+        4024,
+        LogLevel.Information,
+        "Loaded the credentials for the event cluster at {BootstrapServers}, whose topic has the id {TopicId}"
+    )]
+    public static partial void BusTargetChanged(this ILogger logger, string bootstrapServers, string topicId);
+
+    [LoggerMessage(
+        4025,
+        LogLevel.Error,
+        "Topic {Topic} was recreated, so the audit log has lost its earlier events. Its id was {PreviousId} and is "
+            + "now {TopicId}"
+    )]
+    public static partial void TopicRecreated(this ILogger logger, string topic, string previousId, string topicId);
+
     [LoggerMessage(4030, LogLevel.Information, "Acquired partitions {Partitions}")]
     public static partial void PartitionsAssigned(this ILogger logger, string partitions);
 

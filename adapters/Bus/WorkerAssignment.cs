@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Adapters.Bus;
@@ -9,8 +10,12 @@ namespace GitOpsKafka.Adapters.Bus;
 /// Otherwise it owns all resources until Kafka has assigned its partitions, and the assignment does not change while
 /// Kafka is unreachable. Thread-safe.
 /// </summary>
-public sealed class WorkerAssignment
+/// <param name="eventCluster">
+/// The managed event cluster, if there is one. Its resources belong to the worker that holds its Lease.
+/// </param>
+public sealed class WorkerAssignment(EventCluster? eventCluster = null)
 {
+    private volatile bool _ownsEventCluster;
     private volatile Partitions? _partitions;
     private volatile bool _isBacklogged;
     private volatile bool _isInGroup;
@@ -32,10 +37,19 @@ public sealed class WorkerAssignment
 
     public bool Owns(ResourceKey resource)
     {
+        if (eventCluster?.Contains(resource) == true)
+            return _ownsEventCluster;
         if (_hasFallback && !_isInGroup)
             return _ownsAllOutsideGroup;
         return _partitions is not { } partitions
             || partitions.Assigned.Contains(KeyPartitioner.PartitionFor(resource.ToString(), partitions.Count));
+    }
+
+    /// <summary>Records that this worker has acquired or lost the Lease of the event cluster.</summary>
+    public void SetOwnsEventCluster(bool isOwner)
+    {
+        _ownsEventCluster = isOwner;
+        Changed?.Invoke();
     }
 
     /// <summary>Sets whether the process owns all resources or none while it is outside the consumer group.</summary>

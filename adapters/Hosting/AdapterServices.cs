@@ -29,6 +29,7 @@ public static class AdapterServices
             .AddLeaderElection(configuration.GetSection(LeaderElectionOptions.Section))
             .AddKafkaAdmins(configuration.GetSection("Kafka").Bind)
             .AddBus(configuration.GetSection("Bus"))
+            .AddEventCluster(configuration)
             .AddEventPublisher(new PublisherName(role, "/" + role))
             .AddFaults(configuration.GetSection(FaultOptions.Section))
             .AddOperations();

@@ -81,6 +81,12 @@ public abstract record AuditLogFinding
         public override string Describe() => $"removed: partition {Partition}, all records before offset {First}";
     }
 
+    /// <summary>A producer reported that the topic replaced an earlier one, whose events are lost.</summary>
+    public sealed record Recreated(AuditLogPosition Position) : AuditLogFinding
+    {
+        public override string Describe() => $"recreated: {Position} reports that the event topic was recreated";
+    }
+
     /// <summary>Another event claims the same sequence number and fits the chain better.</summary>
     public sealed record Inserted(AuditLogPosition Position, AuditLogPosition Genuine) : AuditLogFinding
     {

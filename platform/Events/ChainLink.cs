@@ -36,6 +36,8 @@ internal sealed class ChainLink
             );
             if (record.Key != attributes.PartitionKey || record.Key != attributes.Subject.ToString())
                 findings.Add(new AuditLogFinding.KeyMismatch(position, record.Key, attributes.PartitionKey));
+            if (attributes.Type == PlatformEvent.TopicRecreated.TypeName)
+                findings.Add(new AuditLogFinding.Recreated(position));
             return new ChainLink(
                 position,
                 attributes.Chain,

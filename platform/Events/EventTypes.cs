@@ -20,6 +20,7 @@ internal static class EventTypes
             [PlatformEvent.ChangeSuperseded.TypeName] = typeof(PlatformEvent.ChangeSuperseded),
             [PlatformEvent.ChangeUnchanged.TypeName] = typeof(PlatformEvent.ChangeUnchanged),
             [PlatformEvent.DriftDetected.TypeName] = typeof(PlatformEvent.DriftDetected),
+            [PlatformEvent.TopicRecreated.TypeName] = typeof(PlatformEvent.TopicRecreated),
             [PlatformEvent.AdmissionReviewed.AllowedTypeName] = typeof(PlatformEvent.AdmissionReviewed),
             [PlatformEvent.AdmissionReviewed.DeniedTypeName] = typeof(PlatformEvent.AdmissionReviewed),
         }.ToFrozenDictionary();

@@ -285,6 +285,23 @@ public abstract record PlatformEvent
     }
 
     /// <summary>
+    /// The event topic of the managed event cluster was recreated, so the audit log has lost its earlier events. Each
+    /// process that had published to the previous topic reports this once.
+    /// </summary>
+    /// <param name="PreviousTopicId">The id that Kafka had generated for the previous topic.</param>
+    /// <param name="TopicId">The id of the topic that replaced it.</param>
+    public sealed record TopicRecreated(ResourceKey Resource, string PreviousTopicId, string TopicId) : PlatformEvent
+    {
+        public const string TypeName = "io.gitopskafka.audit.recreated.v1";
+
+        public override string EventType => TypeName;
+
+        public override ResourceKey About => Resource;
+
+        public override string EventId => $"{PreviousTopicId}/{TopicId}/recreated";
+    }
+
+    /// <summary>
     /// The webhook responded to an admission review. <see cref="IsAllowed"/> determines the event type.
     /// </summary>
     public sealed record AdmissionReviewed(

@@ -26,4 +26,7 @@ public sealed record PlanPolicy
 
     /// <summary>Whether to revert drift instead of only reporting it. The default is true.</summary>
     public bool RestoreDrift { get; init; } = true;
+
+    /// <summary>The resources that GitOpsKafka itself depends on; null if there are none.</summary>
+    public ISystemResources? SystemResources { get; init; }
 }

@@ -55,6 +55,7 @@ public static class Planner
         var changes = desiredChanges
             .Concat(ownedElsewhere)
             .Concat(UnmanagedPlanning.Plan(inventory, revision.Commit, observed, policy, planResource))
+            .Concat(SystemDefaults.Plan(inventory, revision, observed, policy, planResource))
             .Concat(Pruning.Plan(inventory, revision, observed, policy))
             .Select(change => ResourceKinds.Get(change.Key.Kind).CheckInFullPlan(change, observed))
             .Select(change => PolicyGate.Apply(change, policy))

@@ -20,7 +20,15 @@ internal static class PolicyGate
     private const int MaxListedFields = 10;
 
     public static Change Apply(Change change, PlanPolicy policy) =>
-        change.Blocked is not null ? change : change with { Blocked = Check(change, policy) };
+        change.Blocked is not null
+            ? change
+            : change with
+            {
+                Blocked = CheckSystemResource(change, policy) ?? Check(change, policy),
+            };
+
+    private static BlockReason? CheckSystemResource(Change change, PlanPolicy policy) =>
+        change.Desired is { } desired ? policy.SystemResources?.Check(desired) : null;
 
     private static BlockReason? Check(Change change, PlanPolicy policy) =>
         policy switch

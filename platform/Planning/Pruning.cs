@@ -25,7 +25,7 @@ internal static class Pruning
         var removed = inventory
             .NotInRevision.Where(live => live.Label(MetadataKeys.Source) == sourceLabel && !live.IsTerminating)
             .Select(live => ResourceKinds.ResourceOf(live.Key))
-            .Where(key => !observed.Others.Contain(key))
+            .Where(key => !observed.Others.Contain(key) && policy.SystemResources?.FindDefault(key) is null)
             .OrderByDescending(key => ResourceKinds.Rank(key.Kind))
             .ThenBy(key => key)
             .ToList();

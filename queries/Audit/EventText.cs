@@ -60,6 +60,8 @@ public static class EventText
             PlatformEvent.ChangeUnchanged => "the live state already matched",
             PlatformEvent.DriftDetected drift =>
                 $"changed by {Managers(drift.Managers)}: {string.Join("; ", DriftedFields(drift))}",
+            PlatformEvent.TopicRecreated topic =>
+                $"the event topic {topic.TopicId} replaced {topic.PreviousTopicId}, whose events are lost",
             PlatformEvent.AdmissionReviewed admission => $"{admission.Operation} by "
                 + $"{admission.User}{(admission.IsDryRun ? " (dry run)" : "")}{(admission.RuleIds.IsEmpty ? "" : $": {string.Join(", ", admission.RuleIds)}")}",
             _ => "",
@@ -80,6 +82,7 @@ public static class EventText
             PlatformEvent.ChangeFailed
             or PlatformEvent.ChangeBlocked
             or PlatformEvent.RevisionRejected
+            or PlatformEvent.TopicRecreated
             or PlatformEvent.AdmissionReviewed { IsAllowed: false } => StatusLevel.Error,
             PlatformEvent.DriftDetected or PlatformEvent.ChangeProgressed => StatusLevel.Warning,
             _ => StatusLevel.Neutral,

@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Reconciler.EventClusters;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Reconciler.Loop;
@@ -18,7 +19,8 @@ internal sealed class Reconciler(
     TimeProvider time,
     RequestLog requests,
     ILogger<Reconciler> logger,
-    Leadership? leadership = null
+    Leadership? leadership = null,
+    EventClusterOutbox? outbox = null
 )
 {
     /// <summary>
@@ -141,16 +143,21 @@ internal sealed class Reconciler(
     {
         try
         {
-            await publisher.PublishAsync(batch, cancellationToken);
+            await SendAsync(batch, cancellationToken);
         }
         catch (EventTooLargeException tooLarge)
         {
             foreach (var dropped in tooLarge.Events)
                 logger.EventDropped(dropped.EventType, dropped.About);
-            await publisher.PublishAsync(
+            await SendAsync(
                 [.. batch.Except<PlatformEvent>(tooLarge.Events, ReferenceEqualityComparer.Instance)],
                 cancellationToken
             );
         }
     }
+
+    private Task SendAsync(PlatformEvent[] batch, CancellationToken cancellationToken) =>
+        outbox is null
+            ? publisher.PublishAsync(batch, cancellationToken)
+            : outbox.PublishAsync(publisher, batch, cancellationToken);
 }

@@ -76,7 +76,11 @@ internal sealed class GitSourceRunner(
             reconcilerOptions.Value.RequeueAfter,
             services.GetRequiredService<DependencyStates>()
         );
-        var reconciler = Create<Loop.Reconciler>(SourceSettings.ToPolicy(source, reconcilerOptions.Value), requests);
+        var policy = SourceSettings.ToPolicy(source, reconcilerOptions.Value) with
+        {
+            SystemResources = services.GetRequiredService<PlanPolicy>().SystemResources,
+        };
+        var reconciler = Create<Loop.Reconciler>(policy, requests);
         var passes = Create<PassLoop>(tracker, Create<CachedObserver>(tracker), reconciler);
         try
         {

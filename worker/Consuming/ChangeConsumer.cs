@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Events;
 
 namespace GitOpsKafka.Worker.Consuming;
@@ -8,11 +9,17 @@ namespace GitOpsKafka.Worker.Consuming;
 /// Passes a delivery to the handler for its event type. An exception propagates to the pump, which retries later and
 /// preserves the order for the resource.
 /// </summary>
-internal sealed class ChangeConsumer(ChangeHandler handler, BlockReporter blockReporter)
+/// <param name="eventCluster">The managed event cluster, whose changes arrive through its request queue instead.</param>
+internal sealed class ChangeConsumer(
+    ChangeHandler handler,
+    BlockReporter blockReporter,
+    EventCluster? eventCluster = null
+)
 {
     public Task ConsumeAsync(ChangeDelivery delivery, CancellationToken cancellationToken) =>
         delivery.Envelope.Data switch
         {
+            var data when eventCluster is not null && RequestQueue.Carries(data, eventCluster) => Task.CompletedTask,
             PlatformEvent.ChangeRequested request => handler.HandleAsync(
                 request,
                 delivery.Attempt,

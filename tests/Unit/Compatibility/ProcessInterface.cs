@@ -30,6 +30,7 @@ internal static class ProcessInterface
     [
         "Bus",
         "Certificates",
+        "EventCluster",
         "Git",
         "HealthChecks",
         "Hooks",

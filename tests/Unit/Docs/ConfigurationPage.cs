@@ -75,6 +75,7 @@ internal static partial class ConfigurationPage
         {
             ["Bus"] = new BusOptions(),
             ["Certificates"] = new CertificateOptions(),
+            ["EventCluster"] = new EventClusterOptions(),
             ["Git"] = new GitSourceOptions(),
             ["HealthChecks"] = new HealthOptions(),
             ["Hooks"] = new HookOptions(),

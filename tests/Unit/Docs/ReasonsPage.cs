@@ -196,6 +196,11 @@ internal static class ReasonsPage
             "Commit the change, or revert it in the cluster.",
         ],
         [
+            "EventClusterRequirement",
+            "The change would make the [event cluster](../guides/event-cluster.md) unusable or unprotected.",
+            "Set the fields that the message names.",
+        ],
+        [
             "EmptyRevision",
             "The commit has no manifests, so no resource is deleted.",
             "Restore the manifests. To remove all resources, delete them individually.",

@@ -75,6 +75,7 @@ internal static class SampleEvents
                 ["kubectl-edit"],
                 [new FieldDelta("spec.partitions", Json("6"), Json("12"))]
             ),
+            new PlatformEvent.TopicRecreated(topic, "old-id", "new-id"),
             new PlatformEvent.AdmissionReviewed("u-1", true, topic, "UPDATE", "ada", ["streaming"], false, []),
             new PlatformEvent.AdmissionReviewed(
                 "u-2",

@@ -1,0 +1,60 @@
+using System.Text;
+using System.Text.Json;
+using GitOpsKafka.Platform.EventClusters;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Adapters.Bus;
+
+/// <summary>Reads the credentials for the managed event cluster from the Secrets of its users. Thread-safe.</summary>
+public static class EventClusterAccess
+{
+    /// <summary>Returns the endpoint for a client that only reads the audit log.</summary>
+    /// <param name="namespace">The namespace in which GitOpsKafka is installed.</param>
+    /// <returns>Null if the Secret does not exist or has no certificate yet.</returns>
+    /// <exception cref="KubernetesApiException">The API server did not respond, or denied access.</exception>
+    public static Task<BusEndpoint?> FindReaderAsync(
+        IKubernetesApi kubernetes,
+        string @namespace,
+        CancellationToken cancellationToken
+    ) => FindAsync(kubernetes, @namespace, EventCluster.ReaderName, cancellationToken);
+
+    /// <summary>Returns the endpoint for a process that publishes events.</summary>
+    /// <inheritdoc cref="FindReaderAsync"/>
+    public static Task<BusEndpoint?> FindWriterAsync(
+        IKubernetesApi kubernetes,
+        string @namespace,
+        CancellationToken cancellationToken
+    ) => FindAsync(kubernetes, @namespace, EventCluster.Name, cancellationToken);
+
+    private static async Task<BusEndpoint?> FindAsync(
+        IKubernetesApi kubernetes,
+        string @namespace,
+        string user,
+        CancellationToken cancellationToken
+    )
+    {
+        var key = new ObjectKey(ResourceType.Secrets, @namespace, user);
+        if (
+            await kubernetes.GetAsync(key, cancellationToken) is not { } secret
+            || Read(secret, "ca.crt") is not { } trust
+            || Read(secret, "user.crt") is not { } certificate
+            || Read(secret, "user.key") is not { } privateKey
+        )
+            return null;
+        var properties = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["security.protocol"] = "ssl",
+            ["ssl.ca.pem"] = trust,
+            ["ssl.certificate.pem"] = certificate,
+            ["ssl.key.pem"] = privateKey,
+        };
+        return new BusEndpoint(EventCluster.BootstrapServersIn(@namespace), properties);
+    }
+
+    private static string? Read(KubeObject secret, string key) =>
+        secret.At("data", key) is { ValueKind: JsonValueKind.String } value
+        && value.GetBytesFromBase64() is { Length: > 0 } bytes
+            ? Encoding.UTF8.GetString(bytes)
+            : null;
+}

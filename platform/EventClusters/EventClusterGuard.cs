@@ -1,0 +1,86 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.EventClusters;
+
+/// <summary>
+/// Blocks the manifests that would disconnect the processes from the event topic, expose the topic, or let events be
+/// deleted. These checks are not rules, because the same resources are ordinary if the event topic is external. Pure.
+/// </summary>
+internal static class EventClusterGuard
+{
+    /// <param name="topicName">The name of the event topic in Kafka.</param>
+    public static BlockReason? Check(DesiredResource desired, string topicName)
+    {
+        List<string> unmet = desired.Value switch
+        {
+            KafkaCluster cluster => [.. CheckCluster(cluster.Spec)],
+            KafkaTopic topic => [.. CheckTopic(topic, desired.Manifest, topicName)],
+            KafkaUser user => [.. CheckUser(user)],
+            _ => [],
+        };
+        if (!DeletionProtection.IsEnabled(desired.Manifest))
+            unmet.Add("spec.deletionProtection to true");
+        if (unmet.Count == 0)
+            return null;
+        return new BlockReason(
+            "EventClusterRequirement",
+            $"the event topic of GitOpsKafka depends on this resource; set {string.Join(", and ", unmet)}"
+        );
+    }
+
+    private static IEnumerable<string> CheckCluster(KafkaClusterSpec spec)
+    {
+        if (!spec.Listeners.Any(IsEventListener))
+            yield return $"spec.listeners to include the internal listener {EventCluster.ListenerName} on port "
+                + $"{EventCluster.ListenerPort} with TLS and mtls authentication";
+        if (spec.Authorization is null)
+            yield return "spec.authorization.type to simple";
+        if (spec.Brokers.Storage is not { ReclaimPolicy: ReclaimPolicy.Retain })
+            yield return "spec.brokers.storage to volumes with the reclaimPolicy Retain";
+    }
+
+    private static bool IsEventListener(Listener listener) =>
+        listener
+            is {
+                Name: EventCluster.ListenerName,
+                Port: EventCluster.ListenerPort,
+                Type: ListenerType.Internal,
+                Tls: true,
+                Authentication.Type: ListenerAuthenticationType.Mtls,
+            };
+
+    private static IEnumerable<string> CheckTopic(KafkaTopic topic, KubeObject manifest, string topicName)
+    {
+        if (topic.Spec.ClusterRef.Name != EventCluster.Name)
+            yield return $"spec.clusterRef.name to {EventCluster.Name}";
+        if (topic.TopicName != topicName)
+            yield return $"spec.topicName to {topicName}";
+        foreach (
+            var (key, value) in new[]
+            {
+                ("cleanup.policy", "delete"),
+                ("retention.ms", "-1"),
+                ("retention.bytes", "-1"),
+            }
+        )
+        {
+            if (manifest.At("spec", "config", key)?.ToString() != value)
+                yield return $"spec.config[{key}] to {value}";
+        }
+    }
+
+    private static IEnumerable<string> CheckUser(KafkaUser user)
+    {
+        if (user.Spec.ClusterRef.Name != EventCluster.Name)
+            yield return $"spec.clusterRef.name to {EventCluster.Name}";
+        if (user.Spec.Authentication?.Type != ListenerAuthenticationType.Mtls)
+            yield return "spec.authentication.type to mtls";
+        if (user.Spec.Secret.Name is { } secret && secret != user.Metadata.Name)
+            yield return $"spec.secret.name to {user.Metadata.Name}";
+    }
+}

@@ -1,0 +1,178 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Confluent.Kafka;
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Platform.EventClusters;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Tests.Unit.Adapters.Bus;
+using GitOpsKafka.Tests.Unit.Platform.Events;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace GitOpsKafka.Tests.Unit.EventClusters;
+
+public sealed class BusConnectionTests(MockBusFixture bus) : IClassFixture<MockBusFixture>, IDisposable
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
+    private static readonly CancellationToken None = CancellationToken.None;
+
+    private readonly BusConnection _connection = new(SampleEventCluster.Default);
+    private readonly TempFolder _spool = new();
+
+    public void Dispose() => _spool.Dispose();
+
+    [Fact]
+    public async Task Events_wait_in_the_spool_until_the_event_cluster_exists()
+    {
+        var options = bus.NewTopicOptions(_spool.Path);
+        using var publisher = await StartPublisherAsync(options);
+        await publisher.PublishAsync(MockBusFixture.Batch("early", 3, 3), None);
+        Assert.Empty(await MockBusFixture.ReadAllAsync(options));
+
+        _connection.Update(Target(options, "first"));
+        await publisher.FlushAsync(None).WaitAsync(Timeout);
+
+        var report = AuditLogVerifier.Verify(await MockBusFixture.ReadAllAsync(options), [publisher.Head]);
+        Assert.Empty(report.Findings);
+        Assert.Equal(3, Assert.Single(report.Chains).Count);
+        await publisher.StopAsync(None);
+    }
+
+    [Fact]
+    public async Task Recreated_topic_is_reported_once_in_the_audit_log()
+    {
+        var options = bus.NewTopicOptions(_spool.Path);
+        _connection.Update(Target(options, "first"));
+        using (var earlier = await StartPublisherAsync(options))
+        {
+            await PublishAndFlushAsync(earlier, "before");
+            await earlier.StopAsync(None);
+        }
+
+        var recreated = bus.NewTopicOptions(_spool.Path);
+        _connection.Update(Target(recreated, "second"));
+        using var publisher = await StartPublisherAsync(recreated);
+        await PublishAndFlushAsync(publisher, "after");
+        _connection.Update(Target(recreated, "second"));
+        await PublishAndFlushAsync(publisher, "reconnected");
+
+        var report = AuditLogVerifier.Verify(await MockBusFixture.ReadAllAsync(recreated));
+        Assert.False(report.IsIntact);
+        Assert.Single(report.Findings.OfType<AuditLogFinding.Recreated>());
+        Assert.Equal(1, Assert.Single(report.Findings.OfType<AuditLogFinding.Missing>()).To);
+        await publisher.StopAsync(None);
+    }
+
+    [Fact]
+    public async Task Full_spool_accepts_only_events_about_the_event_cluster()
+    {
+        var options = bus.NewTopicOptions(_spool.Path);
+        options.MaxSpoolBytes = 1;
+        using var publisher = await StartPublisherAsync(options);
+        PlatformEvent repair = SampleEvents.Requested("repair", SampleEventCluster.Cluster.Key);
+
+        await Assert.ThrowsAsync<SpoolException>(() =>
+            publisher.PublishAsync([repair, .. MockBusFixture.Batch("other", 1, 1)], None)
+        );
+        await publisher.PublishAsync([repair], None);
+
+        Assert.Equal(1, publisher.PendingCount);
+        await publisher.StopAsync(None);
+    }
+
+    [Fact]
+    public async Task Client_is_stopped_when_the_target_changes()
+    {
+        var options = bus.NewTopicOptions();
+        _connection.Update(Target(options, "first"));
+        var running = _connection.RunAsync((_, token) => Task.Delay(System.Threading.Timeout.Infinite, token), None);
+        Assert.False(running.IsCompleted);
+
+        _connection.Update(Target(options, "second"));
+
+        await running.WaitAsync(Timeout);
+    }
+
+    [Fact]
+    public async Task Target_follows_the_Secret_and_is_kept_during_an_outage()
+    {
+        var kubernetes = new SimulatedKubernetes(TimeProvider.System, new Random(1));
+        var probe = new ProbeStub();
+        using var loop = new BusConnectionLoop(
+            _connection,
+            kubernetes,
+            probe,
+            TimeProvider.System,
+            NullLogger<BusConnectionLoop>.Instance
+        );
+        Assert.Contains("no client certificate", await loop.RefreshAsync(None), StringComparison.Ordinal);
+
+        await WriteSecretAsync(kubernetes, "first CA");
+        Assert.NotNull(await loop.RefreshAsync(None));
+        Assert.Null(_connection.Current);
+
+        probe.TopicId = "id";
+        Assert.Null(await loop.RefreshAsync(None));
+        var first = _connection.Current;
+        await loop.RefreshAsync(None);
+        Assert.Same(first, _connection.Current);
+
+        probe.TopicId = null;
+        await WriteSecretAsync(kubernetes, "second CA");
+        Assert.NotNull(await loop.RefreshAsync(None));
+        Assert.Equal("second CA", _connection.Current!.Endpoint.Kafka["ssl.ca.pem"]);
+        Assert.Equal("id", _connection.Current.TopicId);
+    }
+
+    private static BusTarget Target(BusOptions options, string topicId) =>
+        new(new BusEndpoint(options.BootstrapServers, new Dictionary<string, string>()), topicId);
+
+    private static async Task PublishAndFlushAsync(KafkaEventPublisher publisher, string batch)
+    {
+        await publisher.PublishAsync(MockBusFixture.Batch(batch, 1, 1), None);
+        await publisher.FlushAsync(None).WaitAsync(Timeout);
+        // A report of a recreated topic can follow the event in the spool.
+        await publisher.FlushAsync(None).WaitAsync(Timeout);
+    }
+
+    private static Task<KubeObject> WriteSecretAsync(SimulatedKubernetes kubernetes, string trust)
+    {
+        var json = new JsonObject
+        {
+            ["apiVersion"] = "v1",
+            ["kind"] = "Secret",
+            ["metadata"] = new JsonObject { ["name"] = EventCluster.Name, ["namespace"] = "gitopskafka" },
+            ["data"] = new JsonObject
+            {
+                ["ca.crt"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(trust)),
+                ["user.crt"] = Convert.ToBase64String("certificate"u8),
+                ["user.key"] = Convert.ToBase64String("key"u8),
+            },
+        };
+        return kubernetes.ApplyAsync(KubeObject.Of(ResourceType.Secrets, json), new ApplyOptions("test"), None);
+    }
+
+    private async Task<KafkaEventPublisher> StartPublisherAsync(BusOptions options)
+    {
+        var publisher = new KafkaEventPublisher(
+            options,
+            new PublisherName("worker", "/worker"),
+            TimeProvider.System,
+            bus.CreateMetrics(),
+            NullLoggerFactory.Instance,
+            _connection
+        );
+        await publisher.StartAsync(None);
+        return publisher;
+    }
+
+    private sealed class ProbeStub : IEventTopicProbe
+    {
+        public string? TopicId { get; set; }
+
+        public Task<string> ReadTopicIdAsync(BusEndpoint endpoint, CancellationToken cancellationToken) =>
+            Task.FromResult(TopicId ?? throw new KafkaException(ErrorCode.Local_AllBrokersDown));
+    }
+}

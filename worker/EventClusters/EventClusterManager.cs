@@ -1,0 +1,34 @@
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Leases;
+using GitOpsKafka.Controllers;
+
+namespace GitOpsKafka.Worker.EventClusters;
+
+/// <summary>Creates and reconciles the event cluster while this worker holds its Lease.</summary>
+internal sealed class EventClusterManager(
+    LeaderElection election,
+    EventClusterSeeder seeder,
+    RequestQueueConsumer consumer,
+    WorkerAssignment assignment
+) : ILoop
+{
+    private const string LeaseName = "gitopskafka-event-cluster";
+
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        election.RunAsync(LeaseName, ManageAsync, cancellationToken);
+
+    /// <param name="cancellationToken">Canceled when this worker loses the Lease or stops.</param>
+    private async Task ManageAsync(CancellationToken cancellationToken)
+    {
+        assignment.SetOwnsEventCluster(isOwner: true);
+        try
+        {
+            await Loops.RunAsync(cancellationToken, seeder.RunAsync, consumer.RunAsync);
+        }
+        finally
+        {
+            assignment.SetOwnsEventCluster(isOwner: false);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.EventClusters;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Worker.EventClusters;
+
+/// <summary>
+/// Applies the default manifests of the event cluster, as a user would with kubectl. The reconciler then plans them
+/// like any resource that is not managed by Git. Not thread-safe.
+/// </summary>
+internal sealed partial class EventClusterSeeder(
+    EventCluster cluster,
+    IKubernetesApi kubernetes,
+    TimeProvider time,
+    ILogger<EventClusterSeeder> logger
+)
+{
+    /// <summary>
+    /// The hash of the defaults that were last applied. Rule GEN-13 reserves the prefix <c>gitopskafka.io/</c>.
+    /// </summary>
+    internal const string HashAnnotation = "setup.gitopskafka.io/defaults-hash";
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
+
+    /// <summary>The field manager of Git, so that a manifest from Git replaces the defaults completely.</summary>
+    private static readonly ApplyOptions Apply = new(MetadataKeys.FieldManager);
+
+    private readonly Dictionary<ResourceKey, string> _lastErrors = [];
+
+    /// <summary>Runs until it is canceled. The API server rejects the resources until the webhook is ready.</summary>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            foreach (var defaults in cluster.Defaults)
+                await TrySeedAsync(defaults, cancellationToken);
+            await Task.Delay(_lastErrors.Count == 0 ? Interval : RetryDelay, time, cancellationToken);
+        }
+    }
+
+    private async Task TrySeedAsync(DesiredResource defaults, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await SeedAsync(defaults, cancellationToken);
+            _lastErrors.Remove(defaults.Key);
+        }
+        catch (KubernetesApiException failure)
+        {
+            if (_lastErrors.GetValueOrDefault(defaults.Key) != failure.Message)
+                LogSeedFailed(defaults.Key, failure.Message);
+            _lastErrors[defaults.Key] = failure.Message;
+        }
+    }
+
+    /// <summary>
+    /// Applies a resource if it is missing or its defaults have changed, so a manual change lasts until they change. A
+    /// resource that a source manages is left to that source.
+    /// </summary>
+    private async Task SeedAsync(DesiredResource defaults, CancellationToken cancellationToken)
+    {
+        var live = await kubernetes.GetAsync(defaults.Manifest.Key, cancellationToken);
+        if (live is not null && (live.IsTerminating || !UnmanagedResources.IsUnmanaged(live)))
+            return;
+        if (live?.Annotation(HashAnnotation) == defaults.Hash)
+            return;
+        var json = defaults.Manifest.ToNode();
+        json["metadata"]!["annotations"] = new JsonObject { [HashAnnotation] = defaults.Hash };
+        // The precondition keeps this write from replacing a manifest that was just applied from Git.
+        var desired = Preconditions.Require(KubeObject.Of(defaults.Manifest.Key.Type, json), live);
+        await kubernetes.ApplyAsync(desired, Apply, cancellationToken);
+        LogSeeded(defaults.Key);
+    }
+
+    [LoggerMessage(2400, LogLevel.Information, "Applied the default configuration of {ResourceKey}")]
+    private partial void LogSeeded(ResourceKey resourceKey);
+
+    [LoggerMessage(
+        2401,
+        LogLevel.Warning,
+        "Failed to apply the default configuration of {ResourceKey}; retrying: {Reason}"
+    )]
+    private partial void LogSeedFailed(ResourceKey resourceKey, string reason);
+}
