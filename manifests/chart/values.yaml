@@ -35,7 +35,8 @@ source:
   extraSpec: {}
 
 events:
-  # The bootstrap servers of the Kafka cluster that holds the event topic. Required.
+  # The bootstrap servers of the Kafka cluster that holds the event topic. If it is empty, GitOpsKafka runs its own
+  # event cluster.
   bootstrapServers: ""
   # The name of the event topic. If it is empty, `gitopskafka.changes` is used.
   topic: ""
@@ -43,6 +44,25 @@ events:
   kafka: {}
   # The optional Secret with the credentials for the event topic. It is mounted at `/etc/gitopskafka/bus`.
   secretName: gitopskafka-bus
+  cluster:
+    # The number of nodes of the event cluster: 3, or 1 for a cluster without replication. You cannot change it later.
+    replicas: 3
+    # The Kafka version. If it is empty, 4.3.1 is used.
+    version: ""
+    # The Kafka image. If it is empty, `apache/kafka` is used.
+    image: ""
+    storage:
+      # The size of each node's volume. If it is empty, 10Gi is used.
+      size: ""
+      # The StorageClass of the volumes. If it is empty, the default class is used. You cannot change it later.
+      className: ""
+    # The memory request and limit of each node. If it is empty, 1Gi is used.
+    memory: ""
+    # The heap size of each node. If it is empty, 384Mi is used.
+    heap: ""
+    # The fields of `spec.brokers.template`, such as `imagePullSecrets`. The top-level `nodeSelector`, `tolerations`,
+    # `priorityClassName` and `arbitraryUserId` apply unless they are set here.
+    template: {}
 
 # The namespaces to manage in addition to the release namespace. If the list is empty, all namespaces are managed,
 # unless `namespaceScoped` is true.

@@ -1,11 +1,12 @@
 # Install with: kubectl apply --server-side -k manifests/install
-# Use an overlay to set the repository, the Kafka cluster and the image. See docs/install-kustomize.md.
+# Use an overlay to set the repository and the image. See docs/install-kustomize.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: gitopskafka
 resources:
   - ../crds
   - namespace.yaml
+  - event-cluster.yaml
   - leases.yaml
   - readers.yaml
   - reconciler.yaml

@@ -1,4 +1,4 @@
-# The reconciler tracks Git repositories and requests changes. It writes only its Leases and the status of GitSources.
+# The reconciler tracks Git repositories and requests changes. It never writes the resources that it plans.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -46,6 +46,7 @@ subjects:
 # The reconciler gets these Secrets by name, and never lists Secrets:
 # - NAME-operator-certs of each cluster with internalTls, which holds the client certificate of GitOpsKafka
 # - the certificate and user Secrets of each schema registry
+# - gitopskafka-events, which holds the client certificate for the event cluster
 # - the Secrets that GitSources refer to
 # RBAC cannot match names by pattern, so this role covers all Secrets. To restrict it, replace the ClusterRoleBinding
 # with a RoleBinding in each namespace that has such resources, or use a Role with resourceNames. Without access to a
@@ -122,6 +123,7 @@ spec:
             - {name: LeaderElection__Identity, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: Bus__SpoolDirectory, value: /var/lib/gitopskafka/spool}
             - {name: SettingsDirectory, value: /etc/gitopskafka/bus}
+            - {name: EventCluster__Namespace, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
           ports: [{name: http, containerPort: 8080, protocol: TCP}]
           startupProbe: {httpGet: {path: /healthz, port: http}, periodSeconds: 1, failureThreshold: 120}
           # The probe ignores the repository, so that a wrong URL does not block the rollout that corrects it.

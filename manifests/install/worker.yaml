@@ -114,6 +114,7 @@ spec:
             - {name: LeaderElection__Identity, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: Bus__SpoolDirectory, value: /var/lib/gitopskafka/spool}
             - {name: SettingsDirectory, value: /etc/gitopskafka/bus}
+            - {name: EventCluster__Namespace, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
           ports: [{name: http, containerPort: 8080, protocol: TCP}]
           startupProbe: {httpGet: {path: /healthz, port: http}, periodSeconds: 1, failureThreshold: 120}
           readinessProbe: {httpGet: {path: /readyz, port: http}, periodSeconds: 5}

@@ -47,6 +47,8 @@ public sealed partial class ModuleTests
         ("reconciler/Sources/", ["Sources"]),
         // The worker creates the GitSource of a Helm release.
         ("worker/Setup/", ["Sources"]),
+        // The resources that GitOpsKafka creates for its own event topic.
+        ("platform/EventClusters/", ["Clusters", "Topics", "Users"]),
         // The command and the flag that are about Kafka clusters.
         ("cli/Rebalance/", ["Clusters"]),
         ("cli/ServerAddressOption.cs", ["Clusters"]),

@@ -138,6 +138,8 @@ public sealed class ReferenceTests
         var dependents = LoadedArchitecture
             .Types.Where(type => type.FullName.StartsWith("GitOpsKafka.Platform.", StringComparison.Ordinal))
             .Where(type => !IsInModule(type) && type.FullName != "GitOpsKafka.Platform.Kinds.BuiltInKinds")
+            // The event cluster is not generic code. It consists of resources of three kinds.
+            .Where(type => !type.FullName.StartsWith("GitOpsKafka.Platform.EventClusters.", StringComparison.Ordinal))
             .Where(type => type.Dependencies.Any(dependency => IsInModule(dependency.Target)))
             .Select(type => type.FullName)
             .ToList();

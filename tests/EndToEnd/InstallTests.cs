@@ -296,7 +296,7 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
 
         output.WriteLine($"{entries.Count} requests used {used.Count} of {granted.Count} permissions");
         Assert.Empty(used.Except(granted));
-        Assert.All(granted.Except(used), permission =>
+        Assert.All(granted.Except(used).Except(RbacPermission.ForEventCluster), permission =>
             Assert.True(IsForSchemas(permission), $"{permission} is granted but not used")
         );
     }

@@ -87,10 +87,11 @@ labels: {{- include "gitopskafka.labels" . | nindent 2 }}
 {{- define "gitopskafka.settings" -}}
 {{- $events := .Values.events -}}
 {{- $settings := dict
-  "Bus__BootstrapServers" (required "events.bootstrapServers is required: set it to the Kafka cluster for the event topic" $events.bootstrapServers)
   "LeaderElection__Enabled" "true"
   "Hooks__SecretFile" "/etc/gitopskafka/hooks/secret" -}}
 {{- if not (hasKey .Values.settings "Git__Url") }}{{ $_ := set $settings "Reconciler__GitSourcesOnly" "true" }}{{ end -}}
+{{- if $events.bootstrapServers }}{{ $_ := set $settings "Bus__BootstrapServers" $events.bootstrapServers }}
+{{- else }}{{ $settings = merge $settings (include "gitopskafka.eventClusterSettings" . | fromYaml) }}{{ end -}}
 {{- with $events.topic }}{{ $_ := set $settings "Bus__Topic" . }}{{ end -}}
 {{- range $name, $value := $events.kafka }}{{ $_ := set $settings (print "Bus__Kafka__" $name) $value }}{{ end -}}
 {{- with include "gitopskafka.namespaces" . | fromJsonArray }}{{ $_ := set $settings "Kubernetes__Namespace" (join "," .) }}{{ end -}}
@@ -100,4 +101,27 @@ labels: {{- include "gitopskafka.labels" . | nindent 2 }}
 {{- if not (kindIs "string" $value) }}{{ $_ := set $settings $name (toJson $value) }}{{ end }}
 {{- end -}}
 {{- toYaml $settings -}}
+{{- end }}
+
+{{/* The keys of the event cluster that differ from the defaults. Its pods are placed like the other pods. */}}
+{{- define "gitopskafka.eventClusterSettings" -}}
+{{- $cluster := .Values.events.cluster -}}
+{{- $template := deepCopy ($cluster.template | default dict) -}}
+{{- range $field := list "nodeSelector" "tolerations" "priorityClassName" }}
+{{- if and (get $.Values $field) (not (hasKey $template $field)) }}{{ $_ := set $template $field (get $.Values $field) }}{{ end }}
+{{- end -}}
+{{- if and (include "gitopskafka.arbitraryUserId" .) (not (hasKey $template "arbitraryUserId")) }}{{ $_ := set $template "arbitraryUserId" true }}{{ end -}}
+{{- $settings := dict -}}
+{{- if ne (int $cluster.replicas) 3 }}{{ $_ := set $settings "EventCluster__Replicas" (toString (int $cluster.replicas)) }}{{ end -}}
+{{- with $template }}{{ $_ := set $settings "EventCluster__Template" (toJson .) }}{{ end -}}
+{{- range $name, $value := dict "Version" $cluster.version "Image" $cluster.image "StorageSize" $cluster.storage.size "StorageClass" $cluster.storage.className "Memory" $cluster.memory "Heap" $cluster.heap }}
+{{- with $value }}{{ $_ := set $settings (print "EventCluster__" $name) . }}{{ end }}
+{{- end -}}
+{{- toYaml $settings -}}
+{{- end }}
+
+{{/* Not empty if the platform assigns the user ids of pods. */}}
+{{- define "gitopskafka.arbitraryUserId" -}}
+{{- $mode := toString .Values.arbitraryUserId -}}
+{{- if or (eq $mode "true") (and (eq $mode "auto") (.Capabilities.APIVersions.Has "security.openshift.io/v1")) }}true{{ end -}}
 {{- end }}

@@ -24,8 +24,7 @@ annotations: {{- merge $annotations ($values.podAnnotations | default dict) | to
 {{- $all := .root.Values -}}
 {{- $values := get $all .component | default dict -}}
 {{- $context := $all.podSecurityContext | default dict -}}
-{{- $mode := toString $all.arbitraryUserId -}}
-{{- if or (eq $mode "true") (and (eq $mode "auto") (.root.Capabilities.APIVersions.Has "security.openshift.io/v1")) -}}
+{{- if include "gitopskafka.arbitraryUserId" .root -}}
 {{- $context = omit $context "runAsUser" "runAsGroup" "fsGroup" -}}
 {{- end -}}
 serviceAccountName: gitopskafka-{{ .component }}
@@ -84,6 +83,7 @@ resources: {{- (get .root.Values .component).resources | default dict | toYaml |
 {{/* The list items that every process has. They follow the items of the component. */}}
 {{- define "gitopskafka.env" -}}
 - {name: Bus__SpoolDirectory, value: /var/lib/gitopskafka/spool}
+- {name: EventCluster__Namespace, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
 - {name: SettingsDirectory, value: /etc/gitopskafka/bus}
 {{- with (get .root.Values .component).extraEnv }}
 {{ toYaml . }}

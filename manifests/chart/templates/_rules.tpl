@@ -118,6 +118,14 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 - {apiGroups: [""], resources: [secrets], resourceNames: [gitopskafka-webhook-ca], verbs: [get, patch]}
 {{- end }}
 
+{{- define "gitopskafka.rules.eventRequests" }}
+- {apiGroups: [""], resources: [configmaps], resourceNames: [gitopskafka-event-requests], verbs: [get, patch]}
+{{- end }}
+
+{{- define "gitopskafka.rules.eventCredentials" }}
+- {apiGroups: [""], resources: [secrets], resourceNames: [gitopskafka-events], verbs: [get]}
+{{- end }}
+
 {{- define "gitopskafka.rules.uninstall" }}
 {{- range include "gitopskafka.rules.view" . | fromYamlArray }}
 - {{ set . "verbs" (list "list" "patch") | toJson }}

@@ -85,6 +85,7 @@ spec:
             # The spool limit is 16 MiB, because spooled events are also held in memory.
             - {name: Bus__MaxSpoolBytes, value: "16777216"}
             - {name: SettingsDirectory, value: /etc/gitopskafka/bus}
+            - {name: EventCluster__Namespace, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
           ports:
             - {name: https, containerPort: 9443, protocol: TCP}
             - {name: health, containerPort: 8081, protocol: TCP}

@@ -11,6 +11,10 @@ namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 /// </param>
 internal sealed record RbacPermission(string Account, string Verb, string Resource)
 {
+    /// <summary>The permissions that an installation with an external Kafka does not use.</summary>
+    public static IReadOnlyList<RbacPermission> ForEventCluster { get; } =
+    [new("gitopskafka-reconciler", "get", "configmaps"), new("gitopskafka-reconciler", "patch", "configmaps")];
+
     /// <summary>Returns all permissions that the role bindings grant to service accounts.</summary>
     /// <param name="yaml">The output of <c>kubectl kustomize</c>.</param>
     public static IReadOnlySet<RbacPermission> GrantedBy(string yaml)

@@ -9,6 +9,7 @@ public sealed class ChartEquivalenceTests : IDisposable
     /// <summary>The repository of the base, and none of the features that only Helm needs or can provide.</summary>
     private const string Values = """
         settings: {Git__Url: "https://git.example.com/platform.git"}
+        events: {bootstrapServers: ""}
         labelNamespace: false
         removeFinalizersOnUninstall: false
         """;
@@ -33,6 +34,9 @@ public sealed class ChartEquivalenceTests : IDisposable
         );
         // Helm creates the namespace outside the release.
         kustomized.All.Remove(kustomized.Get("Namespace", "gitopskafka"));
+
+        // The namespace of the base has the label, so it does not need this policy.
+        chart.All.Remove(chart.Get("NetworkPolicy", "gitopskafka-event-cluster"));
 
         var expected = kustomized.All.ToDictionary(KeyOf, Normalize);
         var actual = chart.All.ToDictionary(KeyOf, Normalize);

@@ -24,8 +24,48 @@ public sealed class ChartRenderingTests : IDisposable
         Assert.Equal("0.0.0.0:10250", chart.Variable("webhook", "Webhook__Listen"));
         AssertIs("Parallel", chart.Get("StatefulSet", "gitopskafka-reconciler")["spec"]!["podManagementPolicy"]);
         AssertIs("[/app/gitopskafka.dll, remove-finalizers, --all-namespaces]", chart.Container("uninstall")["args"]);
-        Assert.Equal("gitopskafka-webhook", NameOf(Assert.Single(chart.OfKind("PodDisruptionBudget"))));
+        Assert.Equal(
+            ["gitopskafka-reconciler", "gitopskafka-webhook", "gitopskafka-worker"],
+            chart.OfKind("PodDisruptionBudget").Select(NameOf).Order(StringComparer.Ordinal)
+        );
         Assert.Empty(chart.OfKind("NetworkPolicy").Concat(chart.OfKind("PodMonitor")));
+    }
+
+    [SkippableFact]
+    public async Task Event_cluster_gets_its_values_and_the_placement_of_the_other_pods()
+    {
+        const string Values = """
+            nodeSelector: {pool: system}
+            priorityClassName: high
+            arbitraryUserId: true
+            events:
+              bootstrapServers: ""
+              cluster: {replicas: 1, storage: {size: 2Gi, className: fast}, template: {priorityClassName: higher}}
+            """;
+
+        var chart = await _chart.RenderAsync(Values);
+
+        Assert.Null(chart.Settings["Bus__BootstrapServers"]);
+        AssertIs("'1'", chart.Settings["EventCluster__Replicas"]);
+        AssertIs("2Gi", chart.Settings["EventCluster__StorageSize"]);
+        AssertIs("fast", chart.Settings["EventCluster__StorageClass"]);
+        AssertIs(
+            "{arbitraryUserId: true, nodeSelector: {pool: system}, priorityClassName: higher}",
+            JsonNode.Parse(chart.Settings["EventCluster__Template"]!.ToString())
+        );
+    }
+
+    [SkippableFact]
+    public async Task Namespace_scoped_release_can_reach_its_event_cluster()
+    {
+        var chart = await _chart.RenderAsync("{namespaceScoped: true, events: {bootstrapServers: ''}}");
+
+        Assert.Empty(chart.OfKind("ClusterRole"));
+        AssertIs("operators", chart.Get("Role", "gitopskafka-event-requests")["metadata"]!["namespace"]);
+        AssertIs(
+            "[{protocol: TCP, port: 9090}, {protocol: TCP, port: 9091}]",
+            chart.Get("NetworkPolicy", "gitopskafka-event-cluster")["spec"]!["ingress"]![0]!["ports"]
+        );
     }
 
     [SkippableFact]
@@ -73,7 +113,8 @@ public sealed class ChartRenderingTests : IDisposable
             """
             {Bus__BootstrapServers: "kafka.example.com:9092", Bus__Topic: overridden, Bus__Kafka__linger.ms: "5",
             Bus__Kafka__security.protocol: SSL, Git__MaxFetchBytes: "2147483648", Reconciler__Prune: "false",
-            Hooks__SecretFile: /etc/gitopskafka/hooks/secret, Reconciler__GitSourcesOnly: "true"}
+            Hooks__SecretFile: /etc/gitopskafka/hooks/secret, Reconciler__GitSourcesOnly: "true",
+            LeaderElection__Enabled: "true"}
             """,
             chart.Settings
         );

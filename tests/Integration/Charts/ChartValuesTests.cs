@@ -48,7 +48,7 @@ public sealed class ChartValuesTests : IDisposable
     }
 
     [SkippableTheory]
-    [InlineData("events: {bootstrapServers: ''}", "events.bootstrapServers is required")]
+    [InlineData("events: {cluster: {replicas: 2}}", "/events/cluster/replicas")]
     [InlineData("webhook: {certificateSecret: own}", "must be set together")]
     [InlineData("webhook: {certificateSecret: own, certManager: {enabled: true}}", "mutually exclusive")]
     [InlineData("monitoring: {alerts: {enabled: true, disabled: [Typo]}}", "unknown alerts: Typo")]

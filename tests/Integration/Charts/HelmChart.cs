@@ -33,7 +33,7 @@ internal sealed class HelmChart : IDisposable
             input: values
         );
 
-    /// <summary>Runs <c>helm template</c> with the required values and then the given ones.</summary>
+    /// <summary>Runs <c>helm template</c> with an external Kafka, unless the given values override it.</summary>
     public Task<ToolRun> TemplateAsync(string values, params IEnumerable<string> flags) =>
         RunAsync(
             values,

@@ -29,6 +29,7 @@ internal static partial class ReasonScanner
         "CreateContainerConfigError",
         "CreateContainerError",
         "CustomResourceDefinition",
+        "DescribeConfigs",
         "DirectoryConfigProvider",
         "DiskHealthy",
         "DoesNotExist",

@@ -19,6 +19,7 @@ public sealed partial class InstallManifestTests
     {
         ["Git"] = typeof(GitSourceOptions),
         ["Bus"] = typeof(BusOptions),
+        ["EventCluster"] = typeof(EventClusterOptions),
         ["Hooks"] = typeof(HookOptions),
         ["LeaderElection"] = typeof(LeaderElectionOptions),
         ["Webhook"] = typeof(WebhookOptions),
