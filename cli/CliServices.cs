@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Usage;
@@ -35,16 +36,18 @@ internal sealed record CliServices
 
     /// <summary>
     /// Creates the admin clients of the managed clusters. It takes the Kubernetes client that reads their certificates,
-    /// and the bootstrap servers, by resource key, of clusters that are not reached through their Service.
+    /// and the routes to the clusters.
     /// </summary>
-    public required Func<IKubernetesApi, IReadOnlyDictionary<string, string>, IKafkaAdminProvider> Kafka { get; init; }
+    public required Func<IKubernetesApi, ServerRoutes, IKafkaAdminProvider> Kafka { get; init; }
+
+    /// <summary>Creates the Kafka Connect clients.</summary>
+    public Func<ServerRoutes, IConnectApiProvider> Connects { get; init; } = LiveServices.Connects;
 
     /// <summary>
-    /// Creates the Kafka Connect clients. It takes the addresses, by resource key, of Connect clusters that are not
-    /// reached through their Service.
+    /// Creates the port forwarder, or returns null if all connections are direct. It takes a function that returns the
+    /// Kubernetes client, so that the kubeconfig is loaded only if a connection needs it.
     /// </summary>
-    public Func<IReadOnlyDictionary<string, string>, IConnectApiProvider> Connects { get; init; } =
-        LiveServices.Connects;
+    public Func<Func<IKubernetesApi>, PortForwardMode, PortForwarder?> Forwarder { get; init; } = (_, _) => null;
 
     /// <summary>Creates the observers with which <c>plan --with-kafka</c> queries the servers.</summary>
     public Func<IKafkaAdminProvider, IConnectApiProvider, IReadOnlyList<KindObserver>> Observers { get; init; } =

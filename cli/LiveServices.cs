@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Connect;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Usage;
@@ -29,6 +30,8 @@ internal static class LiveServices
             Time = TimeProvider.System,
             Kubernetes = Kubernetes,
             Kafka = Kafka,
+            Forwarder = (kubernetes, mode) =>
+                PortForwarder.Create(() => (KubernetesHttpApi)kubernetes(), mode, NullLogger.Instance),
             AuditLog = target => new KafkaAuditLogSource(
                 new AuditLogReader(OptionsOf(target), NullLogger<AuditLogReader>.Instance),
                 target
@@ -42,13 +45,14 @@ internal static class LiveServices
         return new KubernetesAccess(api, () => api.DefaultNamespace);
     }
 
-    public static IConnectApiProvider Connects(IReadOnlyDictionary<string, string> addresses) =>
-        new ConnectApis(OptionsOf(addresses));
+    public static IConnectApiProvider Connects(ServerRoutes routes) =>
+        new ConnectApis(OptionsOf(routes.Addresses), routes.Forwarder);
 
-    private static RetryingKafkaAdmins Kafka(IKubernetesApi kubernetes, IReadOnlyDictionary<string, string> bootstrap)
+    private static RetryingKafkaAdmins Kafka(IKubernetesApi kubernetes, ServerRoutes routes)
     {
         var time = TimeProvider.System;
-        return new(new KafkaAdmins(kubernetes, OptionsOf(bootstrap), time, NullLogger<KafkaAdmin>.Instance), time);
+        var logger = NullLogger<KafkaAdmin>.Instance;
+        return new(new KafkaAdmins(kubernetes, OptionsOf(routes.Addresses), time, logger, routes.Forwarder), time);
     }
 
     private static IOptions<KafkaAdminOptions> OptionsOf(IReadOnlyDictionary<string, string> bootstrap)
@@ -71,5 +75,6 @@ internal static class LiveServices
             Topic = target.Topic,
             Kafka = new Dictionary<string, string>(target.ClientProperties),
             CreateTopic = false,
+            Forwarder = target.Forwarder,
         };
 }

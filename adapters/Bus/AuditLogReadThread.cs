@@ -72,7 +72,7 @@ internal sealed class AuditLogReadThread : IDisposable
             config.FetchWaitMaxMs ??= 50;
         }
 
-        return clients.CreateConsumerBuilder(config).Build();
+        return clients.CreateConsumer(config);
     }
 
     /// <summary>

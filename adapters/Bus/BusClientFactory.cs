@@ -1,4 +1,5 @@
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.PortForwarding;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Adapters.Bus;
@@ -15,27 +16,42 @@ internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<
     /// Called on the client's thread. After a fatal error, the producer cannot send any more events.
     /// </param>
     public IProducer<string, byte[]> CreateProducer(bool isBatching, Action<Error> onError) =>
-        new ProducerBuilder<string, byte[]>(ProducerSettings.Build(options, CommonConfig(), isBatching, logger))
-            .SetLogHandler((_, message) => logger.ClientLogged(message.Name, message.Message))
-            .SetErrorHandler(
-                (_, error) =>
-                {
-                    LogError(error);
-                    onError(error);
-                }
-            )
-            .Build();
+        LibrdkafkaResolver.BuildClient(
+            options.Forwarder,
+            ProducerSettings.Build(options, CommonConfig(), isBatching, logger),
+            config =>
+                new ProducerBuilder<string, byte[]>(config)
+                    .SetLogHandler((_, message) => logger.ClientLogged(message.Name, message.Message))
+                    .SetErrorHandler(
+                        (_, error) =>
+                        {
+                            LogError(error);
+                            onError(error);
+                        }
+                    )
+                    .Build()
+        );
 
     public IAdminClient CreateAdminClient() =>
-        new AdminClientBuilder(CommonConfig())
-            .SetLogHandler((_, message) => logger.ClientLogged(message.Name, message.Message))
-            .SetErrorHandler((_, error) => LogError(error))
-            .Build();
+        LibrdkafkaResolver.BuildClient(options.Forwarder, CommonConfig(), config =>
+            new AdminClientBuilder(config)
+                .SetLogHandler((_, message) => logger.ClientLogged(message.Name, message.Message))
+                .SetErrorHandler((_, error) => LogError(error))
+                .Build()
+        );
 
-    public ConsumerBuilder<string, byte[]> CreateConsumerBuilder(ConsumerConfig config) =>
-        new ConsumerBuilder<string, byte[]>(config)
-            .SetLogHandler((_, message) => logger.ClientLogged(message.Name, message.Message))
-            .SetErrorHandler((_, error) => LogError(error));
+    /// <param name="configure">Adds further handlers before the consumer is built.</param>
+    public IConsumer<string, byte[]> CreateConsumer(
+        ConsumerConfig config,
+        Action<ConsumerBuilder<string, byte[]>>? configure = null
+    ) => LibrdkafkaResolver.BuildClient(options.Forwarder, config, properties =>
+        {
+            var builder = new ConsumerBuilder<string, byte[]>(properties)
+                .SetLogHandler((_, message) => logger.ClientLogged(message.Name, message.Message))
+                .SetErrorHandler((_, error) => LogError(error));
+            configure?.Invoke(builder);
+            return builder.Build();
+        });
 
     public ConsumerConfig ConsumerConfig(string groupId)
     {

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.PortForwarding;
 
 namespace GitOpsKafka.Adapters.Bus;
 
@@ -81,4 +82,7 @@ public sealed class BusOptions
     /// <value>Default 5 s.</value>
     [DurationRange("0s", "5m")]
     public TimeSpan ShutdownTimeout { get; set; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>Reaches the brokers through the API server. Only the CLI sets it; null connects directly.</summary>
+    internal PortForwarder? Forwarder { get; set; }
 }

@@ -46,12 +46,12 @@ internal sealed class PumpThread
         // must then resume fetching soon after the queue was full; the default is one second.
         config.QueuedMaxMessagesKbytes ??= 2048;
         config.FetchQueueBackoffMs ??= 10;
-        _consumer = clients
-            .CreateConsumerBuilder(config)
-            .SetPartitionsAssignedHandler((_, partitions) => OnPartitionsAssigned(partitions))
-            .SetPartitionsRevokedHandler((_, partitions) => OnPartitionsRevoked(partitions))
-            .SetPartitionsLostHandler((_, partitions) => OnPartitionsLost(partitions))
-            .Build();
+        _consumer = clients.CreateConsumer(config, builder =>
+            builder
+                .SetPartitionsAssignedHandler((_, partitions) => OnPartitionsAssigned(partitions))
+                .SetPartitionsRevokedHandler((_, partitions) => OnPartitionsRevoked(partitions))
+                .SetPartitionsLostHandler((_, partitions) => OnPartitionsLost(partitions))
+        );
     }
 
     /// <summary>Runs until it is canceled, and then releases its partitions.</summary>

@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -9,7 +10,10 @@ namespace GitOpsKafka.Adapters.Connect;
 /// <summary>
 /// Creates clients that reach the Connect workers through their Service or at a configured address. Thread-safe.
 /// </summary>
-public sealed class ConnectApis(IOptions<KafkaAdminOptions> options) : IConnectApiProvider, IDisposable
+/// <param name="forwarder">Null if every worker is reached directly.</param>
+public sealed class ConnectApis(IOptions<KafkaAdminOptions> options, PortForwarder? forwarder = null)
+    : IConnectApiProvider,
+        IDisposable
 {
     /// <summary>
     /// The limit is large enough for many connectors with their configuration. A larger response is not from Connect.
@@ -27,6 +31,7 @@ public sealed class ConnectApis(IOptions<KafkaAdminOptions> options) : IConnectA
             AllowAutoRedirect = false,
             UseProxy = false,
             ConnectTimeout = ConnectTimeout,
+            ConnectCallback = forwarder is null ? null : forwarder.ConnectHttpAsync,
         }
     )
     {

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -40,16 +41,18 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     /// <param name="credentials">
     /// The client certificate and trusted CAs for TLS; null for plaintext connections.
     /// </param>
+    /// <param name="forwarder">Null if every broker is reached directly.</param>
     public KafkaAdmin(
         string bootstrap,
         TimeSpan timeout,
         ILogger<KafkaAdmin> logger,
-        KafkaCredentials? credentials = null
+        KafkaCredentials? credentials = null,
+        PortForwarder? forwarder = null
     )
     {
-        _pool = new BrokerPool(credentials, TimeProvider.System);
+        _pool = new BrokerPool(credentials, TimeProvider.System, forwarder);
         _metadata = new KafkaMetadata(bootstrap, BrokerCalls.Pooled(_pool, timeout / 3));
-        _client = KafkaClients.CreateAdmin(bootstrap, credentials, logger);
+        _client = KafkaClients.CreateAdmin(bootstrap, credentials, logger, forwarder);
         _topics = new KafkaTopics(_metadata);
         _topicWrites = new KafkaTopicWrites(_client, timeout);
         var calls = BrokerCalls.Pooled(_pool, timeout);
@@ -60,8 +63,8 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         _users = new KafkaUsers(_metadata, new ControllerCalls(calls, DescribeClusterAsync));
         _health = new KafkaHealth(
             _metadata,
-            new BrokerCalls(credentials, timeout / 3),
-            new BrokerCalls(credentials, timeout < MaxHealthTimeout ? timeout : MaxHealthTimeout)
+            new BrokerCalls(credentials, timeout / 3, forwarder: forwarder),
+            new BrokerCalls(credentials, timeout < MaxHealthTimeout ? timeout : MaxHealthTimeout, forwarder: forwarder)
         );
     }
 

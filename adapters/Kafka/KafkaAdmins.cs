@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Adapters.Registries;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -13,11 +14,13 @@ namespace GitOpsKafka.Adapters.Kafka;
 /// <param name="kubernetes">
 /// Provides the client certificates for clusters with <c>internalTls</c>, and the listener addresses.
 /// </param>
+/// <param name="forwarder">Null if every server is reached directly.</param>
 public sealed class KafkaAdmins(
     IKubernetesApi kubernetes,
     IOptions<KafkaAdminOptions> options,
     TimeProvider time,
-    ILogger<KafkaAdmin> logger
+    ILogger<KafkaAdmin> logger,
+    PortForwarder? forwarder = null
 ) : IKafkaAdminProvider, IDisposable
 {
     /// <summary>
@@ -28,7 +31,7 @@ public sealed class KafkaAdmins(
 
     private readonly KafkaEndpointResolver _endpoints = new(kubernetes, options.Value);
     private readonly ConcurrentDictionary<ResourceKey, Lazy<ReconnectingKafkaAdmin>> _admins = new();
-    private readonly RegistryConnectionFactory _registryConnections = new(kubernetes, options.Value);
+    private readonly RegistryConnectionFactory _registryConnections = new(kubernetes, options.Value, forwarder);
     private readonly ConcurrentDictionary<ResourceKey, RegistryClient> _registries = new();
 
     public IKafkaAdmin For(ResourceKey cluster) =>
@@ -62,6 +65,6 @@ public sealed class KafkaAdmins(
     {
         foreach (var admin in _admins.Values.Where(admin => admin.IsValueCreated))
             admin.Value.ReleaseIfIdle(IdleTimeout);
-        return new KafkaAdmin(endpoint.Bootstrap, options.Value.Timeout, logger, endpoint.Credentials);
+        return new KafkaAdmin(endpoint.Bootstrap, options.Value.Timeout, logger, endpoint.Credentials, forwarder);
     }
 }

@@ -1,4 +1,5 @@
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging;
@@ -16,19 +17,27 @@ internal static class KafkaClients
     /// <exception cref="KafkaAdminException">
     /// The client cannot be created, because a certificate is unreadable or the system cannot start a thread.
     /// </exception>
-    public static IAdminClient CreateAdmin(string bootstrap, KafkaCredentials? credentials, ILogger logger)
+    public static IAdminClient CreateAdmin(
+        string bootstrap,
+        KafkaCredentials? credentials,
+        ILogger logger,
+        PortForwarder? forwarder = null
+    )
     {
-        var builder = new AdminClientBuilder(CreateConfig(bootstrap, credentials))
-            .SetLogHandler((_, message) => logger.ClientReported(bootstrap, message.Facility, message.Message))
-            .SetErrorHandler((_, error) => logger.ClientReported(bootstrap, error.Code.ToString(), error.Reason));
         try
         {
-            return builder.Build();
+            return LibrdkafkaResolver.BuildClient(forwarder, CreateConfig(bootstrap, credentials), Build);
         }
         catch (InvalidOperationException failure)
         {
             throw new KafkaAdminException(isRejection: false, $"connect to {bootstrap}: {failure.Message}", failure);
         }
+
+        IAdminClient Build(IEnumerable<KeyValuePair<string, string>> config) =>
+            new AdminClientBuilder(config)
+                .SetLogHandler((_, message) => logger.ClientReported(bootstrap, message.Facility, message.Message))
+                .SetErrorHandler((_, error) => logger.ClientReported(bootstrap, error.Code.ToString(), error.Reason))
+                .Build();
     }
 
     private static AdminClientConfig CreateConfig(string bootstrap, KafkaCredentials? credentials)

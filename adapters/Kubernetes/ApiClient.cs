@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.WebSockets;
 using GitOpsKafka.Adapters.Kubernetes.Access;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
@@ -23,6 +24,9 @@ internal sealed class ApiClient(ApiServerTarget target, TimeSpan timeout, TimePr
     /// A page of 500 objects at etcd's size limit (1.5 MiB) would be 750 MiB, but real pages are only a few MiB.
     /// </summary>
     private const int MaxResponseBytes = 256 << 20;
+
+    /// <summary>Keeps an idle WebSocket open through the load balancer in front of an API server.</summary>
+    private static readonly TimeSpan KeepAlive = TimeSpan.FromSeconds(20);
 
     private readonly CredentialSource _credentials = new(target, time);
     private readonly KubernetesConnection _connection = new(target);
@@ -63,6 +67,33 @@ internal sealed class ApiClient(ApiServerTarget target, TimeSpan timeout, TimePr
     /// <summary>Sends a request and completes when the response headers arrive. The caller reads the body.</summary>
     public Task<HttpResponseMessage> OpenAsync(ApiRequest request, CancellationToken cancellationToken) =>
         RetryAsync(request, credential => SendOnceAsync(request, credential, cancellationToken), cancellationToken);
+
+    /// <summary>Upgrades a request to a WebSocket, which the caller owns. It does not count as in flight.</summary>
+    public async Task<WebSocket> OpenWebSocketAsync(ApiRequest request, CancellationToken cancellationToken)
+    {
+        using var deadline = new CancellationTokenSource(timeout, time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        try
+        {
+            var response = await OpenAsync(request, linked.Token);
+            if (response.StatusCode == HttpStatusCode.SwitchingProtocols)
+            {
+                var connection = await response.Content.ReadAsStreamAsync(CancellationToken.None);
+                return WebSocket.CreateFromStream(connection, isServer: false, request.WebSocketProtocol, KeepAlive);
+            }
+
+            using (response)
+            {
+                await response.Content.LoadIntoBufferAsync(MaxResponseBytes, linked.Token);
+                var body = await response.Content.ReadAsByteArrayAsync(linked.Token);
+                throw new ApiResponse(response.StatusCode, body).ToException();
+            }
+        }
+        catch (Exception error) when (ApiFailures.IsNoResponse(error, cancellationToken))
+        {
+            throw RecordNoResponse(request, error);
+        }
+    }
 
     public KubernetesApiException RecordNoResponse(ApiRequest request, Exception error)
     {

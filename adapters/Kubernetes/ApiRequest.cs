@@ -1,3 +1,6 @@
+using System.Net;
+using System.Net.Http.Headers;
+using System.Security.Cryptography;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Adapters.Kubernetes;
@@ -19,14 +22,31 @@ internal sealed record ApiRequest(string Verb, HttpMethod Method, ResourceType T
 
     public string MediaType { get; init; } = Json;
 
+    /// <summary>The subprotocol of the WebSocket that the request opens; null for an ordinary request.</summary>
+    public string? WebSocketProtocol { get; init; }
+
     public HttpRequestMessage ToMessage()
     {
         var message = new HttpRequestMessage(Method, new Uri(Path, UriKind.Relative))
         {
             Content = Body is null ? null : new ByteArrayContent(Body),
+            // The API server accepts WebSockets only as an upgrade of HTTP/1.1.
+            Version = WebSocketProtocol is null ? HttpVersion.Version20 : HttpVersion.Version11,
         };
         message.Headers.TryAddWithoutValidation("Accept", Json);
         message.Content?.Headers.TryAddWithoutValidation("Content-Type", MediaType);
+        if (WebSocketProtocol is not null)
+            AddUpgradeHeaders(message.Headers, WebSocketProtocol);
         return message;
+    }
+
+    /// <summary>Source: RFC 6455, section 4.1.</summary>
+    private static void AddUpgradeHeaders(HttpRequestHeaders headers, string protocol)
+    {
+        headers.Add("Connection", "Upgrade");
+        headers.Add("Upgrade", "websocket");
+        headers.Add("Sec-WebSocket-Version", "13");
+        headers.Add("Sec-WebSocket-Key", Convert.ToBase64String(RandomNumberGenerator.GetBytes(16)));
+        headers.Add("Sec-WebSocket-Protocol", protocol);
     }
 }

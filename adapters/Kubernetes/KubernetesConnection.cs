@@ -1,4 +1,3 @@
-using System.Net;
 using GitOpsKafka.Adapters.Kubernetes.Access;
 
 namespace GitOpsKafka.Adapters.Kubernetes;
@@ -25,7 +24,6 @@ internal sealed class KubernetesConnection(ApiServerTarget target) : IDisposable
     )
     {
         request.RequestUri = new Uri(target.Server, request.RequestUri!);
-        request.Version = HttpVersion.Version20;
         request.Headers.TryAddWithoutValidation("User-Agent", UserAgent);
         request.Headers.Authorization = credential.Authorization;
         // .NET takes the name for SNI and for certificate validation from this header.

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using System.Net;
+using System.Net.WebSockets;
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kubernetes.Access;
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Options;
@@ -164,6 +166,19 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         );
 
     public void Dispose() => _client.Dispose();
+
+    /// <summary>Opens the WebSocket that carries one TCP connection to a pod.</summary>
+    /// <exception cref="KubernetesApiException">The pod is not running, or the request was denied.</exception>
+    internal Task<WebSocket> ForwardPortAsync(PodPort target, CancellationToken cancellationToken)
+    {
+        var pod = ApiPaths.Of(new ObjectKey(ResourceType.Pods, target.Namespace, target.Pod));
+        var path = $"{pod}/portforward".WithQuery(("ports", $"{target.Port}"));
+        var request = new ApiRequest("get", HttpMethod.Get, ResourceType.Pods, path)
+        {
+            WebSocketProtocol = PodStream.Protocol,
+        };
+        return _client.OpenWebSocketAsync(request, cancellationToken);
+    }
 
     private async Task<T> RequestAsync<T>(
         ResourceType type,

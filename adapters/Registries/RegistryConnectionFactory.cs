@@ -3,6 +3,7 @@ using System.Net.Security;
 using System.Security.Cryptography;
 using System.Text;
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Registries;
@@ -17,7 +18,11 @@ namespace GitOpsKafka.Adapters.Registries;
 /// and authenticates as the first admin if the registry has users. With TLS, the certificate is pinned to the one in
 /// the registry's Secret, so its issuer need not be trusted and it need not name the Service. Thread-safe.
 /// </summary>
-internal sealed class RegistryConnectionFactory(IKubernetesApi kubernetes, KafkaAdminOptions options)
+internal sealed class RegistryConnectionFactory(
+    IKubernetesApi kubernetes,
+    KafkaAdminOptions options,
+    PortForwarder? forwarder = null
+)
 {
     /// <summary>Creates a client from the live SchemaRegistry and its Secrets.</summary>
     /// <exception cref="KafkaAdminException">
@@ -89,10 +94,11 @@ internal sealed class RegistryConnectionFactory(IKubernetesApi kubernetes, Kafka
             secretKey
         );
 
-    private static SocketsHttpHandler CreateHandler(string? thumbprint) =>
+    private SocketsHttpHandler CreateHandler(string? thumbprint) =>
         new()
         {
             ConnectTimeout = TimeSpan.FromSeconds(5),
+            ConnectCallback = forwarder is null ? null : forwarder.ConnectHttpAsync,
             // Registries run inside the cluster. A proxy that is configured for Git must not receive the password.
             UseProxy = false,
             // Otherwise the registry's owner could redirect a request to an address that only GitOpsKafka is allowed to

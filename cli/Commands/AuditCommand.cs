@@ -11,10 +11,7 @@ internal static class AuditCommand
 {
     private static readonly HelpSections Help = new(
         """
-        # Set the Kafka cluster that has the event topic
-        export GITOPSKAFKA_BOOTSTRAP_SERVERS=kafka:9092
-
-        # List the changes of the last 24 hours
+        # List the changes of the last 24 hours, from the installation in the cluster of the current context
         gitopskafka audit list --since 24h
 
         # Show the details of one change
@@ -22,6 +19,9 @@ internal static class AuditCommand
 
         # Verify that the audit log is intact
         gitopskafka audit verify
+
+        # Read the event topic without Kubernetes
+        gitopskafka audit list --bootstrap-servers kafka:9092
         """,
         """
         0  Success

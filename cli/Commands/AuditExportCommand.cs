@@ -34,8 +34,11 @@ internal static class AuditExportCommand
             Help
         );
         command.SetAction(
-            (parsed, cancellationToken) =>
-                RunAsync(services.Console, logOptions.Open(parsed, services), cancellationToken)
+            async (parsed, cancellationToken) =>
+            {
+                using var auditLog = await logOptions.OpenAsync(parsed, services, cancellationToken);
+                return await RunAsync(services.Console, auditLog.Source, cancellationToken);
+            }
         );
         return command;
     }

@@ -41,15 +41,19 @@ internal static class AuditListCommand
         };
         filter.AddTo(command);
         command.SetAction(
-            (parsed, cancellationToken) =>
-                RunAsync(
+            async (parsed, cancellationToken) =>
+            {
+                var entryFilter = filter.Read(parsed, services.Time);
+                using var auditLog = await logOptions.OpenAsync(parsed, services, cancellationToken);
+                return await RunAsync(
                     services.Console,
-                    logOptions.Open(parsed, services),
-                    filter.Read(parsed, services.Time),
+                    auditLog.Source,
+                    entryFilter,
                     parsed.GetValue(open),
                     parsed.GetRequiredValue(output),
                     cancellationToken
-                )
+                );
+            }
         );
         return command;
     }

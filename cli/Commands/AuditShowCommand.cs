@@ -37,14 +37,17 @@ internal static class AuditShowCommand
             output,
         };
         command.SetAction(
-            (parsed, cancellationToken) =>
-                RunAsync(
+            async (parsed, cancellationToken) =>
+            {
+                using var auditLog = await logOptions.OpenAsync(parsed, services, cancellationToken);
+                return await RunAsync(
                     services.Console,
-                    logOptions.Open(parsed, services),
+                    auditLog.Source,
                     parsed.GetRequiredValue(id),
                     parsed.GetRequiredValue(output),
                     cancellationToken
-                )
+                );
+            }
         );
         return command;
     }

@@ -55,9 +55,10 @@ internal static class AuditVerifyCommand
                 var savedHeads = parsed.GetValue(heads) is { } file
                     ? await ReadHeadsAsync(services.FullPath(file), cancellationToken)
                     : [];
+                using var auditLog = await logOptions.OpenAsync(parsed, services, cancellationToken);
                 return await RunAsync(
                     services.Console,
-                    logOptions.Open(parsed, services),
+                    auditLog.Source,
                     savedHeads,
                     parsed.GetRequiredValue(output),
                     cancellationToken

@@ -31,7 +31,7 @@ internal static class PlanCommand
         # Also compare the manifests with the topics in Kafka
         gitopskafka plan --with-kafka
 
-        # Connect to Kafka through a forwarded port
+        # Connect to Kafka at another address than its Service
         gitopskafka plan --with-kafka --kafka-bootstrap streaming/orders=localhost:9092
         """,
         """
@@ -59,6 +59,7 @@ internal static class PlanCommand
                 + "schemas and connectors."
         );
         var servers = new ServerAddressOption();
+        var portForward = new PortForwardOption();
         var prune = new PruneOption(
             "By default, deletions are planned only if the input is a single directory. With --prune, any input "
                 + "counts as the whole source. With --prune=false, no deletions are planned."
@@ -81,6 +82,7 @@ internal static class PlanCommand
         paths.AddTo(command);
         prune.AddTo(command);
         servers.AddTo(command);
+        portForward.AddTo(command);
         kubernetes.AddTo(command);
         var helm = new HelmFlags();
         helm.AddTo(command);
@@ -99,6 +101,7 @@ internal static class PlanCommand
                         parsed.GetRequiredValue(output)
                     )
                     {
+                        PortForward = portForward.Read(parsed),
                         Helm = helm.Read(parsed),
                         IsVerbose = parsed.GetValue<bool>(CommonOptions.VerboseName),
                     },

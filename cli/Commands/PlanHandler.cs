@@ -1,4 +1,5 @@
 using GitOpsKafka.Cli.Desired;
+using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -121,9 +122,11 @@ internal sealed class PlanHandler(CliServices services)
         var observed = await LiveStateReader.ObserveAsync(kubernetes.Api, cancellationToken);
         if (!request.WithKafka)
             return observed;
-        var connects = services.Connects(request.KafkaBootstrap);
+        using var forwarder = services.Forwarder(() => kubernetes.Api, request.PortForward);
+        var routes = new ServerRoutes(request.KafkaBootstrap, forwarder);
+        var connects = services.Connects(routes);
         using var connectsOwner = connects as IDisposable;
-        var kafka = services.Kafka(kubernetes.Api, request.KafkaBootstrap);
+        var kafka = services.Kafka(kubernetes.Api, routes);
         using var kafkaOwner = kafka as IDisposable;
         var reader = new ViewReader(services.Observers(kafka, connects), Warn);
         observed = await reader.AddViewsAsync(observed, cancellationToken);

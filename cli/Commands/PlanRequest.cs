@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Reconciler.Rendering;
 
@@ -24,6 +25,8 @@ internal sealed record PlanRequest(
 {
     /// <summary>Whether the skipped documents are listed.</summary>
     public bool IsVerbose { get; init; }
+
+    public PortForwardMode PortForward { get; init; }
 
     public HelmOptions Helm { get; init; } = new();
 }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Rebalance;
@@ -17,7 +18,7 @@ internal static class RebalancePlanCommand
         # Preview moving replicas to broker 5
         gitopskafka rebalance plan orders --fill 5
 
-        # Connect through a forwarded port, and print the plan as JSON
+        # Connect at another address than the Service, and print the plan as JSON
         gitopskafka rebalance plan orders -o json --kafka-bootstrap streaming/orders=localhost:9092
         """,
         """
@@ -31,6 +32,7 @@ internal static class RebalancePlanCommand
     {
         var options = new RebalanceOptions();
         var servers = new ServerAddressOption();
+        var portForward = new PortForwardOption();
         var output = CommonOptions.Output("text", "json", "yaml");
         var command = new DocumentedCommand(
             "plan",
@@ -42,6 +44,7 @@ internal static class RebalancePlanCommand
         };
         options.AddTo(command);
         servers.AddTo(command);
+        portForward.AddTo(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
@@ -49,7 +52,8 @@ internal static class RebalancePlanCommand
                 var key = ResourceKinds.ResourceOf(
                     (await options.GetClusterAsync(parsed, kubernetes, cancellationToken)).Key
                 );
-                var kafka = services.Kafka(kubernetes.Api, servers.Read(parsed, key));
+                using var forwarder = services.Forwarder(() => kubernetes.Api, portForward.Read(parsed));
+                var kafka = services.Kafka(kubernetes.Api, new ServerRoutes(servers.Read(parsed, key), forwarder));
                 using (kafka as IDisposable)
                 {
                     var plan = await new RebalancePlanHandler(services).RunAsync(

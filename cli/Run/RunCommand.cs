@@ -16,7 +16,7 @@ internal static class RunCommand
         # Reconcile a local repository, with an in-memory audit log
         gitopskafka run --repository . --context kind-dev
 
-        # Connect to a managed cluster through a forwarded port
+        # Connect to a managed cluster at another address than its Service
         gitopskafka run --repository . --kafka-bootstrap streaming/orders=localhost:9092
 
         # Receive push webhooks from a Git server

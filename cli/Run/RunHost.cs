@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Reconciler.Hooks;
@@ -108,6 +109,7 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
             .Services.AddRoutingCore()
             .AddSingleton(TimeProvider.System)
             .AddKubernetes(builder.Configuration.GetSection("Kubernetes").Bind)
+            .AddPortForwarding(settings.PortForward)
             .AddKafkaAdmins(builder.Configuration.GetSection("Kafka").Bind)
             .AddAllInOne(builder.Configuration)
             .AddOperations();

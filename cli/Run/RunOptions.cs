@@ -63,6 +63,8 @@ internal sealed class RunOptions
 
     public ServerAddressOption Servers { get; } = new();
 
+    public PortForwardOption PortForward { get; } = new();
+
     public PruneOption Prune { get; } = new("Enabled by default; disable it with --prune=false.");
 
     public Option<string?> Urls { get; } =
@@ -128,6 +130,7 @@ internal sealed class RunOptions
         )
             command.Add(option);
         Servers.AddTo(command);
+        PortForward.AddTo(command);
         Prune.AddTo(command);
         Helm.AddTo(command);
     }

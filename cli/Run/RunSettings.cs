@@ -1,6 +1,7 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Cli.Run;
@@ -22,6 +23,8 @@ internal sealed class RunSettings : IDisposable
 
     /// <summary>The address that serves health checks and push webhooks. Port 0 selects a free port.</summary>
     public string Urls { get; private init; } = "";
+
+    public PortForwardMode PortForward { get; private init; }
 
     /// <summary>The command-line arguments of the admission webhook; empty if it is disabled.</summary>
     public IReadOnlyList<string> WebhookArguments { get; private init; } = [];
@@ -55,6 +58,7 @@ internal sealed class RunSettings : IDisposable
         return new RunSettings(values, embeddedBus)
         {
             Urls = parsed.GetValue(options.Urls) ?? "http://127.0.0.1:0",
+            PortForward = options.PortForward.Read(parsed),
             WebhookArguments = [.. BuildWebhookArguments(options, parsed, services)],
         };
     }

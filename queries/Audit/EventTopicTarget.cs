@@ -1,3 +1,5 @@
+using GitOpsKafka.Adapters.PortForwarding;
+
 namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>Identifies an event topic and how to connect to it. Immutable.</summary>
@@ -7,4 +9,8 @@ public sealed record EventTopicTarget(
     string Bootstrap,
     string Topic,
     IReadOnlyDictionary<string, string> ClientProperties
-);
+)
+{
+    /// <summary>Reaches the brokers through the API server; null to connect directly.</summary>
+    public PortForwarder? Forwarder { get; init; }
+}

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -20,17 +21,24 @@ internal sealed class BrokerCalls
     private readonly BrokerPool? _pool;
     private readonly KafkaCredentials? _credentials;
     private readonly SaslCredentials? _sasl;
+    private readonly PortForwarder? _forwarder;
     private readonly TimeSpan _timeout;
 
     /// <summary>Creates a client that opens a new connection for each request.</summary>
     /// <param name="credentials">Null for plaintext connections.</param>
     /// <param name="timeout">The timeout for one broker.</param>
     /// <param name="sasl">Null if the client authenticates with a certificate or not at all.</param>
-    public BrokerCalls(KafkaCredentials? credentials, TimeSpan timeout, SaslCredentials? sasl = null)
+    public BrokerCalls(
+        KafkaCredentials? credentials,
+        TimeSpan timeout,
+        SaslCredentials? sasl = null,
+        PortForwarder? forwarder = null
+    )
     {
         _credentials = credentials;
         _timeout = timeout;
         _sasl = sasl;
+        _forwarder = forwarder;
     }
 
     private BrokerCalls(TimeSpan timeout, BrokerPool pool)
@@ -158,7 +166,7 @@ internal sealed class BrokerCalls
         {
             if (_pool is not null)
                 return await _pool.SendAsync(broker, request, deadline.Token);
-            using var session = await BrokerSession.OpenAsync(broker, _credentials, _sasl, deadline.Token);
+            using var session = await BrokerSession.OpenAsync(broker, _credentials, _sasl, _forwarder, deadline.Token);
             return await session.SendAsync(request, deadline.Token);
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)

@@ -4,6 +4,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Credentials;
 
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
@@ -15,14 +16,15 @@ internal sealed class BrokerConnection : IDisposable
 
     private readonly TcpClient _socket = new() { NoDelay = true };
 
-    /// <summary>A TLS stream if the connection has credentials, and otherwise the socket's stream.</summary>
+    /// <summary>A TLS stream if the connection has credentials, and otherwise the stream of the transport.</summary>
     private Stream _stream = Stream.Null;
+    private bool _isForwarded;
 
     private BrokerConnection() { }
 
     /// <summary>
     /// Whether the broker has closed this idle connection. A broker sends nothing without a request, so a readable
-    /// socket means the end of the stream or a TLS alert.
+    /// socket means the end of the stream or a TLS alert. A forwarded connection fails only when it is used.
     /// </summary>
     public bool IsClosed
     {
@@ -30,7 +32,7 @@ internal sealed class BrokerConnection : IDisposable
         {
             try
             {
-                return _socket.Client.Poll(0, SelectMode.SelectRead);
+                return !_isForwarded && _socket.Client.Poll(0, SelectMode.SelectRead);
             }
             catch (SocketException)
             {
@@ -44,6 +46,8 @@ internal sealed class BrokerConnection : IDisposable
     /// The TLS credentials; null for a plaintext connection. Only their CAs are trusted, and the broker's certificate
     /// must match the host name.
     /// </param>
+    /// <param name="forwarder">Null if every broker is reached directly.</param>
+    /// <exception cref="PortForwardException">The API server did not forward the connection.</exception>
     /// <exception cref="SocketException">The broker is unreachable.</exception>
     /// <exception cref="AuthenticationException">
     /// The broker's certificate is not valid. If the broker rejects the client certificate, the failure appears only at
@@ -53,18 +57,16 @@ internal sealed class BrokerConnection : IDisposable
         string host,
         int port,
         KafkaCredentials? credentials,
+        PortForwarder? forwarder,
         CancellationToken cancellationToken
     )
     {
         var connection = new BrokerConnection();
         try
         {
-            await connection._socket.ConnectAsync(
-                await ResolveHostAsync(host, cancellationToken),
-                port,
-                cancellationToken
-            );
-            connection._stream = connection._socket.GetStream();
+            var forwarded = forwarder is null ? null : await forwarder.TryConnectAsync(host, port, cancellationToken);
+            connection._isForwarded = forwarded is not null;
+            connection._stream = forwarded ?? await connection.ConnectSocketAsync(host, port, cancellationToken);
             if (credentials is not null)
                 await connection.StartTlsAsync(host, credentials, cancellationToken);
             return connection;
@@ -101,6 +103,12 @@ internal sealed class BrokerConnection : IDisposable
         _socket.Dispose();
     }
 
+    private async Task<NetworkStream> ConnectSocketAsync(string host, int port, CancellationToken cancellationToken)
+    {
+        await _socket.ConnectAsync(await ResolveHostAsync(host, cancellationToken), port, cancellationToken);
+        return _socket.GetStream();
+    }
+
     /// <summary>
     /// Resolves a host name on a dedicated thread. .NET resolves names on the thread pool, where lookups for clusters
     /// that do not exist would block many threads for seconds.
@@ -119,10 +127,7 @@ internal sealed class BrokerConnection : IDisposable
     {
         var tlsStream = new SslStream(_stream);
         _stream = tlsStream;
-        using var certificate = X509Certificate2.CreateFromPem(
-            credentials.Certificate.ChainPem,
-            credentials.Certificate.Key.Reveal()
-        );
+        using var certificate = ReadClientCertificate(credentials);
         await tlsStream.AuthenticateAsClientAsync(
             new SslClientAuthenticationOptions
             {
@@ -136,6 +141,19 @@ internal sealed class BrokerConnection : IDisposable
             },
             cancellationToken
         );
+    }
+
+    private static X509Certificate2 ReadClientCertificate(KafkaCredentials credentials)
+    {
+        var certificate = X509Certificate2.CreateFromPem(
+            credentials.Certificate.ChainPem,
+            credentials.Certificate.Key.Reveal()
+        );
+        if (!OperatingSystem.IsWindows())
+            return certificate;
+        // TLS on Windows cannot use a key that exists only in memory.
+        using (certificate)
+            return X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), password: null);
     }
 
     private static X509ChainPolicy CreateTrustPolicy(string pem)

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -9,7 +10,8 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 /// pool never change, so new credentials need a new pool. Thread-safe. See decision 0035.
 /// </summary>
 /// <param name="credentials">Null for plaintext connections.</param>
-internal sealed class BrokerPool(KafkaCredentials? credentials, TimeProvider time) : IDisposable
+internal sealed class BrokerPool(KafkaCredentials? credentials, TimeProvider time, PortForwarder? forwarder = null)
+    : IDisposable
 {
     /// <summary>Further requests to the same address wait until a connection is free.</summary>
     public const int MaxConnectionsPerBroker = 8;
@@ -59,7 +61,7 @@ internal sealed class BrokerPool(KafkaCredentials? credentials, TimeProvider tim
             }
 
             var openedAt = time.GetTimestamp();
-            var session = await BrokerSession.OpenAsync(broker, credentials, sasl: null, cancellationToken);
+            var session = await BrokerSession.OpenAsync(broker, credentials, sasl: null, forwarder, cancellationToken);
             return await SendAndReturnAsync(address, new PooledSession(session, openedAt), request, cancellationToken);
         }
         finally

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 
@@ -28,10 +29,17 @@ internal sealed class BrokerSession : IDisposable
         BrokerView broker,
         KafkaCredentials? credentials,
         SaslCredentials? sasl,
+        PortForwarder? forwarder,
         CancellationToken cancellationToken
     )
     {
-        var connection = await BrokerConnection.OpenAsync(broker.Host, broker.Port, credentials, cancellationToken);
+        var connection = await BrokerConnection.OpenAsync(
+            broker.Host,
+            broker.Port,
+            credentials,
+            forwarder,
+            cancellationToken
+        );
         try
         {
             if (sasl is not null)

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Configuration;
@@ -24,7 +25,8 @@ internal static class CertificateServices
         services.AddSingleton(provider => provider.GetRequiredService<IOptions<CertificateOptions>>().Value.Times);
         services.TryAddSingleton<ITlsProbe>(provider => new TlsProbe(
             provider.GetRequiredService<TimeProvider>(),
-            provider.GetRequiredService<IOptions<CertificateOptions>>().Value.ProbeTimeout
+            provider.GetRequiredService<IOptions<CertificateOptions>>().Value.ProbeTimeout,
+            provider.GetService<PortForwarder>()
         ));
         services.TryAddSingleton<CertificateMetrics>();
         return services

@@ -2,6 +2,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Controllers.Clusters.Certificates;
@@ -11,7 +12,8 @@ namespace GitOpsKafka.Controllers.Clusters.Certificates;
 /// Thread-safe.
 /// </summary>
 /// <param name="timeout">The maximum wait for a server.</param>
-internal sealed class TlsProbe(TimeProvider time, TimeSpan timeout) : ITlsProbe
+/// <param name="forwarder">Null if every server is reached directly.</param>
+internal sealed class TlsProbe(TimeProvider time, TimeSpan timeout, PortForwarder? forwarder = null) : ITlsProbe
 {
     public async Task<string?> ThumbprintAsync(string host, int port, CancellationToken cancellationToken)
     {
@@ -24,8 +26,10 @@ internal sealed class TlsProbe(TimeProvider time, TimeSpan timeout) : ITlsProbe
         try
         {
             using var connection = new TcpClient();
-            await connection.ConnectAsync(host, port, linkedSource.Token);
-            await using var stream = new SslStream(connection.GetStream());
+            var forwarded = forwarder is null ? null : await forwarder.TryConnectAsync(host, port, linkedSource.Token);
+            if (forwarded is null)
+                await connection.ConnectAsync(host, port, linkedSource.Token);
+            await using var stream = new SslStream(forwarded ?? connection.GetStream());
             var options = new SslClientAuthenticationOptions
             {
                 TargetHost = host,

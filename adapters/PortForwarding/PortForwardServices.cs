@@ -1,0 +1,28 @@
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Adapters.Kubernetes.Access;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Adapters.PortForwarding;
+
+/// <summary>Registers port forwarding with a host.</summary>
+public static class PortForwardServices
+{
+    /// <summary>
+    /// Adds the <see cref="PortForwarder"/> that the clients for Kafka, Connect, schema registries and the event topic
+    /// use. It adds nothing if every connection is direct.
+    /// </summary>
+    public static IServiceCollection AddPortForwarding(this IServiceCollection services, PortForwardMode mode)
+    {
+        if (!PortForwarder.IsEnabled(mode, ClientEnvironment.Current))
+            return services;
+        services.AddOptions<BusOptions>().Configure<PortForwarder>((bus, forwarder) => bus.Forwarder = forwarder);
+        return services.AddSingleton(provider => new PortForwarder(
+            provider.GetRequiredService<KubernetesHttpApi>,
+            mode,
+            LocalDns.OfMachine(),
+            provider.GetRequiredService<ILogger<PortForwarder>>()
+        ));
+    }
+}

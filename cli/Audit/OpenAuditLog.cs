@@ -1,0 +1,12 @@
+using GitOpsKafka.Queries.Audit;
+
+namespace GitOpsKafka.Cli.Audit;
+
+/// <summary>An audit log and the connections through which a command reads it.</summary>
+/// <param name="close">Closes those connections; null if there are none.</param>
+internal sealed class OpenAuditLog(IAuditLogSource source, Action? close = null) : IDisposable
+{
+    public IAuditLogSource Source => source;
+
+    public void Dispose() => close?.Invoke();
+}

@@ -1,0 +1,61 @@
+using System.Net;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Cli.Audit;
+
+/// <summary>Finds the StatefulSet of the workers, whose configuration names the event topic.</summary>
+internal static class WorkerSearch
+{
+    private const string DefaultNamespace = "gitopskafka";
+    private const string Selector = "app.kubernetes.io/name=gitopskafka,app.kubernetes.io/component=worker";
+
+    /// <param name="namespace">Null to search the default namespace, and then all namespaces.</param>
+    /// <returns>Null if there is no installation.</returns>
+    /// <exception cref="CliException">There are several installations, or the user may not search for them.</exception>
+    public static async Task<KubeObject?> FindAsync(
+        IKubernetesApi kubernetes,
+        string? @namespace,
+        CancellationToken cancellationToken
+    )
+    {
+        var workers = await ListAsync(kubernetes, @namespace ?? DefaultNamespace, cancellationToken);
+        if (workers.Count == 0 && @namespace is null)
+            workers = await ListAsync(kubernetes, @namespace: null, cancellationToken);
+        var namespaces = workers
+            .Select(worker => worker.Key.Namespace)
+            .Distinct()
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        if (namespaces.Count > 1)
+        {
+            throw new CliException(
+                $"GitOpsKafka is installed in the namespaces {string.Join(", ", namespaces)}; "
+                    + "select one with --install-namespace"
+            );
+        }
+
+        return workers.FirstOrDefault();
+    }
+
+    private static async Task<List<KubeObject>> ListAsync(
+        IKubernetesApi kubernetes,
+        string? @namespace,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var list = await kubernetes.ListAsync(ResourceType.StatefulSets, @namespace, Selector, cancellationToken);
+            return [.. list.Items];
+        }
+        catch (KubernetesApiException failure) when (failure.Status == HttpStatusCode.Forbidden)
+        {
+            throw new CliException(
+                $"cannot find the installation: {failure.Message}; pass --install-namespace with a namespace in which "
+                    + "you may list statefulsets, or pass --bootstrap-servers",
+                failure
+            );
+        }
+    }
+}
