@@ -55,7 +55,12 @@ internal sealed class EmptyCluster
     /// Runs a scenario on a new cluster, and prints the state of the cluster if the scenario fails. Skips the test if
     /// this machine cannot run nodes.
     /// </summary>
-    public static async Task RunAsync(ITestOutputHelper output, Func<EmptyCluster, Task> scenario)
+    /// <param name="withProductImage">False saves the time to build the image, if no pod runs GitOpsKafka.</param>
+    public static async Task RunAsync(
+        ITestOutputHelper output,
+        Func<EmptyCluster, Task> scenario,
+        bool withProductImage = true
+    )
     {
         var dependencies = TestDependencies.WithNodes;
         var skipReason = await NodeCluster.GetSkipReasonAsync(None)
@@ -66,7 +71,8 @@ internal sealed class EmptyCluster
         await using var nodes = await NodeCluster.StartAsync(3, None);
         Skip.IfNot(nodes.IsLocal, $"The nodes of {NodeCluster.KubeconfigVariable} do not have the image.");
         await nodes.LoadKafkaImageAsync(dependencies.Kafka(KafkaVersion), None);
-        await ProductImage.LoadAsync(nodes);
+        if (withProductImage)
+            await ProductImage.LoadAsync(nodes);
 
         await using var git = await GitServer.StartAsync(None, host: nodes.Host);
         var repository = await git.CreateRepositoryAsync("platform", None);
