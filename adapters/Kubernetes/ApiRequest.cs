@@ -33,7 +33,8 @@ internal sealed record ApiRequest(string Verb, HttpMethod Method, ResourceType T
             // The API server accepts WebSockets only as an upgrade of HTTP/1.1.
             Version = WebSocketProtocol is null ? HttpVersion.Version20 : HttpVersion.Version11,
         };
-        message.Headers.TryAddWithoutValidation("Accept", Json);
+        // The API server passes an upgrade on to the kubelet, which responds with 406 if only JSON is accepted.
+        message.Headers.TryAddWithoutValidation("Accept", WebSocketProtocol is null ? Json : "*/*");
         message.Content?.Headers.TryAddWithoutValidation("Content-Type", MediaType);
         if (WebSocketProtocol is not null)
             AddUpgradeHeaders(message.Headers, WebSocketProtocol);
