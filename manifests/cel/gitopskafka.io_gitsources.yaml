@@ -196,6 +196,9 @@ spec:
               observedGeneration: -1
             type: object
             properties:
+              appliedCommit:
+                description: The latest commit that was applied completely, with no change pending or blocked.
+                type: string
               commit:
                 description: The commit that was last applied.
                 type: string

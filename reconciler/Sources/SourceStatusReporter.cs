@@ -66,6 +66,7 @@ internal sealed class SourceStatusReporter(
             Error = tracker.LastError is { } error ? new BlockReason(error.Reason, error.Message) : null,
             Latest = tracker.Current,
             Active = tracker.Active,
+            IsApplied = planned is { Plan.IsEmpty: true } && ReferenceEquals(planned.Revision, tracker.Active),
             HeldByOtherSources = planned is null
                 ? []
                 : [.. planned.Plan.Changes.Where(change => change.Blocked?.Code == SourceOwnership.Code)],

@@ -94,6 +94,9 @@ public sealed record GitSourceStatus : ResourceStatus
     [Description("The latest commit that was fetched from the branch.")]
     public string? Head { get; init; }
 
+    [Description("The latest commit that was applied completely, with no change pending or blocked.")]
+    public string? AppliedCommit { get; init; }
+
     [Description(
         "Time of the last successful fetch, updated only when another status field changes. "
             + "If fetching fails, it shows when the repository was last reachable."

@@ -23,6 +23,9 @@ public sealed record SourceReport
     /// </summary>
     public ImmutableArray<Change> HeldByOtherSources { get; init; } = [];
 
+    /// <summary>Whether the plan of <see cref="Active"/> has no changes left.</summary>
+    public bool IsApplied { get; init; }
+
     public bool IsSuspended { get; init; }
 
     /// <summary>The time of the last successful read of the repository, or null if there has been none.</summary>

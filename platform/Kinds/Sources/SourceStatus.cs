@@ -28,6 +28,7 @@ public static class SourceStatus
             Conditions = Conditions.Next(previous?.Conditions ?? [], health, generation, now),
             Commit = report.Active?.Commit.Sha ?? previous?.Commit,
             Head = report.Latest?.Commit.Sha ?? previous?.Head,
+            AppliedCommit = report.IsApplied ? report.Active?.Commit.Sha : previous?.AppliedCommit,
             LastReadAt = report.ReadAt ?? previous?.LastReadAt,
         };
         return

@@ -103,6 +103,21 @@ public sealed class SourceStatusTests
     }
 
     [Fact]
+    public void Applied_commit_advances_only_when_no_change_is_left()
+    {
+        var second = ValidRevision with { Commit = World.Commit with { Sha = new string('c', 40) } };
+        var first = new SourceReport { Latest = ValidRevision, Active = ValidRevision };
+
+        var pending = Next(null, first);
+        var applied = Next(pending, first with { IsApplied = true });
+        var superseded = Next(applied, new SourceReport { Latest = second, Active = second });
+
+        Assert.Null(pending!.AppliedCommit);
+        Assert.Equal(ValidRevision.Commit.Sha, applied!.AppliedCommit);
+        Assert.Equal((second.Commit.Sha, ValidRevision.Commit.Sha), (superseded!.Commit, superseded.AppliedCommit));
+    }
+
+    [Fact]
     public void Suspended_source_is_ready() =>
         Assert.Equal(
             ("True", "Suspended"),

@@ -58,9 +58,21 @@ public sealed class GitSourceLifecycleTests : IAsyncLifetime
         );
         Assert.Equal((sha, sha), (status.Commit, status.Head));
         Assert.NotNull(status.LastReadAt);
+        // No worker applies the requested change.
+        Assert.Null(status.AppliedCommit);
 
         await _fixture.ApplySourceAsync("payments", $$"""{"url":"{{Url}}","interval":"24h","branch":"next"}""");
         Assert.Equal(sha, (await _fixture.WaitForReasonAsync("payments", "BranchNotFound")).Commit);
+    }
+
+    [Fact]
+    public async Task Commit_without_changes_is_reported_as_applied()
+    {
+        var sha = _payments.Commit("main", ("README.md", "Nothing yet"));
+
+        await _fixture.ApplySourceAsync("payments", $$"""{"url":"{{Url}}"}""");
+
+        Assert.Equal(sha, (await _fixture.WaitForReasonAsync("payments", "RevisionInForce")).AppliedCommit);
     }
 
     [Fact]
