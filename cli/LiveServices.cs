@@ -42,7 +42,7 @@ internal static class LiveServices
     {
         var options = new KubernetesApiOptions { Kubeconfig = target.Kubeconfig, Context = target.Context };
         var api = new KubernetesHttpApi(Options.Create(options), TimeProvider.System, new Random());
-        return new KubernetesAccess(api, () => api.DefaultNamespace);
+        return new KubernetesAccess(api, () => api.DefaultNamespace) { Diagnostics = api.Diagnostics };
     }
 
     public static IConnectApiProvider Connects(ServerRoutes routes) =>

@@ -1,7 +1,9 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using GitOpsKafka.Cli.Check;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Demo;
+using GitOpsKafka.Cli.Install;
 using GitOpsKafka.Cli.Rebalance;
 using GitOpsKafka.Cli.Run;
 using GitOpsKafka.Cli.Usage;
@@ -20,6 +22,10 @@ internal static class RootCommandFactory
         )
         {
             DemoCommand.Create(services),
+            BootstrapCommand.Create(services),
+            InstallCommand.Create(services),
+            CheckCommand.Create(services),
+            UninstallCommand.Create(services),
             RunCommand.Create(services),
             ValidateCommand.Create(services),
             PlanCommand.Create(services),

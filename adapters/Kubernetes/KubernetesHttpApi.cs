@@ -50,6 +50,8 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
     /// <summary>The namespace that kubectl would use: that of the context or the pod, or else "default".</summary>
     public string DefaultNamespace { get; }
 
+    public IKubernetesDiagnostics Diagnostics => new KubernetesDiagnostics(_client);
+
     /// <summary>The number of requests sent so far, including watches and failed requests.</summary>
     public long RequestCount => _client.RequestCount;
 

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Cli.Observed;
@@ -8,6 +9,12 @@ namespace GitOpsKafka.Cli.Observed;
 internal sealed class KubernetesAccess(IKubernetesApi api, Func<string> currentNamespace) : IDisposable
 {
     public IKubernetesApi Api => api;
+
+    public IKubernetesDiagnostics Diagnostics
+    {
+        get => field ?? throw new InvalidOperationException("this Kubernetes client has no diagnostics");
+        init;
+    }
 
     public string Namespace => currentNamespace();
 

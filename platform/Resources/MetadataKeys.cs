@@ -36,6 +36,9 @@ public static class MetadataKeys
     /// <summary>The field manager for the GitSource and the namespace label of a Helm release.</summary>
     public const string SetupManager = "gitopskafka-setup";
 
+    /// <summary>The field manager of the objects that the CLI installs.</summary>
+    public const string InstallManager = "gitopskafka-install";
+
     /// <summary>The field manager of the number of brokers that can be evicted while replicas catch up.</summary>
     public const string EvictionManager = "gitopskafka-evictions";
 

@@ -52,6 +52,9 @@ public sealed partial class ModuleTests
         // The command and the flag that are about Kafka clusters.
         ("cli/Rebalance/", ["Clusters"]),
         ("cli/ServerAddressOption.cs", ["Clusters"]),
+        // The commands that create and check the GitSource of an installation.
+        ("cli/Install/", ["Sources"]),
+        ("cli/Check/", ["Sources"]),
         // The demo and its simulated servers.
         ("cli/Demo/", [AnyModule]),
         ("simulation/", [AnyModule]),

@@ -184,6 +184,7 @@ internal static class AnnotationsPage
         ],
         ["gitopskafka-cli", "The annotation `gitopskafka.io/rebalance` when the CLI sets it."],
         ["gitopskafka-setup", "The GitSource of a Helm release, and the label on its namespace."],
+        ["gitopskafka-install", "The objects that `gitopskafka bootstrap` and `gitopskafka install` apply."],
         [
             "gitopskafka-evictions",
             "`spec.maxUnavailable` of a PodDisruptionBudget, which is 0 while an eviction would put "

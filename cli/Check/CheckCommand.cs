@@ -1,0 +1,73 @@
+using System.CommandLine;
+using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Cli.Output;
+
+namespace GitOpsKafka.Cli.Check;
+
+/// <summary><c>gitopskafka check</c> diagnoses a cluster and the installation in it. It changes nothing.</summary>
+internal static class CheckCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # Check whether you can install GitOpsKafka in the current cluster
+        gitopskafka check --pre
+
+        # Check the installation in the namespace operators, and print the results as JSON
+        gitopskafka check -n operators -o json
+        """,
+        """
+        0  No check failed; there may be warnings
+        1  A check failed
+        2  Invalid usage, or the kubeconfig cannot be loaded
+        """
+    );
+
+    public static Command Create(CliServices services)
+    {
+        var pre = CommonOptions.Flag("--pre", "Check only the prerequisites of an installation.");
+        var output = CommonOptions.Output("text", "json", "yaml");
+        var target = new TargetOptions(hasTimeout: false);
+        var command = new DocumentedCommand(
+            "check",
+            "Check the cluster and the installation, and print a remedy for each problem.",
+            Help
+        )
+        {
+            pre,
+            output,
+        };
+        target.AddTo(command);
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                using var access = target.Connect(parsed, services);
+                var installation = new LiveInstallation(access.Api, target.ReadNamespace(parsed));
+                var isPre = parsed.GetValue(pre);
+                var prerequisites = new PrerequisiteChecks(installation, access.Diagnostics)
+                {
+                    RequiresPermissions = isPre,
+                };
+                var results = await prerequisites.RunAsync(cancellationToken);
+                // The first check fails if the API server is unusable.
+                if (!isPre && results[0].Status != CheckStatus.Failed)
+                {
+                    var checks = new InstallationChecks(installation, access.Diagnostics, services.Time);
+                    results.AddRange(await checks.RunAsync(cancellationToken));
+                }
+
+                return Print(results, parsed.GetRequiredValue(output), services.Console);
+            }
+        );
+        return command;
+    }
+
+    private static int Print(List<CheckResult> checks, string format, CliConsole console)
+    {
+        var passed = !checks.Exists(result => result.Status == CheckStatus.Failed);
+        if (format == "text")
+            console.Write(checks.SelectMany(CheckLines.Of));
+        else
+            console.WriteData(DocumentSerializer.Serialize(format, new { passed, checks }));
+        return passed ? ExitCode.Success : ExitCode.Findings;
+    }
+}

@@ -1,0 +1,57 @@
+using System.CommandLine;
+
+namespace GitOpsKafka.Cli.Install;
+
+/// <summary><c>gitopskafka bootstrap</c> installs GitOpsKafka and makes it track a repository.</summary>
+internal static class BootstrapCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # Install GitOpsKafka, and apply the directory kafka of a private repository
+        gitopskafka bootstrap --image registry.example.com/gitopskafka \
+          --repo https://git.example.com/platform.git --path kafka --token-file token
+
+        # Use SSH, and keep the event topic in an existing Kafka cluster
+        gitopskafka bootstrap --image registry.example.com/gitopskafka \
+          --repo git@git.example.com:team/platform.git --ssh-key-file id_ed25519 --known-hosts-file known_hosts \
+          --bootstrap-servers kafka.example.com:9093 --kafka-config client.properties
+        """,
+        InstallCommand.ExitCodes
+    );
+
+    public static Command Create(CliServices services)
+    {
+        var sourceOptions = new SourceOptions();
+        var installOptions = new InstallOptions();
+        var command = new DocumentedCommand(
+            "bootstrap",
+            "Install or upgrade GitOpsKafka, and wait until it has applied a repository. "
+                + "Omitted flags keep their installed values.",
+            Help
+        );
+        sourceOptions.AddTo(command);
+        installOptions.AddTo(command);
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                var request = installOptions.Read(parsed, services);
+                var sourceRequest = sourceOptions.Read(parsed, services, request.Namespace);
+                var timeout = installOptions.Target.ReadTimeout(parsed);
+                using var access = installOptions.Target.Connect(parsed, services);
+                var installer = new Installer(services, access, request, timeout);
+                if (!await installer.CheckPrerequisitesAsync(cancellationToken))
+                    return ExitCode.Findings;
+
+                var source = await SourceInstaller.PrepareAsync(installer, sourceRequest, cancellationToken);
+                var config = await installer.InstallAsync(cancellationToken);
+                // A wrong URL or token is reported before the longer wait for the brokers.
+                await source.ApplyAsync(cancellationToken);
+                await installer.WaitForEventClusterAsync(config, cancellationToken);
+                await source.WaitForFirstCommitAsync(cancellationToken);
+                installer.PrintSummary();
+                return ExitCode.Success;
+            }
+        );
+        return command;
+    }
+}

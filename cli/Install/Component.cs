@@ -1,0 +1,93 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using GitOpsKafka.Platform.Objects;
+
+namespace GitOpsKafka.Cli.Install;
+
+/// <summary>
+/// One of the three processes of an installation. Every installation method uses these names. Immutable.
+/// </summary>
+internal sealed record Component(string Name, ResourceType Type)
+{
+    public static Component Reconciler { get; } = new("reconciler", ResourceType.StatefulSets);
+
+    public static Component Worker { get; } = new("worker", ResourceType.StatefulSets);
+
+    public static Component Webhook { get; } = new("webhook", InstallTypes.Deployments);
+
+    public static ImmutableArray<Component> All { get; } = [Webhook, Worker, Reconciler];
+
+    public ObjectKey KeyIn(string installNamespace) => new(Type, installNamespace, $"gitopskafka-{Name}");
+
+    /// <summary>Returns whether all replicas are up to date and ready, or else what prevents that.</summary>
+    public async Task<Readiness> GetReadinessAsync(LiveInstallation installation, CancellationToken cancellationToken)
+    {
+        var key = KeyIn(installation.Namespace);
+        if (await installation.Api.GetAsync(key, cancellationToken) is not { } workload)
+            return Readiness.Failing($"{key} does not exist", "install GitOpsKafka again");
+
+        var target = $"{Type.Kind.ToLowerInvariant()}/{key.Name}";
+        var desired = workload.At("spec", "replicas")?.GetInt64() ?? 1;
+        if (desired == 0)
+            return Readiness.Failing(
+                $"{key} has no replicas",
+                $"run '{installation.Kubectl} scale {target} --replicas=1'"
+            );
+
+        var ready = CountOf(workload, "readyReplicas");
+        var isUpToDate =
+            CountOf(workload, "observedGeneration") >= workload.Generation
+            && CountOf(workload, "updatedReplicas") >= desired
+            && CountOf(workload, "replicas") == desired;
+        if (isUpToDate && ready >= desired)
+        {
+            var image = workload.At("spec", "template", "spec", "containers")!.Value[0].GetProperty("image");
+            return Readiness.Ready($"{key.Name} is ready ({ready}/{desired}) with the image {image}");
+        }
+
+        var pods = await installation.ListPodsAsync(this, cancellationToken);
+        var problems = pods.Where(pod => !pod.IsTerminating).Select(pod => FindProblem(pod, installation.Kubectl));
+        return problems.OfType<Readiness>().MaxBy(problem => problem.State)
+            ?? Readiness.Pending(
+                isUpToDate ? $"{ready} of {desired} replicas are ready" : "the rollout is in progress",
+                $"run '{installation.Kubectl} describe {target}' and '{installation.Kubectl} logs {target}'"
+            );
+    }
+
+    private static long CountOf(KubeObject workload, string field) => workload.At("status", field)?.GetInt64() ?? 0;
+
+    private static Readiness? FindProblem(KubeObject pod, string kubectl)
+    {
+        var name = pod.Key.Name;
+        var describe = $"run '{kubectl} describe pod {name}'";
+        // A volume or a node may still be provisioned for the pod.
+        if (pod.IsCondition("PodScheduled", "False"))
+            return Readiness.Pending($"pod {name} is not scheduled yet", $"{describe}, and check its PVC");
+
+        return WaitingReasonOf(pod) switch
+        {
+            "ErrImagePull" or "ImagePullBackOff" or "ErrImageNeverPull" or "InvalidImageName" => Readiness.Failing(
+                $"pod {name} cannot pull the image {pod.At("spec", "containers")!.Value[0].GetProperty("image")}",
+                "push that image, or correct --image and --image-pull-secret"
+            ),
+            "CrashLoopBackOff" => Readiness.Failing(
+                $"pod {name} keeps exiting",
+                $"run '{kubectl} logs {name} --previous'"
+            ),
+            "CreateContainerConfigError" or "CreateContainerError" => Readiness.Failing(
+                $"the container of pod {name} cannot be created",
+                describe
+            ),
+            _ => null,
+        };
+    }
+
+    private static string? WaitingReasonOf(KubeObject pod) =>
+        pod.At("status", "containerStatuses") is { ValueKind: JsonValueKind.Array } statuses
+        && statuses.GetArrayLength() > 0
+        && statuses[0].TryGetProperty("state", out var state)
+        && state.TryGetProperty("waiting", out var waiting)
+        && waiting.TryGetProperty("reason", out var reason)
+            ? reason.GetString()
+            : null;
+}

@@ -1,0 +1,74 @@
+using System.CommandLine;
+using GitOpsKafka.Platform.Manifests;
+
+namespace GitOpsKafka.Cli.Install;
+
+/// <summary><c>gitopskafka install</c> installs or upgrades GitOpsKafka without a repository.</summary>
+internal static class InstallCommand
+{
+    public const string ExitCodes = """
+        0  Success
+        1  A prerequisite is not met, and nothing was changed
+        2  Invalid usage, a failed request to the cluster, or a timeout
+        """;
+
+    private static readonly HelpSections Help = new(
+        """
+        # Install GitOpsKafka with its own Kafka cluster for the event topic
+        gitopskafka install --image registry.example.com/gitopskafka
+
+        # Upgrade to the version of this CLI, and keep all other values
+        gitopskafka install
+
+        # Write the manifests to a file instead of applying them
+        gitopskafka install --image registry.example.com/gitopskafka --export > gitopskafka.yaml
+        """,
+        ExitCodes
+    );
+
+    public static Command Create(CliServices services)
+    {
+        var export = CommonOptions.Flag("--export", "Print the manifests without connecting to a cluster.");
+        var options = new InstallOptions();
+        var command = new DocumentedCommand(
+            "install",
+            "Install or upgrade GitOpsKafka without adding a repository. Omitted flags keep their installed values.",
+            Help
+        )
+        {
+            export,
+        };
+        options.AddTo(command);
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                var request = options.Read(parsed, services);
+                var timeout = options.Target.ReadTimeout(parsed);
+                if (parsed.GetValue(export))
+                    return Export(request, services);
+
+                using var access = options.Target.Connect(parsed, services);
+                var installer = new Installer(services, access, request, timeout);
+                if (!await installer.CheckPrerequisitesAsync(cancellationToken))
+                    return ExitCode.Findings;
+                var config = await installer.InstallAsync(cancellationToken);
+                await installer.WaitForEventClusterAsync(config, cancellationToken);
+                installer.PrintSummary();
+                return ExitCode.Success;
+            }
+        );
+        return command;
+    }
+
+    private static int Export(InstallRequest request, CliServices services)
+    {
+        if (request.EventTopicSecret is not null)
+            throw new CliException(
+                "--export never prints secrets, so it cannot be used with --kafka-config; "
+                    + $"create the Secret {InstallSecrets.EventTopic} yourself"
+            );
+        var objects = InstallManifests.Render(request.ApplyTo(null, ProductVersion.Number));
+        services.Console.WriteData(YamlText.WriteAll(objects.Select(item => item.Json)));
+        return ExitCode.Success;
+    }
+}

@@ -1,0 +1,143 @@
+using System.CommandLine;
+using System.Text;
+using System.Text.RegularExpressions;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Audit;
+using GitOpsKafka.Platform.Objects;
+
+namespace GitOpsKafka.Cli.Install;
+
+/// <summary>The flags that <c>install</c> and <c>bootstrap</c> share.</summary>
+internal sealed partial class InstallOptions
+{
+    private const string KafkaPrefix = "Bus__Kafka__";
+
+    /// <summary>The directory at which the pods mount <see cref="InstallSecrets.EventTopic"/>.</summary>
+    private const string MountPath = "/etc/gitopskafka/bus";
+
+    private readonly Option<string?> _image = CommonOptions.Text(
+        "--image",
+        "The container image of GitOpsKafka. Defaults to gitopskafka. Without a tag, the version of the CLI is used.",
+        "IMAGE"
+    );
+    private readonly Option<string?> _pullSecret = CommonOptions.Text(
+        "--image-pull-secret",
+        "The name of an existing image pull Secret in the namespace.",
+        "NAME"
+    );
+    private readonly Option<string?> _bootstrapServers = CommonOptions.Text(
+        SharedSwitches.BootstrapServers.WithNote("By default, GitOpsKafka provisions its own cluster.")
+    );
+    private readonly Option<string?> _topic = CommonOptions.Text(SharedSwitches.Topic);
+    private readonly Option<string?> _kafkaConfig = CommonOptions.Text(
+        "--kafka-config",
+        "Path to a file of librdkafka properties, such as security.protocol and sasl.*, with one name=value per line. "
+            + "The properties and the files that they name are stored in a Secret.",
+        "FILE"
+    );
+    private readonly Option<string[]> _set = new("--set")
+    {
+        Description = "Set a configuration key of all processes. Repeatable. An empty value removes the key.",
+        HelpName = "KEY=VALUE",
+    };
+    private readonly Option<bool> _allowDowngrade = CommonOptions.Flag(
+        "--allow-downgrade",
+        "Replace a newer version. The API server drops the fields that the older CRDs do not have."
+    );
+
+    public TargetOptions Target { get; } = new(hasTimeout: true);
+
+    public void AddTo(Command command)
+    {
+        Option[] options = [_image, _pullSecret, _bootstrapServers, _topic, _kafkaConfig, _set, _allowDowngrade];
+        foreach (var option in options)
+            command.Add(option);
+        Target.AddTo(command);
+    }
+
+    /// <summary>Reads the flags and the files that they name.</summary>
+    /// <exception cref="CliException">A flag or a file is invalid.</exception>
+    public InstallRequest Read(ParseResult parsed, CliServices services)
+    {
+        var installNamespace = Target.ReadNamespace(parsed);
+        var image = parsed.GetValue(_image);
+        if (image is not null && !ImagePattern().IsMatch(image))
+            throw new CliException("--image must be an image name, such as registry.example.com/gitopskafka:0.1.0");
+
+        var settings = (parsed.GetValue(_set) ?? []).Select(ParseSetting).ToList();
+        KubeObject? secret = null;
+        var servers = parsed.GetValue(_bootstrapServers);
+        if (parsed.GetValue(_kafkaConfig) is { } file)
+        {
+            var path = services.FullPath(file);
+            var text = Encoding.UTF8.GetString(InstallSecrets.ReadFile(_kafkaConfig.Name, path));
+            var properties = KafkaProperties.Parse(file, text);
+            properties.Remove(KafkaProperties.BootstrapServers, out var serversInFile);
+            servers ??= serversInFile;
+            secret = InstallSecrets.Create(
+                installNamespace,
+                InstallSecrets.EventTopic,
+                ToEntries(properties, services)
+            );
+        }
+
+        if (servers is not null)
+            settings.Add(KeyValuePair.Create(InstallConfig.BootstrapServersKey, servers));
+        if (parsed.GetValue(_topic) is { } topic)
+            settings.Add(KeyValuePair.Create("Bus__Topic", topic));
+        return new InstallRequest(installNamespace, image, parsed.GetValue(_pullSecret), settings, secret)
+        {
+            AllowsDowngrade = parsed.GetValue(_allowDowngrade),
+        };
+    }
+
+    /// <summary>Parses <c>KEY=VALUE</c>. An error never contains the value, because it may be a secret.</summary>
+    private static KeyValuePair<string, string> ParseSetting(string text)
+    {
+        var parts = text.Split('=', 2);
+        var key = parts[0].Replace(":", "__", StringComparison.Ordinal);
+        if (parts.Length < 2 || !KeyPattern().IsMatch(key))
+            throw new CliException("--set expects KEY=VALUE, such as Reconciler:ResyncInterval=1m");
+        if (SecretKeyPattern().IsMatch(key))
+            throw new CliException($"--set would store {parts[0]} in a ConfigMap; pass it in --kafka-config instead");
+        return KeyValuePair.Create(key, parts[1]);
+    }
+
+    /// <summary>Converts properties to the entries of the Secret, and adds the local files that they name.</summary>
+    private static Dictionary<string, byte[]> ToEntries(Dictionary<string, string> properties, CliServices services)
+    {
+        var entries = new Dictionary<string, byte[]>(StringComparer.Ordinal);
+        foreach (var (name, value) in properties)
+        {
+            if (!PropertyPattern().IsMatch(name))
+                throw new CliException("--kafka-config: a line does not start with the name of a librdkafka property");
+            var setting = value;
+            // librdkafka takes "probe" as a request to search the CA stores of the system.
+            if (name.EndsWith(".location", StringComparison.Ordinal) && value is not ("probe" or ""))
+            {
+                var fileName = $"{name}.file";
+                entries[fileName] = InstallSecrets.ReadFile($"--kafka-config: {name}", services.FullPath(value));
+                setting = $"{MountPath}/{fileName}";
+            }
+
+            entries[KafkaPrefix + name] = Encoding.UTF8.GetBytes(setting);
+        }
+
+        return entries;
+    }
+
+    [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9._:/-]*(@[a-z0-9]+:[0-9a-f]+)?\z", RegexOptions.ExplicitCapture)]
+    private static partial Regex ImagePattern();
+
+    [GeneratedRegex(@"^[A-Za-z][A-Za-z0-9._-]*\z")]
+    private static partial Regex KeyPattern();
+
+    [GeneratedRegex(@"^[a-z][a-z0-9._]*\z")]
+    private static partial Regex PropertyPattern();
+
+    [GeneratedRegex(
+        $@"^{KafkaPrefix}.*(password|passphrase|secret|key\.pem)",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex SecretKeyPattern();
+}

@@ -1,0 +1,141 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Cli.Check;
+using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Cli.Install;
+
+/// <summary>
+/// Installs or upgrades the CRDs and the three processes. Every step is idempotent, so a command that was interrupted
+/// can be run again. Each instance is used once.
+/// </summary>
+internal sealed class Installer(CliServices services, KubernetesAccess access, InstallRequest request, TimeSpan timeout)
+{
+    public LiveInstallation Installation { get; } = new(access.Api, request.Namespace);
+
+    public ObjectWriter Writer { get; } = new(access.Api, services.Console);
+
+    public Waiter Waiter { get; } = new(services.Console, services.Time, timeout);
+
+    /// <summary>Prints the prerequisites, and returns whether all of them are met. It writes nothing.</summary>
+    public async Task<bool> CheckPrerequisitesAsync(CancellationToken cancellationToken)
+    {
+        var results = await new PrerequisiteChecks(Installation, access.Diagnostics).RunAsync(cancellationToken);
+        services.Console.Write(results.SelectMany(CheckLines.Of));
+        if (!results.Exists(result => result.Status == CheckStatus.Failed))
+            return true;
+        services.Console.Note("Nothing was changed, because a prerequisite is not met.");
+        return false;
+    }
+
+    /// <summary>Applies all objects, and waits until the processes are ready.</summary>
+    /// <returns>The installed values.</returns>
+    /// <exception cref="CliException">
+    /// Another installation is in the way, or a process is not ready in time.
+    /// </exception>
+    public async Task<InstallConfig> InstallAsync(CancellationToken cancellationToken)
+    {
+        await Ownership.RequireNoOtherInstallationAsync(Installation, cancellationToken);
+        var installed = await Installation.FindConfigAsync(cancellationToken);
+        var config = request.ApplyTo(installed, ProductVersion.Number);
+        if (installed is not null && installed.HasExternalKafka != config.HasExternalKafka)
+            services.Console.Warn("the event topic moves to another Kafka cluster; earlier events are not copied");
+
+        await ApplyNamespaceAsync(config, cancellationToken);
+        await ApplyCrdsAsync(cancellationToken);
+        var secretVersion = await ApplyEventTopicSecretAsync(config, cancellationToken);
+        var objects = InstallManifests
+            .Render(config, secretVersion)
+            .FindAll(item => InstallTypes.Owned.Contains(item.Key.Type));
+        foreach (var item in objects)
+            await Writer.ApplyAsync(item, cancellationToken);
+
+        foreach (var component in Component.All)
+            await Waiter.WaitAsync(
+                $"the {component.Name}",
+                () => component.GetReadinessAsync(Installation, cancellationToken),
+                cancellationToken
+            );
+        // The pods of the previous version may have needed these objects until now.
+        await PruneAsync(objects, cancellationToken);
+        return config;
+    }
+
+    /// <summary>Waits for the event cluster, unless the installation uses an external Kafka.</summary>
+    public async Task WaitForEventClusterAsync(InstallConfig config, CancellationToken cancellationToken)
+    {
+        if (!config.HasExternalKafka)
+            await Waiter.WaitAsync(
+                "the event cluster",
+                () => ManagedEventCluster.GetReadinessAsync(Installation, cancellationToken),
+                cancellationToken
+            );
+    }
+
+    public void PrintSummary() =>
+        services.Console.Write(
+            StyledLine.Plain(
+                Writer.ChangeCount == 0
+                    ? $"GitOpsKafka {ProductVersion.Number} is up to date. Nothing was changed."
+                    : $"GitOpsKafka {ProductVersion.Number} is installed in the namespace {request.Namespace}."
+            )
+        );
+
+    private async Task ApplyNamespaceAsync(InstallConfig config, CancellationToken cancellationToken)
+    {
+        var json = InstallManifests.Render(config).Single(item => item.Key.Type == ResourceType.Namespaces).ToNode();
+        var live = await Installation.FindNamespaceAsync(cancellationToken);
+        if (live is { IsTerminating: true })
+            throw new CliException($"the namespace {config.Namespace} is being deleted; try again when it is gone");
+        // The Pod Security labels could lock other workloads out of a namespace that the user created.
+        if (live is not null && !InstallLabels.IsManagedByCli(live))
+            json["metadata"]!["labels"] = new JsonObject { [MetadataKeys.Operator] = "true" };
+        await Writer.ApplyAsync(KubeObject.Of(ResourceType.Namespaces, json), cancellationToken);
+    }
+
+    private async Task ApplyCrdsAsync(CancellationToken cancellationToken)
+    {
+        foreach (var crd in InstallManifests.Crds)
+            await Writer.ApplyAsync(crd, cancellationToken);
+        await Waiter.WaitAsync("the CRDs", () => GetCrdReadinessAsync(cancellationToken), cancellationToken);
+    }
+
+    private async Task<Readiness> GetCrdReadinessAsync(CancellationToken cancellationToken)
+    {
+        foreach (var key in InstallManifests.Crds.Select(crd => crd.Key))
+        {
+            var live = await access.Api.GetAsync(key, cancellationToken);
+            if (live is null || live.IsTerminating || !live.IsConditionTrue("Established"))
+                return Readiness.Pending($"{key.Name} is not established", $"run 'kubectl describe crd {key.Name}'");
+        }
+
+        return Readiness.Ready("the CRDs are established");
+    }
+
+    /// <returns>The resource version of the Secret, or an empty string if the installation has none.</returns>
+    private async Task<string> ApplyEventTopicSecretAsync(InstallConfig config, CancellationToken cancellationToken)
+    {
+        if (request.EventTopicSecret is { } desired)
+            await Writer.ApplyAsync(desired, cancellationToken);
+        var key = new ObjectKey(ResourceType.Secrets, config.Namespace, InstallSecrets.EventTopic);
+        if (await access.Api.GetAsync(key, cancellationToken) is not { } live)
+            return "";
+        if (config.HasExternalKafka || !InstallLabels.IsManagedByCli(live))
+            return live.ResourceVersion;
+        // The properties of an external Kafka would override those of the event cluster.
+        await Writer.DeleteAsync(live, cancellationToken);
+        return "";
+    }
+
+    /// <summary>Deletes the objects of an earlier version that this version no longer has.</summary>
+    private async Task PruneAsync(List<KubeObject> desired, CancellationToken cancellationToken)
+    {
+        foreach (var live in await Installation.ListOwnedAsync(cancellationToken))
+        {
+            if (!InstallSecrets.Contains(live.Key) && !desired.Exists(item => item.Key == live.Key))
+                await Writer.DeleteAsync(live, cancellationToken);
+        }
+    }
+}

@@ -1,0 +1,150 @@
+using System.CommandLine;
+using System.Text;
+using System.Text.RegularExpressions;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Kinds.Sources.Rules;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Reconciler.Git;
+
+namespace GitOpsKafka.Cli.Install;
+
+/// <summary>The flags of <c>bootstrap</c> that describe the repository and its credentials.</summary>
+internal sealed partial class SourceOptions
+{
+    private const string DefaultName = "platform";
+    private const string TokenVariable = "GITOPSKAFKA_GIT_TOKEN";
+    private const string SshKeyVariable = "GITOPSKAFKA_GIT_SSH_KEY";
+    private const string KnownHostsVariable = "GITOPSKAFKA_GIT_KNOWN_HOSTS";
+
+    private readonly Option<string> _url = new("--repo", "--repository")
+    {
+        Description = "The HTTPS or SSH clone URL of the repository, without a password or token. Required.",
+        HelpName = "URL",
+        Required = true,
+    };
+    private readonly Option<string?> _branch = CommonOptions.Text(SharedSwitches.Branch);
+    private readonly Option<string?> _path = CommonOptions.Text(SharedSwitches.Path);
+    private readonly Option<string?> _defaultNamespace = CommonOptions.Text(SharedSwitches.DefaultNamespace);
+    private readonly Option<string?> _name = CommonOptions.Text(
+        SharedSwitches.Source.WithNote($"It is the name of the GitSource. Defaults to {DefaultName}.")
+    );
+    private readonly Option<string?> _tokenFile = CommonOptions.Text(
+        SharedSwitches.TokenFile.WithNote($"Defaults to the token in ${TokenVariable}.")
+    );
+    private readonly Option<string?> _username = CommonOptions.Text(
+        "--username",
+        "The user name for the token, if the Git server requires one.",
+        "NAME"
+    );
+    private readonly Option<string?> _sshKeyFile = CommonOptions.Text(
+        SharedSwitches.SshKeyFile.WithNote($"Defaults to the key in ${SshKeyVariable}.")
+    );
+    private readonly Option<string?> _knownHostsFile = CommonOptions.Text(
+        SharedSwitches.KnownHostsFile.WithNote($"Defaults to the keys in ${KnownHostsVariable}.")
+    );
+    private readonly Option<string?> _caFile = CommonOptions.Text(SharedSwitches.CaFile);
+
+    public void AddTo(Command command)
+    {
+        Option[] options =
+        [
+            _url,
+            _branch,
+            _path,
+            _defaultNamespace,
+            _name,
+            _tokenFile,
+            _username,
+            _sshKeyFile,
+            _knownHostsFile,
+            _caFile,
+        ];
+        foreach (var option in options)
+            command.Add(option);
+    }
+
+    /// <summary>Reads the flags, and the files and environment variables that hold the credentials.</summary>
+    /// <exception cref="CliException">A flag or a file is invalid.</exception>
+    public SourceRequest Read(ParseResult parsed, CliServices services, string installNamespace)
+    {
+        var url = parsed.GetRequiredValue(_url);
+        // The message omits the URL, because it may contain a password.
+        if (!UrlPattern().IsMatch(url) || UrlUserName.IsToken(url))
+            throw new CliException(
+                "--repo must be a URL such as https://git.example.com/platform.git or "
+                    + "git@git.example.com:team/platform.git; pass a password or token with --token-file"
+            );
+
+        var transport = GitUrl.Parse(url).Transport;
+        if (transport != GitTransport.Https)
+            RejectFlags(parsed, "an https:// URL", _tokenFile, _username, _caFile);
+        if (transport != GitTransport.Ssh)
+            RejectFlags(parsed, "an SSH URL", _sshKeyFile, _knownHostsFile);
+        var credentials = transport switch
+        {
+            GitTransport.Https => ReadToken(parsed, services),
+            GitTransport.Ssh => ReadSshKey(parsed, services),
+            _ => [],
+        };
+        var ca = new Dictionary<string, byte[]>(StringComparer.Ordinal);
+        if (parsed.GetValue(_caFile) is { } caFile)
+            ca[SourceRequest.CaKey] = InstallSecrets.ReadFile(_caFile.Name, services.FullPath(caFile));
+
+        var key = new ObjectKey(ResourceKinds.Sources, installNamespace, parsed.GetValue(_name) ?? DefaultName);
+        return new SourceRequest(key, url, credentials, ca)
+        {
+            Branch = parsed.GetValue(_branch),
+            Path = parsed.GetValue(_path),
+            DefaultNamespace = parsed.GetValue(_defaultNamespace),
+        };
+    }
+
+    private static void RejectFlags(ParseResult parsed, string requirement, params Option[] options)
+    {
+        if (Array.Find(options, option => parsed.GetResult(option) is not null) is { } given)
+            throw new CliException($"{given.Name} requires {requirement} in --repo");
+    }
+
+    private static byte[]? ReadSecret(ParseResult parsed, CliServices services, Option<string?> file, string variable)
+    {
+        if (parsed.GetValue(file) is { } path)
+            return InstallSecrets.ReadFile(file.Name, services.FullPath(path));
+        var value = services.Environment(variable);
+        return string.IsNullOrWhiteSpace(value) ? null : Encoding.UTF8.GetBytes(value);
+    }
+
+    private Dictionary<string, byte[]> ReadToken(ParseResult parsed, CliServices services)
+    {
+        var entries = new Dictionary<string, byte[]>(StringComparer.Ordinal);
+        if (ReadSecret(parsed, services, _tokenFile, TokenVariable) is { } token)
+            entries["token"] = token;
+        if (parsed.GetValue(_username) is { } username)
+        {
+            if (entries.Count == 0)
+                throw new CliException($"--username requires a token; pass --token-file, or set {TokenVariable}");
+            entries["username"] = Encoding.UTF8.GetBytes(username);
+        }
+
+        return entries;
+    }
+
+    private Dictionary<string, byte[]> ReadSshKey(ParseResult parsed, CliServices services)
+    {
+        var key = ReadSecret(parsed, services, _sshKeyFile, SshKeyVariable);
+        var knownHosts = ReadSecret(parsed, services, _knownHostsFile, KnownHostsVariable);
+        if (key is null && knownHosts is null)
+            return [];
+        if (key is null)
+            throw new CliException($"the SSH private key is missing; pass --ssh-key-file, or set {SshKeyVariable}");
+        if (knownHosts is null)
+            throw new CliException(
+                $"the host keys of the Git server are missing; pass --known-hosts-file, or set {KnownHostsVariable}"
+            );
+        return new(StringComparer.Ordinal) { ["ssh-privatekey"] = key, ["known_hosts"] = knownHosts };
+    }
+
+    [GeneratedRegex(RepositoryUrls.Any, RegexOptions.ExplicitCapture)]
+    private static partial Regex UrlPattern();
+}

@@ -1,0 +1,52 @@
+using System.CommandLine;
+using System.Text.RegularExpressions;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Observed;
+
+namespace GitOpsKafka.Cli.Install;
+
+/// <summary>The flags that select an installation, and that limit how long a command waits for it.</summary>
+internal sealed partial class TargetOptions(bool hasTimeout)
+{
+    private const string DefaultTimeout = "10m";
+
+    private readonly KubernetesOptions _kubernetes = new();
+    private readonly Option<string?> _namespace = CommonOptions.Namespace(
+        $"The namespace of the installation. Defaults to {InstallConfig.DefaultNamespace}."
+    );
+    private readonly Option<string?> _timeout = CommonOptions.Text(
+        "--timeout",
+        $"The maximum time to wait. Defaults to {DefaultTimeout}.",
+        "DURATION"
+    );
+
+    public void AddTo(Command command)
+    {
+        if (hasTimeout)
+            command.Add(_timeout);
+        command.Add(_namespace);
+        _kubernetes.AddTo(command);
+    }
+
+    /// <exception cref="CliException">The name is invalid.</exception>
+    public string ReadNamespace(ParseResult parsed)
+    {
+        var name = parsed.GetValue(_namespace) ?? InstallConfig.DefaultNamespace;
+        return NamespacePattern().IsMatch(name)
+            ? name
+            : throw new CliException($"--namespace {name}: expected at most 63 lowercase letters, digits and hyphens");
+    }
+
+    /// <exception cref="CliException">The duration is invalid.</exception>
+    public TimeSpan ReadTimeout(ParseResult parsed)
+    {
+        var text = parsed.GetValue(_timeout) ?? DefaultTimeout;
+        return GoDuration.TryParse(text) ?? throw new CliException($"--timeout {text}: {GoDuration.Hint}");
+    }
+
+    public KubernetesAccess Connect(ParseResult parsed, CliServices services) =>
+        services.Kubernetes(_kubernetes.Read(parsed, services));
+
+    [GeneratedRegex(@"^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\z", RegexOptions.ExplicitCapture)]
+    private static partial Regex NamespacePattern();
+}

@@ -1,0 +1,88 @@
+using System.CommandLine;
+using GitOpsKafka.Cli.Output;
+
+namespace GitOpsKafka.Cli.Install;
+
+/// <summary><c>gitopskafka uninstall</c> removes what <c>bootstrap</c> or <c>install</c> created.</summary>
+internal static class UninstallCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # Remove GitOpsKafka, and keep every Kafka cluster running
+        gitopskafka uninstall
+
+        # List what a complete removal would delete
+        gitopskafka uninstall --delete-resources --delete-namespace --delete-crds --dry-run
+        """,
+        """
+        0  Success
+        1  The deletion was not confirmed, and nothing was changed
+        2  Invalid usage, a failed request to the cluster, or a timeout
+        """
+    );
+
+    public static Command Create(CliServices services)
+    {
+        var resources = CommonOptions.Flag(
+            "--delete-resources",
+            "Also delete the Kafka clusters and all other resources in all namespaces, except the event cluster."
+        );
+        var installNamespace = CommonOptions.Flag(
+            "--delete-namespace",
+            "Also delete the namespace of the installation, with the spools, the event cluster and its audit log."
+        );
+        var crds = CommonOptions.Flag("--delete-crds", "Also delete the CRDs. No resource may remain.");
+        var dryRun = CommonOptions.Flag("--dry-run", "Print what would change, and change nothing.");
+        var yes = CommonOptions.Flag("--yes", "Do not ask for confirmation.", "-y");
+        var target = new TargetOptions(hasTimeout: true);
+        var command = new DocumentedCommand(
+            "uninstall",
+            "Remove GitOpsKafka. By default, the CRDs, all Kafka clusters and their data are kept.",
+            Help
+        )
+        {
+            resources,
+            installNamespace,
+            crds,
+            dryRun,
+            yes,
+        };
+        target.AddTo(command);
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                var scope = new UninstallScope(
+                    parsed.GetValue(resources),
+                    parsed.GetValue(installNamespace),
+                    parsed.GetValue(crds)
+                );
+                var timeout = target.ReadTimeout(parsed);
+                using var access = target.Connect(parsed, services);
+                var installation = new LiveInstallation(access.Api, target.ReadNamespace(parsed));
+                var plan = await UninstallPlan.CreateAsync(installation, scope, cancellationToken);
+                services.Console.Write(plan.Describe().Select(StyledLine.Plain));
+                if (plan.IsEmpty || parsed.GetValue(dryRun))
+                    return ExitCode.Success;
+                if (!parsed.GetValue(yes) && !await ConfirmAsync(services, cancellationToken))
+                    return ExitCode.Findings;
+
+                var waiter = new Waiter(services.Console, services.Time, timeout);
+                await new Uninstaller(installation, services.Console, waiter).RunAsync(plan, cancellationToken);
+                return ExitCode.Success;
+            }
+        );
+        return command;
+    }
+
+    private static async Task<bool> ConfirmAsync(CliServices services, CancellationToken cancellationToken)
+    {
+        services.Console.Note("Type 'yes' to continue:");
+        using var input = new StreamReader(services.OpenInput());
+        // A read from the terminal ignores the token, and Ctrl+C must still end the command.
+        var answer = await input.ReadLineAsync(cancellationToken).AsTask().WaitAsync(cancellationToken);
+        if (string.Equals(answer?.Trim(), "yes", StringComparison.OrdinalIgnoreCase))
+            return true;
+        services.Console.Note("Nothing was changed. To uninstall without this question, pass --yes.");
+        return false;
+    }
+}

@@ -1,0 +1,145 @@
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Cli.Install;
+
+/// <summary>
+/// Deletes the objects of an <see cref="UninstallPlan"/>. A command that was interrupted can be run again. Each
+/// instance is used once.
+/// </summary>
+internal sealed class Uninstaller(LiveInstallation installation, CliConsole console, Waiter waiter)
+{
+    private readonly ObjectWriter _writer = new(installation.Api, console);
+
+    public async Task RunAsync(UninstallPlan plan, CancellationToken cancellationToken)
+    {
+        // The reconciler would recreate deleted resources from Git.
+        await StopAsync(Component.Reconciler, plan, cancellationToken);
+        // The worker and the webhook still run, so each cluster shuts down in order and its rules still apply.
+        foreach (var kind in plan.Resources.GroupBy(live => live.Key.Type).Reverse())
+            await DeleteAndWaitAsync(kind.Key.Plural, [.. kind], cancellationToken);
+
+        // Without its pods, the webhook configuration would make the API server reject every change to a resource.
+        var configurations = plan.Owned.Where(live => InstallTypes.WebhookConfigurations.Contains(live.Key.Type));
+        await DeleteAsync(configurations, cancellationToken);
+        // A running worker would add the finalizers again.
+        await StopAsync(Component.Worker, plan, cancellationToken);
+        await RemoveFinalizersAsync(cancellationToken);
+        await DeleteAsync(plan.Sources, cancellationToken);
+        // Objects that are already deleted are skipped.
+        await DeleteAsync(plan.Owned.Reverse(), cancellationToken);
+
+        if (plan.Namespace is not null)
+            await DeleteAndWaitAsync("namespace", [plan.Namespace], cancellationToken);
+        if (plan.Crds.Count > 0)
+        {
+            await RequireNoResourcesAsync(cancellationToken);
+            await DeleteAndWaitAsync("CRDs", plan.Crds, cancellationToken);
+        }
+
+        console.Write(StyledLine.Plain("GitOpsKafka is uninstalled."));
+    }
+
+    private async Task DeleteAsync(IEnumerable<KubeObject> objects, CancellationToken cancellationToken)
+    {
+        foreach (var live in objects)
+            await _writer.DeleteAsync(live, cancellationToken);
+    }
+
+    private async Task StopAsync(Component component, UninstallPlan plan, CancellationToken cancellationToken)
+    {
+        await DeleteAsync(
+            plan.Owned.Where(live => live.Key == component.KeyIn(installation.Namespace)),
+            cancellationToken
+        );
+        await waiter.WaitAsync(
+            $"the {component.Name} to stop",
+            async () =>
+                await installation.ListPodsAsync(component, cancellationToken) is [var pod, ..]
+                    ? Readiness.Pending(
+                        $"pod {pod.Key.Name} still exists",
+                        $"if its node is down, run '{installation.Kubectl} delete pod {pod.Key.Name} --force'"
+                    )
+                    : Readiness.Ready($"the {component.Name} is stopped"),
+            cancellationToken
+        );
+    }
+
+    /// <summary>
+    /// Retries, because the API server may call a webhook for a moment after its configuration is deleted.
+    /// </summary>
+    private Task RemoveFinalizersAsync(CancellationToken cancellationToken) =>
+        waiter.WaitAsync(
+            "the removal of the finalizers",
+            async () =>
+            {
+                var resources = await installation.ListResourcesAsync(null, null, cancellationToken);
+                foreach (var live in resources.Where(TeardownFinalizer.IsSetOn))
+                    await installation.Api.RemoveFinalizerAsync(
+                        live,
+                        MetadataKeys.TeardownFinalizer,
+                        cancellationToken
+                    );
+                return Readiness.Ready($"no resource has the finalizer {MetadataKeys.TeardownFinalizer}");
+            },
+            cancellationToken
+        );
+
+    /// <summary>Checks that no resource was created since the confirmation, because its CRD would delete it.</summary>
+    private async Task RequireNoResourcesAsync(CancellationToken cancellationToken)
+    {
+        if (await installation.ListResourcesAsync(null, null, cancellationToken) is [var live, ..])
+            throw new CliException($"the CRDs were kept, because {live.Key} exists; delete it, and try again");
+    }
+
+    /// <param name="name">The word for the objects in messages.</param>
+    /// <param name="objects">Objects of one type.</param>
+    private Task DeleteAndWaitAsync(
+        string name,
+        IReadOnlyList<KubeObject> objects,
+        CancellationToken cancellationToken
+    ) =>
+        waiter.WaitAsync(
+            $"the deletion of the {name}",
+            () => TryDeleteAsync(name, objects, cancellationToken),
+            cancellationToken
+        );
+
+    private async Task<Readiness> TryDeleteAsync(
+        string name,
+        IReadOnlyList<KubeObject> objects,
+        CancellationToken cancellationToken
+    )
+    {
+        var uids = objects.Select(live => live.Uid).ToHashSet(StringComparer.Ordinal);
+        var all = await installation.ListAsync(objects[0].Key.Type, null, null, cancellationToken);
+        var remaining = all.Where(live => uids.Contains(live.Uid)).ToList();
+        if (remaining.Count == 0)
+            return Readiness.Ready($"the deletion of the {name} is complete");
+
+        Readiness? denial = null;
+        foreach (var live in remaining.Where(live => !live.IsTerminating))
+        {
+            try
+            {
+                await _writer.DeleteAsync(live, cancellationToken);
+            }
+            catch (KubernetesApiException failure) when (failure.IsRejection)
+            {
+                // The webhook denies the deletion of a referenced resource until it has seen the earlier deletions.
+                denial ??= Readiness.Failing(failure.Message, "correct that, and run the command again");
+            }
+        }
+
+        var first = remaining[0].Key;
+        var scope = first.Namespace.Length == 0 ? "" : $" -n {first.Namespace}";
+        return denial
+            ?? Readiness.Pending(
+                $"{ObjectWriter.NameOf(first)} still exists",
+                $"run 'kubectl describe {first.Type} {first.Name}{scope}'"
+            );
+    }
+}

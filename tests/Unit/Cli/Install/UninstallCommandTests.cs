@@ -1,0 +1,108 @@
+using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Tests.Unit.Cli.Install;
+
+public sealed class UninstallCommandTests : InstallTestBase
+{
+    private const string Everything = "uninstall --yes --delete-resources --delete-namespace --delete-crds";
+
+    [Fact]
+    public async Task Clusters_and_CRDs_are_kept_without_finalizers()
+    {
+        var cluster = await InstallWithClusterAsync();
+        Harness.Input = "yes\n";
+
+        var result = await SucceedAsync("uninstall");
+
+        Assert.Contains(
+            "are kept: 2 KafkaClusters, 2 KafkaTopics, 2 KafkaUsers.",
+            result.Output,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(
+            ["CustomResourceDefinition", "KafkaCluster", "KafkaTopic", "KafkaUser", "Namespace", "StorageClass"],
+            Cluster.Objects.Keys.Select(key => key.Type.Kind).Distinct().Order()
+        );
+        Assert.DoesNotContain(Cluster.Objects.Values, live => live.HasFinalizer(MetadataKeys.TeardownFinalizer));
+        AssertOrder("delete ValidatingWebhookConfiguration/gitopskafka", $"delete {Worker}", $"release {cluster}");
+        Assert.Contains("nothing to delete", (await SucceedAsync("uninstall")).Output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("uninstall", "", 1)]
+    [InlineData("uninstall", "no\n", 1)]
+    [InlineData($"{Everything} --dry-run", "yes\n", 0)]
+    public async Task Nothing_is_deleted_without_confirmation(string commandLine, string input, int code)
+    {
+        await InstallWithClusterAsync();
+        Harness.Input = input;
+
+        var result = await RunAsync(commandLine);
+
+        Assert.Equal(code, result.Code);
+        Assert.Contains($"\n  {Worker}\n", result.Output, StringComparison.Ordinal);
+        Assert.Empty(Cluster.Writes);
+    }
+
+    [Fact]
+    public async Task Resources_are_deleted_after_the_reconciler_and_before_the_worker()
+    {
+        var cluster = await InstallWithClusterAsync();
+
+        await SucceedAsync(Everything);
+
+        Assert.Equal(ResourceType.StorageClasses, Assert.Single(Cluster.Objects.Keys).Type);
+        AssertOrder(
+            $"delete {Component.Reconciler.KeyIn("gitopskafka")}",
+            "delete KafkaTopic/streaming/orders.v1",
+            $"delete {cluster}",
+            "delete ValidatingWebhookConfiguration/gitopskafka",
+            $"delete {Worker}",
+            "delete Namespace/gitopskafka",
+            "delete CustomResourceDefinition/kafkaclusters.gitopskafka.io"
+        );
+    }
+
+    [Fact]
+    public async Task Flag_that_would_delete_a_resource_as_a_side_effect_is_rejected()
+    {
+        await InstallWithClusterAsync();
+
+        await AssertRejectedAsync(
+            "uninstall -y --delete-crds --delete-namespace",
+            "would delete KafkaCluster/streaming/orders"
+        );
+        await AssertRejectedAsync(
+            "uninstall -y --delete-crds --delete-resources",
+            "would delete KafkaCluster/gitopskafka/"
+        );
+        Cluster.PutResource("KafkaCluster", "gitopskafka", "logs");
+        await AssertRejectedAsync("uninstall -y --delete-namespace", "would delete KafkaCluster/gitopskafka/logs");
+        Cluster.PutResource("KafkaTopic", "streaming", "ledger", """{"deletionProtection":true}""");
+        await AssertRejectedAsync(Everything, "KafkaTopic/streaming/ledger has spec.deletionProtection");
+    }
+
+    [Fact]
+    public async Task Clusters_and_unrelated_namespaces_are_not_deleted_after_an_uninstall()
+    {
+        await InstallWithClusterAsync();
+        await SucceedAsync("uninstall --yes");
+        Cluster.Put(new ObjectKey(ResourceType.Namespaces, "", "shop"), "{}");
+
+        await AssertRejectedAsync(Everything, "needs a running worker");
+        await AssertRejectedAsync("uninstall --yes --delete-namespace -n shop", "was not installed in shop");
+    }
+
+    private async Task<ObjectKey> InstallWithClusterAsync()
+    {
+        Harness.Environment["GITOPSKAFKA_GIT_TOKEN"] = "hunter2";
+        await SucceedAsync($"bootstrap --repo {Repository}");
+        Cluster.PutResource("KafkaTopic", "streaming", "orders.v1");
+        Cluster.Writes.Clear();
+        return Cluster.PutResource("KafkaCluster", "streaming", "orders").Key;
+    }
+
+    private void AssertOrder(params string[] writes) => Assert.Equal(writes, Cluster.Writes.Where(writes.Contains));
+}
