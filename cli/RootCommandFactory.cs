@@ -4,6 +4,7 @@ using GitOpsKafka.Cli.Check;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Demo;
 using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Cli.Operations;
 using GitOpsKafka.Cli.Rebalance;
 using GitOpsKafka.Cli.Run;
 using GitOpsKafka.Cli.Usage;
@@ -30,6 +31,10 @@ internal static class RootCommandFactory
             ValidateCommand.Create(services),
             PlanCommand.Create(services),
             GetCommand.Create(services),
+            StatusCommand.Create(services),
+            ReconcileCommand.Create(services),
+            SuspendCommands.CreateSuspend(services),
+            SuspendCommands.CreateResume(services),
             RebalanceCommand.Create(services),
             AuditCommand.Create(services),
             RemoveFinalizersCommand.Create(services),

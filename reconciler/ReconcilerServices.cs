@@ -48,6 +48,8 @@ public static class ReconcilerServices
         services.AddSingleton<ReconcileLoop>();
         services.AddSingleton<GitSourceRunner>();
         services.AddSingleton<StoredSources>();
+        services.AddSingleton<OwnRepositoryReporter>();
+        services.AddSingleton<SuspensionRecorder>();
         services.AddHostedService<ReconcilerHostedService>();
         return services;
     }

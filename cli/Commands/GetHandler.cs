@@ -2,10 +2,13 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Threading.Channels;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Resources;
+using GitOpsKafka.Queries.Sources;
 
 namespace GitOpsKafka.Cli.Commands;
 
@@ -39,6 +42,8 @@ internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRe
             );
         }
 
+        if (request is { IsTable: true, Names.IsEmpty: true } && request.Kinds.Any(IsSource))
+            await WarnIfOwnRepositoryIsSuspendedAsync(cancellationToken);
         var missing = request.Names.Where(name => !found.Exists(name.Matches)).ToList();
         foreach (var name in missing)
         {
@@ -68,6 +73,24 @@ internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRe
         }
 
         return ExitCode.Success;
+    }
+
+    private static bool IsSource(ResourceKind kind) => ResourceKinds.Get(kind.Name).Category == KindCategory.Source;
+
+    /// <summary>The reconciler's own repository is not a resource, so no table shows its suspension.</summary>
+    private async Task WarnIfOwnRepositoryIsSuspendedAsync(CancellationToken cancellationToken)
+    {
+        var @namespace = request.Namespace ?? ResourceLocator.InstallationNamespace;
+        try
+        {
+            var own = await new ResourceLocator(api).FindOwnRepositoryAsync(@namespace, cancellationToken);
+            if (own is not null && Suspension.IsActive(own.Resource))
+                Console.Warn($"{own.Key} is suspended; to resume it, run: {Suspension.ResumeCommand(own.Key)}");
+        }
+        catch (KubernetesApiException denied) when (denied.IsRejection)
+        {
+            // Listing resources must not require the permission to read ConfigMaps.
+        }
     }
 
     /// <summary>

@@ -78,6 +78,21 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
+  name: gitopskafka-repository
+  namespace: gitopskafka
+rules:
+- apiGroups:
+  - ""
+  resourceNames:
+  - gitopskafka-repository
+  resources:
+  - configmaps
+  verbs:
+  - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
   name: gitopskafka-webhook
   namespace: gitopskafka
 rules:
@@ -439,6 +454,20 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
+  name: gitopskafka-repository
+  namespace: gitopskafka
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: gitopskafka-repository
+subjects:
+- kind: ServiceAccount
+  name: gitopskafka-reconciler
+  namespace: gitopskafka
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
   name: gitopskafka-webhook
   namespace: gitopskafka
 roleRef:
@@ -514,6 +543,14 @@ roleRef:
 subjects:
 - kind: ServiceAccount
   name: gitopskafka-worker
+  namespace: gitopskafka
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  labels:
+    gitopskafka.io/cluster: repository.gitopskafka
+  name: gitopskafka-repository
   namespace: gitopskafka
 ---
 apiVersion: v1

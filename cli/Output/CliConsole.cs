@@ -50,6 +50,8 @@ internal sealed class CliConsole(
 
     public void Note(string text) => Note(StyledLine.Plain(text));
 
+    public void NoteError(string text) => Note(StyledLine.Of(("error: ", Tone.Error), (text, Tone.Plain)));
+
     public void Warn(string text) => Note(StyledLine.Of(("warning: ", Tone.Warning), (text, Tone.Plain)));
 
     private static void Write(TextWriter writer, IAnsiConsole? ansi, StyledLine line)

@@ -10,6 +10,7 @@ resources:
   - leases.yaml
   - readers.yaml
   - reconciler.yaml
+  - repository.yaml
   - worker.yaml
   - webhook
 configMapGenerator:

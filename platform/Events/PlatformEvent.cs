@@ -130,6 +130,40 @@ public abstract record PlatformEvent
         public override string EventId => $"{Resource}/{Since:yyyyMMddTHHmmssZ}/unblocked";
     }
 
+    /// <summary>
+    /// A resource or a source was suspended. The reconciler publishes the event again when it restarts during the
+    /// suspension.
+    /// </summary>
+    /// <param name="Managers">The field managers that suspended it, sorted. Empty if a commit did.</param>
+    /// <param name="Since">The time at which the suspension began.</param>
+    public sealed record ReconciliationSuspended(
+        ResourceKey Resource,
+        ImmutableArray<string> Managers,
+        DateTimeOffset Since
+    ) : PlatformEvent
+    {
+        public const string TypeName = "io.gitopskafka.reconciliation.suspended.v1";
+
+        public override string EventType => TypeName;
+
+        public override ResourceKey About => Resource;
+
+        public override string EventId => $"{Resource}/{Since:yyyyMMddTHHmmssZ}/suspended";
+    }
+
+    /// <summary>A resource or a source is no longer suspended.</summary>
+    /// <param name="Since">The time at which the suspension began.</param>
+    public sealed record ReconciliationResumed(ResourceKey Resource, DateTimeOffset Since) : PlatformEvent
+    {
+        public const string TypeName = "io.gitopskafka.reconciliation.resumed.v1";
+
+        public override string EventType => TypeName;
+
+        public override ResourceKey About => Resource;
+
+        public override string EventId => $"{Resource}/{Since:yyyyMMddTHHmmssZ}/resumed";
+    }
+
     /// <summary>A worker started the change.</summary>
     public sealed record ChangeStarted(string ChangeId, ResourceKey Resource, string Worker, int Attempt)
         : PlatformEvent

@@ -52,12 +52,14 @@ public static class Planner
             .Select(planResource.Invoke)
             .OfType<Change>()
             .OrderBy(change => ResourceKinds.Rank(change.Key.Kind));
+        var sourceBlock = Suspension.CheckSource(revision.Commit.Source, observed);
         var changes = desiredChanges
             .Concat(ownedElsewhere)
             .Concat(UnmanagedPlanning.Plan(inventory, revision.Commit, observed, policy, planResource))
             .Concat(SystemDefaults.Plan(inventory, revision, observed, policy, planResource))
             .Concat(Pruning.Plan(inventory, revision, observed, policy))
             .Select(change => ResourceKinds.Get(change.Key.Kind).CheckInFullPlan(change, observed))
+            .Select(change => Suspension.Apply(change, sourceBlock, observed))
             .Select(change => PolicyGate.Apply(change, policy))
             .Select(change => IsBlockUnreported(change, observed) ? change with { IsBlockUnreported = true } : change)
             .Select(change => includeInProgress ? WithRetryState(change, observed) : change)

@@ -38,6 +38,7 @@ internal static class Pruning
         {
             var blocked = ignored.GetValueOrDefault(change.Key)
                 ?? change.Blocked
+                ?? Suspension.CheckResource(change, observed)
                 ?? limitBlock
                 ?? CheckUnreadSources(change.Key, observed.Others)
                 ?? CheckInUse(change.Key, observed, deleting)

@@ -39,6 +39,15 @@ public static class MetadataKeys
     /// <summary>The field manager of the objects that the CLI installs.</summary>
     public const string InstallManager = "gitopskafka-install";
 
+    /// <summary>
+    /// The field manager of <see cref="Suspend"/>. Each request of the CLI has its own manager, because an apply
+    /// removes the other fields of the same manager.
+    /// </summary>
+    public const string SuspendManager = "gitopskafka-cli-suspend";
+
+    /// <summary>The field manager of <see cref="ReconcileRequestedAt"/>.</summary>
+    public const string ReconcileManager = "gitopskafka-cli-reconcile";
+
     /// <summary>The field manager of the number of brokers that can be evicted while replicas catch up.</summary>
     public const string EvictionManager = "gitopskafka-evictions";
 
@@ -49,7 +58,7 @@ public static class MetadataKeys
     public const string PendingSettingsManager = "gitopskafka-pending-config";
 
     /// <summary>
-    /// The field managers that write without any user action, which are all of the above except that of the CLI.
+    /// The field managers that write without any user action, which are all of the above except those of the CLI.
     /// </summary>
     public static ImmutableArray<string> AutomatedManagers { get; } =
     [
@@ -142,6 +151,12 @@ public static class MetadataKeys
     /// The annotation that requests the rotation of a CA, on a KafkaCluster or on the Secret of the webhook's CA.
     /// </summary>
     public const string RotateCa = Prefix + "rotate-ca";
+
+    /// <summary>The annotation that blocks the changes of a resource or, on a source, of all its resources.</summary>
+    public const string Suspend = Prefix + "suspend";
+
+    /// <summary>The annotation on a source whose each new value requests an immediate fetch and pass.</summary>
+    public const string ReconcileRequestedAt = Prefix + "reconcile-requested-at";
 
     /// <summary>
     /// The finalizer that delays the deletion of a KafkaCluster until its nodes have shut down in order, and of a

@@ -48,6 +48,10 @@ public static class EventText
                     + $"{change.Reason.Explanation} [{change.Reason.Code}]",
             PlatformEvent.ChangeUnblocked unblocked =>
                 $"no longer blocked; the block began at {unblocked.Since:yyyy-MM-ddTHH:mm:ssZ} [{unblocked.Reason}]",
+            PlatformEvent.ReconciliationSuspended { Managers.IsEmpty: true } => "suspended by a commit",
+            PlatformEvent.ReconciliationSuspended started => $"suspended by {Managers(started.Managers)}",
+            PlatformEvent.ReconciliationResumed ended =>
+                $"resumed; the suspension began at {ended.Since:yyyy-MM-ddTHH:mm:ssZ}",
             PlatformEvent.ChangeStarted change => $"by {change.Worker}, attempt {change.Attempt}",
             PlatformEvent.ChangeProgressed change => change.Describe(),
             PlatformEvent.ChangeApplied change => $"{string.Join("; ", change.Effects)} in "

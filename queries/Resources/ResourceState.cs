@@ -14,6 +14,15 @@ public sealed record ResourceState(string Name, StatusLevel Level, string Reason
     {
         if (live.IsTerminating)
             return OfTerminating(live);
+        var state = OfConditions(live);
+        if (!Suspension.IsActive(live))
+            return state;
+        var message = state.Name == "ready" ? "no changes are applied until it is resumed" : state.Message;
+        return state with { Name = "suspended", Level = StatusLevel.Warning, Message = message };
+    }
+
+    private static ResourceState OfConditions(KubeObject live)
+    {
         if (FindCondition(live, "Ready") is not { } ready)
             return new ResourceState("unknown", StatusLevel.Warning, "", "no status has been reported yet");
         var (name, level) = Classify(live, ready);

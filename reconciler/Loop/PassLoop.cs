@@ -15,6 +15,10 @@ internal sealed class PassLoop(
 )
 {
     private volatile PlannedRevision? _lastPlanned;
+    private long _completedVersion;
+
+    /// <summary>The version of <see cref="RevisionTracker.Changed"/> that the last pass has covered.</summary>
+    public long CompletedVersion => Interlocked.Read(ref _completedVersion);
 
     /// <summary>The most recently planned revision; null until a valid revision has been planned.</summary>
     public PlannedRevision? LastPlanned => _lastPlanned;
@@ -29,6 +33,7 @@ internal sealed class PassLoop(
                 await PassAsync(rejected, cancellationToken);
             if (tracker.Active is { } revision)
                 await PassAsync(revision, cancellationToken);
+            Interlocked.Exchange(ref _completedVersion, seenVersion);
             tracker.Activity.Raise();
         }
     }

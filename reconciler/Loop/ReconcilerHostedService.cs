@@ -15,6 +15,8 @@ namespace GitOpsKafka.Reconciler.Loop;
 internal sealed class ReconcilerHostedService(
     ReconcileLoop loop,
     StoredSources gitSources,
+    OwnRepositoryReporter ownRepository,
+    SuspensionRecorder suspensions,
     TrackedSources sources,
     PlanPolicy policy,
     LoopSupervisor supervisor,
@@ -33,7 +35,12 @@ internal sealed class ReconcilerHostedService(
     {
         List<Task> loops = [supervisor.RunAsync(nameof(ReconcileLoop), loop.RunAsync, cancellationToken)];
         if (policy.ReconcileUnmanaged)
+        {
             loops.Add(supervisor.RunAsync(nameof(StoredSources), gitSources.RunAsync, cancellationToken));
+            loops.Add(supervisor.RunAsync(nameof(OwnRepositoryReporter), ownRepository.RunAsync, cancellationToken));
+            loops.Add(supervisor.RunAsync(nameof(SuspensionRecorder), suspensions.RunAsync, cancellationToken));
+        }
+
         if (relay is not null && leadership?.Term is not null)
             loops.Add(supervisor.RunAsync(nameof(PushRelay), relay.ReceiveAsync, cancellationToken));
         return Task.WhenAll(loops);

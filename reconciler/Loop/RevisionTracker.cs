@@ -25,6 +25,8 @@ internal sealed class RevisionTracker(
     private volatile DesiredSourceException? _lastError;
     private long _successfulPolls;
     private long _failedPolls;
+    private long _startedPolls;
+    private long _completedPolls;
 
     public ResourceKey Key => source.Key;
 
@@ -49,6 +51,12 @@ internal sealed class RevisionTracker(
     /// <summary>The number of failed polls.</summary>
     public long FailedPolls => Interlocked.Read(ref _failedPolls);
 
+    /// <summary>The number of polls that have started.</summary>
+    public long StartedPolls => Interlocked.Read(ref _startedPolls);
+
+    /// <summary>The number of the last poll whose result the other properties show.</summary>
+    public long CompletedPolls => Interlocked.Read(ref _completedPolls);
+
     /// <summary>Raised after each new revision.</summary>
     public ChangeSignal Changed => sources.Changed;
 
@@ -66,7 +74,9 @@ internal sealed class RevisionTracker(
             sequence.RaiseTo(number, sha);
         while (!cancellationToken.IsCancellationRequested)
         {
+            var poll = Interlocked.Increment(ref _startedPolls);
             await PollAsync(cancellationToken);
+            Interlocked.Exchange(ref _completedPolls, poll);
             Activity.Raise();
             await trigger.WaitAsync(_lastError is null ? intervals.Poll : intervals.Retry, cancellationToken);
         }

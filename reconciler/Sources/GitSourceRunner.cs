@@ -85,7 +85,7 @@ internal sealed class GitSourceRunner(
         try
         {
             await Loops.RunAsync(cancellationToken, tracker.RunAsync, passes.RunAsync, token =>
-                reporter.RunAsync(tracker, passes, source.Spec.Suspend, token)
+                reporter.RunAsync(tracker, passes, Create<ReconcileRequests>(tracker, passes), token)
             );
         }
         finally

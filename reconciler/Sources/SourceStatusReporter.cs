@@ -25,10 +25,15 @@ internal sealed class SourceStatusReporter(
     private long _successfulPolls;
     private string? _lastWriteError;
 
+    /// <summary>The object that holds the status and the requests: the GitSource or a ConfigMap.</summary>
+    public ObjectKey StoredIn { get; set; } = live.Key;
+
+    private string? Request => FindStored()?.Annotation(MetadataKeys.ReconcileRequestedAt);
+
     public async Task RunAsync(
         RevisionTracker tracker,
         PassLoop passes,
-        bool isSuspended,
+        ReconcileRequests requests,
         CancellationToken cancellationToken
     )
     {
@@ -37,28 +42,50 @@ internal sealed class SourceStatusReporter(
             !cancellationToken.IsCancellationRequested;
             seenVersion = await tracker.Activity.WaitAsync(seenVersion, cancellationToken)
         )
-        {
-            if (tracker.SuccessfulPolls > _successfulPolls)
-                (_successfulPolls, _readAt) = (
-                    tracker.SuccessfulPolls,
-                    DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds())
-                );
-            // Wait for the pass, which determines the resources that other sources own.
-            if (tracker.Active is null || ReferenceEquals(passes.LastPlanned?.Revision, tracker.Active))
-                await ReportAsync(
-                    CreateReport(tracker, passes.LastPlanned) with
-                    {
-                        IsSuspended = isSuspended,
-                        ReadAt = _readAt,
-                    },
-                    cancellationToken
-                );
-        }
+            await UpdateAsync(tracker, passes, requests, cancellationToken);
     }
 
-    /// <summary>Reports that the GitSource cannot be tracked until it is corrected.</summary>
-    public Task ReportAsync(BlockReason reason, CancellationToken cancellationToken) =>
-        ReportAsync(new SourceReport { Error = reason, IsErrorPermanent = true }, cancellationToken);
+    /// <summary>Reports the state after a poll or a pass.</summary>
+    public async Task UpdateAsync(
+        RevisionTracker tracker,
+        PassLoop passes,
+        ReconcileRequests requests,
+        CancellationToken cancellationToken
+    )
+    {
+        var handled = requests.Advance(Request, _lastStatus?.LastHandledRequest);
+        if (tracker.SuccessfulPolls > _successfulPolls)
+        {
+            _successfulPolls = tracker.SuccessfulPolls;
+            _readAt = DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
+        }
+
+        // Wait for the pass, which determines the resources that other sources own.
+        if (tracker.Active is not null && !ReferenceEquals(passes.LastPlanned?.Revision, tracker.Active))
+            return;
+        var report = CreateReport(tracker, passes.LastPlanned) with
+        {
+            IsSuspended = Suspension.IsInSpec(live) || (FindStored() is { } stored && Suspension.IsAnnotated(stored)),
+            ReadAt = _readAt,
+            HandledRequest = handled,
+        };
+        await ReportAsync(report, cancellationToken);
+    }
+
+    /// <summary>
+    /// Reports that the GitSource cannot be tracked until it is corrected, which also answers a request.
+    /// </summary>
+    public Task ReportAsync(BlockReason reason, CancellationToken cancellationToken)
+    {
+        var handled = Request is { } request ? new HandledRequest { RequestedAt = request } : null;
+        var report = new SourceReport
+        {
+            Error = reason,
+            IsErrorPermanent = true,
+            HandledRequest = handled,
+        };
+        return ReportAsync(report, cancellationToken);
+    }
 
     private static SourceReport CreateReport(RevisionTracker tracker, PlannedRevision? planned) =>
         new()
@@ -75,19 +102,11 @@ internal sealed class SourceStatusReporter(
     private async Task ReportAsync(SourceReport report, CancellationToken cancellationToken)
     {
         var next = SourceStatus.Next(_lastStatus, live.Generation, report, time.GetUtcNow());
-        if (
-            next is null
-            || ReferenceEquals(next, _lastStatus)
-            || caches.Of(ResourceKinds.Sources).Snapshot.GetValueOrDefault(live.Key)?.Uid != live.Uid
-        )
+        if (next is null || ReferenceEquals(next, _lastStatus) || FindStored() is not { } stored)
             return;
         try
         {
-            await kubernetes.ApplyStatusAsync(
-                live.ToApplyPatch("status", JsonSerializer.SerializeToNode(next, ResourceJson.Options)!.AsObject()),
-                new ApplyOptions(MetadataKeys.StatusManager),
-                cancellationToken
-            );
+            await WriteAsync(stored, next, cancellationToken);
             (_lastStatus, _lastWriteError) = (next, null);
         }
         catch (KubernetesApiException failure)
@@ -99,4 +118,23 @@ internal sealed class SourceStatusReporter(
             _lastWriteError = failure.Message;
         }
     }
+
+    private Task<KubeObject> WriteAsync(KubeObject stored, GitSourceStatus status, CancellationToken cancellationToken)
+    {
+        var options = new ApplyOptions(MetadataKeys.StatusManager);
+        if (StoredIn != live.Key)
+            return kubernetes.ApplyAsync(
+                OwnRepository.ToApplyPatch(stored, live.Key.Name, status),
+                options,
+                cancellationToken
+            );
+        var json = JsonSerializer.SerializeToNode(status, ResourceJson.Options)!.AsObject();
+        return kubernetes.ApplyStatusAsync(live.ToApplyPatch("status", json), options, cancellationToken);
+    }
+
+    /// <returns>Null if the object was deleted or recreated.</returns>
+    private KubeObject? FindStored() =>
+        caches.Of(StoredIn.Type).Snapshot.GetValueOrDefault(StoredIn) is { } stored && stored.Uid == live.Uid
+            ? stored
+            : null;
 }

@@ -6,7 +6,7 @@ namespace GitOpsKafka.Tests.Architecture;
 
 /// <summary>
 /// Enforces that only a module names a kind. A module is a folder in <c>platform/Kinds</c> and the folder of the same
-/// name in <c>controllers</c>. The test reads the source files, because an assembly does not show the use of a constant.
+/// name in <c>controllers</c>. The test reads the source, because an assembly does not show the use of a constant.
 /// </summary>
 public sealed partial class ModuleTests
 {
@@ -25,7 +25,7 @@ public sealed partial class ModuleTests
         "simulation",
     ];
 
-    /// <summary>The files and folders outside the modules that may use a module, and the modules that they use.</summary>
+    /// <summary>The paths outside the modules that may use a module, and the modules that they use.</summary>
     private static readonly (string Path, string[] Modules)[] Exceptions =
     [
         // The registration of the kinds, their controllers and their observers.
@@ -49,6 +49,8 @@ public sealed partial class ModuleTests
         ("worker/Setup/", ["Sources"]),
         // The resources that GitOpsKafka creates for its own event topic.
         ("platform/EventClusters/", ["Clusters", "Topics", "Users"]),
+        // The read model of sources, which includes the repository that has no GitSource.
+        ("queries/Sources/", ["Sources"]),
         // The command and the flag that are about Kafka clusters.
         ("cli/Rebalance/", ["Clusters"]),
         ("cli/ServerAddressOption.cs", ["Clusters"]),

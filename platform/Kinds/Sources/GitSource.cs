@@ -102,4 +102,7 @@ public sealed record GitSourceStatus : ResourceStatus
             + "If fetching fails, it shows when the repository was last reachable."
     )]
     public DateTimeOffset? LastReadAt { get; init; }
+
+    [Description("The result of the last request to reconcile this source immediately.")]
+    public HandledRequest? LastHandledRequest { get; init; }
 }

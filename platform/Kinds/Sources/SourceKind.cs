@@ -39,7 +39,7 @@ public sealed class SourceKind : KindDefinition<GitSource>
 
     public override ImmutableArray<ResourceType> WatchedTypes => [];
 
-    public override ImmutableArray<string> AllowedAnnotations => [];
+    public override ImmutableArray<string> AllowedAnnotations => [MetadataKeys.ReconcileRequestedAt];
 
     internal override IEnumerable<Rule> Rules => [.. SourceRules.All, .. HelmRules.All];
 

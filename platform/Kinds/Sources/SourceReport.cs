@@ -28,6 +28,9 @@ public sealed record SourceReport
 
     public bool IsSuspended { get; init; }
 
+    /// <summary>The last handled request to reconcile the source, or null if there has been none.</summary>
+    public HandledRequest? HandledRequest { get; init; }
+
     /// <summary>The time of the last successful read of the repository, or null if there has been none.</summary>
     public DateTimeOffset? ReadAt { get; init; }
 }

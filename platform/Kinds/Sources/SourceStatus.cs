@@ -30,6 +30,7 @@ public static class SourceStatus
             Head = report.Latest?.Commit.Sha ?? previous?.Head,
             AppliedCommit = report.IsApplied ? report.Active?.Commit.Sha : previous?.AppliedCommit,
             LastReadAt = report.ReadAt ?? previous?.LastReadAt,
+            LastHandledRequest = report.HandledRequest ?? previous?.LastHandledRequest,
         };
         return
             previous is not null
@@ -54,7 +55,7 @@ public static class SourceStatus
             ),
             { IsSuspended: true, Latest: { } latest } => new Health.Ready(
                 "Suspended",
-                $"fetched commit {latest.Commit.ShortSha}; no changes are applied while spec.suspend is true"
+                $"fetched commit {latest.Commit.ShortSha}; no changes are applied while the source is suspended"
             ),
             { HeldByOtherSources: [var first, ..] } => new Health.Stalled(
                 SourceOwnership.Code,

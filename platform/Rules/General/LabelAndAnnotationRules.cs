@@ -10,7 +10,12 @@ internal static class LabelAndAnnotationRules
     /// Our own labels and annotations on managed resources. The reconciler and the workers set them, and their writes
     /// go through the same admission as all other writes.
     /// </summary>
-    private static readonly string[] AllowedOnResources = [.. MetadataKeys.Provenance, DeletionRules.CascadeAnnotation];
+    private static readonly string[] AllowedOnResources =
+    [
+        .. MetadataKeys.Provenance,
+        DeletionRules.CascadeAnnotation,
+        MetadataKeys.Suspend,
+    ];
 
     public static IEnumerable<Rule> All { get; } =
     [

@@ -27,7 +27,9 @@ public sealed class ChartEquivalenceTests : IDisposable
         var chart = await _chart.RenderAsync(Values, "--namespace=gitopskafka");
         var kustomization = await BuildKustomizationAsync();
         var settingsName = RenderedObjects.NameOf(
-            Assert.Single(new RenderedObjects(kustomization).OfKind("ConfigMap"))
+            Assert.Single(new RenderedObjects(kustomization).OfKind("ConfigMap"), item =>
+                RenderedObjects.NameOf(item).StartsWith("gitopskafka-settings-", StringComparison.Ordinal)
+            )
         );
         var kustomized = new RenderedObjects(
             kustomization.Replace(settingsName, "gitopskafka-settings", StringComparison.Ordinal)

@@ -235,7 +235,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
     }
 
     private static string[] ClusterNames { get; } =
-    ["orders", "payments", "inventory", "ledger", "loans", "depot", "guests", "cards"];
+    ["orders", "payments", "inventory", "ledger", "loans", "depot", "guests", "cards", "refunds"];
 
     private string HookSecretFile => Path.Combine(_folder.Path, "hook-secret");
 

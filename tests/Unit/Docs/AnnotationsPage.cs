@@ -55,6 +55,11 @@ internal static class AnnotationsPage
                 + "GitOpsKafka removes the annotation when the replicas have moved.",
         ],
         [
+            "gitopskafka.io/reconcile-requested-at",
+            "GitSource",
+            "Each new value makes the reconciler [fetch the source](../guides/operations.md#apply-a-commit-now) now.",
+        ],
+        [
             "gitopskafka.io/restart-for",
             "Kafka pod, KafkaConnector",
             "Requests one restart. The value is the reason. For a connector, each new value triggers one " + "restart.",
@@ -71,6 +76,12 @@ internal static class AnnotationsPage
             "Each new value [rotates a CA](../guides/tls.md#rotate-a-ca) once. On a KafkaCluster, the value "
                 + "is `cluster`, `clients` or both, separated by a comma. To rotate again, add a suffix, such as "
                 + "`cluster:2027-01`.",
+        ],
+        [
+            "gitopskafka.io/suspend",
+            "Resource",
+            "Any value except `false` [suspends](../guides/operations.md#suspend-and-resume) the resource. On a "
+                + "GitSource, it suspends the resources of that source.",
         ],
     ];
 
@@ -149,7 +160,8 @@ internal static class AnnotationsPage
             "gitopskafka.io/cluster",
             "Generated objects",
             "The name of the resource that the object belongs to. The prefix `connect.`, `registry.` or "
-                + "`proxy.` marks a KafkaConnect, SchemaRegistry or RestProxy.",
+                + "`proxy.` marks a KafkaConnect, SchemaRegistry or RestProxy. The ConfigMap "
+                + "`gitopskafka-repository` has the value `repository.gitopskafka`.",
         ],
         [
             "gitopskafka.io/operator",
@@ -183,6 +195,8 @@ internal static class AnnotationsPage
             "The annotation `gitopskafka.io/restart-for` on pods that must restart to load their certificates.",
         ],
         ["gitopskafka-cli", "The annotation `gitopskafka.io/rebalance` when the CLI sets it."],
+        ["gitopskafka-cli-reconcile", "The annotation `gitopskafka.io/reconcile-requested-at` when the CLI sets it."],
+        ["gitopskafka-cli-suspend", "The annotation `gitopskafka.io/suspend` when the CLI sets it."],
         ["gitopskafka-setup", "The GitSource of a Helm release, and the label on its namespace."],
         ["gitopskafka-install", "The objects that `gitopskafka bootstrap` and `gitopskafka install` apply."],
         [

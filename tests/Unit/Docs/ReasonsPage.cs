@@ -280,8 +280,8 @@ internal static class ReasonsPage
         ],
         [
             "Paused",
-            "The reconciler runs with `--paused`, or the GitSource is suspended.",
-            "Remove the flag, or set `spec.suspend: false`.",
+            "The reconciler runs with `--paused`, or the resource or its source is suspended.",
+            "Run `gitopskafka resume`, set `spec.suspend: false`, or remove the reconciler's flag `--paused`.",
         ],
         [
             "RulesBroken",
@@ -410,7 +410,7 @@ internal static class ReasonsPage
         [
             "Suspended",
             "The GitSource is suspended. The reconciler still fetches commits, but no changes are applied.",
-            "To resume, set `spec.suspend: false`.",
+            "Run `gitopskafka resume`, or set `spec.suspend: false`.",
         ],
         [
             "Timeout",

@@ -243,6 +243,21 @@ spec:
               head:
                 description: The latest commit that was fetched from the branch.
                 type: string
+              lastHandledRequest:
+                description: The result of the last request to reconcile this source immediately.
+                type: object
+                properties:
+                  blockedChanges:
+                    description: Number of changes that are blocked.
+                    type: integer
+                    format: int32
+                  pendingChanges:
+                    description: Number of changes that are requested and not complete. The counts are updated until this number is 0.
+                    type: integer
+                    format: int32
+                  requestedAt:
+                    description: The value of the annotation gitopskafka.io/reconcile-requested-at that was handled.
+                    type: string
               lastReadAt:
                 description: Time of the last successful fetch, updated only when another status field changes. If fetching fails, it shows when the repository was last reachable.
                 type: string

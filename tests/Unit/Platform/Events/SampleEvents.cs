@@ -62,6 +62,8 @@ internal static class SampleEvents
                 []
             ),
             new PlatformEvent.ChangeUnblocked(topic, "DeletionProtected", Noon),
+            new PlatformEvent.ReconciliationSuspended(topic, ["gitopskafka-cli-suspend"], Noon),
+            new PlatformEvent.ReconciliationResumed(topic, Noon),
             new PlatformEvent.ChangeStarted(id, topic, "worker-0", 1),
             new PlatformEvent.ChangeProgressed(id, topic, "restarted orders-brokers-1 (2 of 3)", 2, 3),
             new PlatformEvent.ChangeApplied(id, topic, ["set retention.ms"], 1200, false),

@@ -59,6 +59,8 @@ internal sealed class ReconcilerFixture : IAsyncDisposable
         _watchTask = caches.RunAsync(_stop.Token);
     }
 
+    public IKubernetesApi Api => _api;
+
     public TemporaryFolder Folder { get; } = new();
 
     /// <summary>The repository that is configured in the reconciler's options.</summary>

@@ -1,0 +1,82 @@
+using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Queries.Sources;
+
+namespace GitOpsKafka.Cli.Operations;
+
+/// <summary><c>gitopskafka reconcile</c> makes the reconciler fetch a source and plan it immediately.</summary>
+internal static class ReconcileCommand
+{
+    private static readonly TimeSpan MaxTimeout = TimeSpan.FromDays(7);
+
+    private static readonly HelpSections Help = new(
+        """
+        # Fetch the repository of the installation now
+        gitopskafka reconcile
+
+        # Fetch the repository of a team, and wait until its changes are applied
+        gitopskafka reconcile source payments -n payments --wait --timeout 10m
+
+        # Reconcile the source that manages a topic
+        gitopskafka reconcile kafkatopic/orders -n streaming
+        """,
+        """
+        0  The newest commit is active, and no change is blocked
+        1  The source was not found, is not ready or is suspended, or a change is blocked
+        2  Invalid usage, the timeout expired, or the request to the cluster failed
+        """
+    );
+
+    public static Command Create(CliServices services)
+    {
+        var resource = new ResourceArguments(
+            "For a resource that is not a source, its source is reconciled. Defaults to the repository "
+                + "of the installation.",
+            $", or to {ResourceLocator.InstallationNamespace} without RESOURCE"
+        );
+        var wait = CommonOptions.Flag("--wait", "Also wait until the workers have applied the requested changes.");
+        var timeout = new Option<string>("--timeout")
+        {
+            Description = "The maximum time to wait.",
+            HelpName = "DURATION",
+            DefaultValueFactory = _ => "5m",
+        };
+        var output = CommonOptions.Output("text", "json", "yaml");
+        var command = new DocumentedCommand(
+            "reconcile",
+            "Fetch a source immediately, request its changes, and wait for the result.",
+            Help
+        )
+        {
+            wait,
+            timeout,
+            output,
+        };
+        resource.AddTo(command);
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                var limit = ParseTimeout(parsed.GetRequiredValue(timeout));
+                using var access = resource.Connect(parsed, services);
+                var source = await new SourceSelector(services.Console, access.Api).SelectAsync(
+                    resource.Read(parsed, access),
+                    resource.ReadNamespace(parsed) ?? ResourceLocator.InstallationNamespace,
+                    cancellationToken
+                );
+                if (source is null)
+                    return ExitCode.Findings;
+                var handler = new ReconcileHandler(services, access.Api, parsed.GetRequiredValue(output));
+                return await handler.RunAsync(source, parsed.GetValue(wait), limit, cancellationToken);
+            }
+        );
+        return command;
+    }
+
+    private static TimeSpan ParseTimeout(string text)
+    {
+        var timeout = GoDuration.TryParse(text) ?? throw new CliException($"--timeout {text}: {GoDuration.Hint}");
+        if (timeout <= TimeSpan.Zero || timeout > MaxTimeout)
+            throw new CliException($"--timeout {text}: must be more than 0s and at most 7d");
+        return timeout;
+    }
+}

@@ -1,0 +1,112 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Queries;
+using GitOpsKafka.Queries.Sources;
+
+namespace GitOpsKafka.Cli.Operations;
+
+/// <summary>
+/// Runs <c>reconcile</c>: sets <see cref="MetadataKeys.ReconcileRequestedAt"/>, and polls the source until its status
+/// reports the result.
+/// </summary>
+internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api, string format)
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
+
+    private readonly ResourceLocator _locator = new(api);
+    private ReconcileResult? _lastResult;
+
+    private CliConsole Console => services.Console;
+
+    /// <param name="waitsForChanges">Whether to wait until no change is pending.</param>
+    /// <exception cref="CliException">The timeout expired, or the source was deleted.</exception>
+    public async Task<int> RunAsync(
+        LiveResource source,
+        bool waitsForChanges,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
+    {
+        await RequestAsync(source, cancellationToken);
+        Console.Note($"waiting for the reconciler to fetch {source.Key}");
+        using var deadline = new CancellationTokenSource(timeout, services.Time);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        try
+        {
+            return Report(await WaitAsync(source, waitsForChanges, stop.Token));
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            var awaited = _lastResult is { PendingChanges: var pending }
+                ? $"{Print.Count(pending, "change")} to be applied; run 'gitopskafka status -A' to see why"
+                : $"the reconciler to fetch {source.Key}; the request stays pending; check that the reconciler runs";
+            throw new CliException($"timed out after {Durations.Format(timeout)} waiting for {awaited}");
+        }
+    }
+
+    private async Task RequestAsync(LiveResource source, CancellationToken cancellationToken)
+    {
+        var now = services.Time.GetUtcNow().UtcDateTime.ToString("O", CultureInfo.InvariantCulture);
+        var annotations = new JsonObject { [MetadataKeys.ReconcileRequestedAt] = now };
+        await api.ApplyAsync(
+            source.Stored.ToApplyPatch("metadata", new JsonObject { ["annotations"] = annotations }),
+            new ApplyOptions(MetadataKeys.ReconcileManager),
+            cancellationToken
+        );
+    }
+
+    private async Task<ReconcileResult> WaitAsync(
+        LiveResource source,
+        bool waitsForChanges,
+        CancellationToken cancellationToken
+    )
+    {
+        while (true)
+        {
+            var live = await _locator.FindAsync(source.Key, cancellationToken);
+            if (live is null || live.Stored.Uid != source.Stored.Uid)
+                throw new CliException($"{source.Key} was deleted before the request was complete");
+            if (ReconcileResult.Of(live.Resource) is { } result)
+            {
+                if (!waitsForChanges || !result.Ready || result.PendingChanges == 0)
+                    return result;
+                if (_lastResult is null)
+                    Console.Note($"waiting for {Print.Count(result.PendingChanges, "change")} to be applied");
+                _lastResult = result;
+            }
+
+            await Task.Delay(PollInterval, services.Time, cancellationToken);
+        }
+    }
+
+    private int Report(ReconcileResult result)
+    {
+        if (format == "text")
+            Console.Write(Describe(result));
+        else
+            Console.WriteData(DocumentSerializer.Serialize(format, result));
+        return result is { Ready: true, Suspended: false, BlockedChanges: 0 } ? ExitCode.Success : ExitCode.Findings;
+    }
+
+    private static IEnumerable<StyledLine> Describe(ReconcileResult result)
+    {
+        var tone = result.Ready ? Tone.Success : Tone.Error;
+        var reason = result.Ready ? "" : $" [{result.Reason}]";
+        yield return StyledLine.Of(($"{result.Source}: ", Tone.Strong), (result.Message + reason, tone));
+        if (result.PendingChanges > 0)
+            yield return StyledLine.Plain($"{Print.Count(result.PendingChanges, "change")} in progress");
+        if (result.BlockedChanges > 0)
+        {
+            var blocked = $"{Print.Count(result.BlockedChanges, "change")} blocked";
+            yield return StyledLine.Of((blocked, Tone.Error), ("; 'gitopskafka plan' shows the reasons", Tone.Plain));
+        }
+
+        if (result.Suspended)
+            yield return StyledLine.Plain($"to resume the source, run: {Suspension.ResumeCommand(result.Source)}");
+    }
+}

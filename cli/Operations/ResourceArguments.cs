@@ -1,0 +1,86 @@
+using System.CommandLine;
+using GitOpsKafka.Cli.Commands;
+using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Cli.Operations;
+
+/// <summary>The arguments and flags with which a command selects one live resource.</summary>
+internal sealed class ResourceArguments
+{
+    private const string Forms = "KIND/NAME, KIND NAME or KIND/NAMESPACE/NAME";
+
+    private readonly Argument<string?> _resource;
+    private readonly Argument<string?> _name = new("NAME")
+    {
+        Description = "The name of the resource, if RESOURCE is only a kind.",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+    private readonly Option<string?> _namespace;
+    private readonly KubernetesOptions _kubernetes = new();
+
+    /// <param name="whenOmitted">The help for a command line without a resource; null if one is required.</param>
+    /// <param name="namespaceNote">An addition to the help of <c>--namespace</c>.</param>
+    public ResourceArguments(string? whenOmitted = null, string namespaceNote = "")
+    {
+        _resource = new Argument<string?>("RESOURCE")
+        {
+            Description = $"A resource, such as kafkatopic/orders or source/platform. {whenOmitted}".TrimEnd(),
+            Arity = whenOmitted is null ? ArgumentArity.ExactlyOne : ArgumentArity.ZeroOrOne,
+        };
+        _resource.CompletionSources.Add(_ => KindNames.All);
+        _namespace = CommonOptions.Namespace(
+            $"The namespace of the resource. Defaults to the namespace of the current context{namespaceNote}."
+        );
+    }
+
+    public void AddTo(Command command)
+    {
+        command.Add(_resource);
+        command.Add(_name);
+        command.Add(_namespace);
+        _kubernetes.AddTo(command);
+    }
+
+    public KubernetesAccess Connect(ParseResult parsed, CliServices services) =>
+        services.Kubernetes(_kubernetes.Read(parsed, services));
+
+    /// <summary>Returns the value of <c>--namespace</c>, or null if it is not set.</summary>
+    /// <exception cref="CliException">The value cannot be a namespace.</exception>
+    public string? ReadNamespace(ParseResult parsed)
+    {
+        var value = parsed.GetValue(_namespace);
+        if (value is not null && (value.Length == 0 || value.Contains('/', StringComparison.Ordinal)))
+            throw new CliException($"--namespace \"{value}\": expected the name of a namespace");
+        return value;
+    }
+
+    /// <returns>Null if the command line names no resource.</returns>
+    /// <exception cref="CliException">The kind is unknown, or the arguments are malformed.</exception>
+    public ResourceKey? Read(ParseResult parsed, KubernetesAccess access)
+    {
+        if (parsed.GetValue(_resource) is not { } resource)
+            return null;
+        var text = parsed.GetValue(_name) is { } separateName ? $"{resource} {separateName}" : resource;
+        var flag = ReadNamespace(parsed);
+        var key = (resource.Split('/'), parsed.GetValue(_name)) switch
+        {
+            ([var kind], { } name) => KeyOf(kind, flag ?? access.Namespace, name),
+            ([var kind, var name], null) => KeyOf(kind, flag ?? access.Namespace, name),
+            ([var kind, var @namespace, var name], null) => KeyOf(kind, @namespace, name),
+            _ => null,
+        };
+        if (key is null)
+            throw new CliException($"{text}: expected {Forms}");
+        if (flag is not null && flag != key.Namespace)
+            throw new CliException($"{text} is not in namespace {flag}; remove --namespace");
+        return key;
+    }
+
+    /// <summary>Describes a resource that does not exist.</summary>
+    public static string NotFound(ResourceKey key) =>
+        $"{key.Kind} {key.Name} not found in namespace {key.Namespace}; select another namespace with -n";
+
+    private static ResourceKey? KeyOf(string kind, string @namespace, string name) =>
+        ResourceKey.TryOf(KindNames.Get(kind).Type.Kind, @namespace, name);
+}

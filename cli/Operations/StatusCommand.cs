@@ -1,0 +1,93 @@
+using System.CommandLine;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Queries;
+using GitOpsKafka.Queries.Diagnosis;
+
+namespace GitOpsKafka.Cli.Operations;
+
+/// <summary><c>gitopskafka status</c> explains what is blocked or failing, since when, and what to do.</summary>
+internal static class StatusCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # Explain the state of a topic, including causes in its cluster and its source
+        gitopskafka status kafkatopic/orders -n streaming
+
+        # List everything that needs attention in all namespaces
+        gitopskafka status -A
+        """,
+        """
+        0  Nothing needs attention
+        1  Something is blocked, failing, suspended, in progress or missing
+        2  Invalid usage, or the request to the cluster failed
+        """
+    );
+
+    public static Command Create(CliServices services)
+    {
+        var resource = new ResourceArguments("Defaults to all resources in the namespace.");
+        var allNamespaces = CommonOptions.AllNamespaces();
+        var output = CommonOptions.Output("text", "json", "yaml");
+        var command = new DocumentedCommand(
+            "status",
+            "Explain what is blocked or failing, since when, and what to do.",
+            Help
+        )
+        {
+            allNamespaces,
+            output,
+        };
+        resource.AddTo(command);
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                using var access = resource.Connect(parsed, services);
+                var diagnoser = new ResourceDiagnoser(access.Api);
+                var format = parsed.GetRequiredValue(output);
+                var isAll = parsed.GetValue(allNamespaces);
+                if (resource.Read(parsed, access) is not { } key)
+                {
+                    var @namespace = isAll ? null : resource.ReadNamespace(parsed) ?? access.Namespace;
+                    var findings = await diagnoser.DiagnoseAllAsync(@namespace, cancellationToken);
+                    return PrintAll(services, format, @namespace, findings);
+                }
+
+                if (isAll)
+                    throw new CliException("a resource cannot be selected across all namespaces; use -n instead of -A");
+                return PrintOne(services, format, await diagnoser.DiagnoseAsync(key, cancellationToken));
+            }
+        );
+        return command;
+    }
+
+    private static int PrintOne(CliServices services, string format, ResourceDiagnosis diagnosis)
+    {
+        if (format == "text")
+            services.Console.Write(StatusLines.Of(diagnosis, services.Time.GetUtcNow()));
+        else
+            services.Console.WriteData(DocumentSerializer.Serialize(format, diagnosis));
+        return ExitCodeOf(diagnosis.Findings);
+    }
+
+    private static int PrintAll(CliServices services, string format, string? @namespace, List<StatusFinding> findings)
+    {
+        var code = ExitCodeOf(findings);
+        if (format != "text")
+        {
+            services.Console.WriteData(DocumentSerializer.Serialize(format, new { Findings = findings }));
+            return code;
+        }
+
+        services.Console.Write(StatusLines.Of(findings, services.Time.GetUtcNow()).Skip(1));
+        if (code == ExitCode.Success)
+        {
+            var scope = @namespace is null ? "any namespace" : $"namespace {@namespace}";
+            services.Console.Note($"nothing needs attention in {scope}");
+        }
+
+        return code;
+    }
+
+    private static int ExitCodeOf(IEnumerable<StatusFinding> findings) =>
+        findings.All(finding => finding.Level == StatusLevel.Neutral) ? ExitCode.Success : ExitCode.Findings;
+}

@@ -1,0 +1,42 @@
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Queries;
+using GitOpsKafka.Queries.Audit;
+using GitOpsKafka.Queries.Diagnosis;
+
+namespace GitOpsKafka.Cli.Operations;
+
+/// <summary>Formats the output of <c>status</c>. Pure.</summary>
+internal static class StatusLines
+{
+    public static IEnumerable<StyledLine> Of(ResourceDiagnosis diagnosis, DateTimeOffset now)
+    {
+        yield return StyledLine.Of(($"{diagnosis.Resource}: {diagnosis.State}", Tone.Strong));
+        if (diagnosis.Source is { } source)
+            yield return Field("source", source.ToString());
+        if (diagnosis.Commit is { } commit)
+            yield return Field("commit", EventText.ShortId(commit));
+        foreach (var line in Of(diagnosis.Findings, now))
+            yield return line;
+    }
+
+    /// <summary>Formats each finding as a paragraph that starts with an empty line.</summary>
+    public static IEnumerable<StyledLine> Of(IEnumerable<StatusFinding> findings, DateTimeOffset now)
+    {
+        foreach (var finding in findings)
+        {
+            yield return StyledLine.Empty;
+            yield return StyledLine.Of(
+                (finding.Reason, finding.Level.ToTone()),
+                ($" in {finding.Resource}", Tone.Plain)
+            );
+            yield return Field("message", finding.Message);
+            if (finding.Since is { } since)
+                yield return Field("since", $"{Durations.FormatTime(since)} ({Durations.Format(now - since)} ago)");
+            if (finding.Remedy is { } remedy)
+                yield return Field("remedy", remedy);
+        }
+    }
+
+    private static StyledLine Field(string name, string value) =>
+        StyledLine.Of(($"  {name}:".PadRight(11), Tone.Faint), (value.ReplaceLineEndings(" "), Tone.Plain));
+}

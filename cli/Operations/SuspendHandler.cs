@@ -1,0 +1,84 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Sources;
+
+namespace GitOpsKafka.Cli.Operations;
+
+/// <summary>Runs <c>suspend</c> and <c>resume</c>, which set and remove <see cref="MetadataKeys.Suspend"/>.</summary>
+internal sealed class SuspendHandler(CliConsole console, IKubernetesApi api, string format)
+{
+    private static readonly ApplyOptions Options = new(MetadataKeys.SuspendManager);
+
+    public async Task<int> RunAsync(ResourceKey key, bool shouldSuspend, CancellationToken cancellationToken)
+    {
+        if (await new ResourceLocator(api).FindAsync(key, cancellationToken) is not { } live)
+        {
+            console.NoteError(ResourceArguments.NotFound(key));
+            return ExitCode.Findings;
+        }
+
+        return shouldSuspend ? await SuspendAsync(live, cancellationToken) : await ResumeAsync(live, cancellationToken);
+    }
+
+    private async Task<int> SuspendAsync(LiveResource live, CancellationToken cancellationToken)
+    {
+        var isChanged = !Suspension.IsAnnotated(live.Resource);
+        if (isChanged)
+            await AnnotateAsync(live.Stored, "true", cancellationToken);
+        Print(new SuspensionDocument(live.Key, true, isChanged), isChanged ? "suspended" : "is already suspended");
+        if (live.Resource.IsConditionTrue("Reconciling"))
+            console.Warn($"a change of {live.Key} is in progress, and the worker continues it");
+        return ExitCode.Success;
+    }
+
+    private async Task<int> ResumeAsync(LiveResource live, CancellationToken cancellationToken)
+    {
+        var isInGit = Suspension.IsAnnotatedInGit(live.Resource);
+        var isChanged = Suspension.IsAnnotated(live.Resource) && !isInGit;
+        if (isChanged)
+        {
+            // An apply removes only the fields of its own manager. The first apply takes the annotation from kubectl.
+            await AnnotateAsync(live.Stored, "false", cancellationToken);
+            await AnnotateAsync(live.Stored, null, cancellationToken);
+        }
+
+        if (!isInGit && !Suspension.IsInSpec(live.Resource))
+        {
+            Print(new SuspensionDocument(live.Key, false, isChanged), isChanged ? "resumed" : "is not suspended");
+            return ExitCode.Success;
+        }
+
+        Print(new SuspensionDocument(live.Key, true, isChanged), "is still suspended");
+        console.NoteError(
+            isInGit
+                ? $"the manifest in Git has the annotation {MetadataKeys.Suspend}; remove it in a commit"
+                : "spec.suspend is true; set it to false in the manifest of the source"
+        );
+        return ExitCode.Findings;
+    }
+
+    /// <param name="value">Null to remove the annotation.</param>
+    private Task<KubeObject> AnnotateAsync(KubeObject stored, string? value, CancellationToken cancellationToken)
+    {
+        var metadata = new JsonObject();
+        if (value is not null)
+            metadata["annotations"] = new JsonObject { [MetadataKeys.Suspend] = value };
+        return api.ApplyAsync(stored.ToApplyPatch("metadata", metadata), Options, cancellationToken);
+    }
+
+    private void Print(SuspensionDocument document, string text)
+    {
+        if (format == "text")
+            console.Write(StyledLine.Plain($"{document.Resource} {text}"));
+        else
+            console.WriteData(DocumentSerializer.Serialize(format, document));
+    }
+
+    /// <summary>The JSON and YAML form of the result. The property names are a stable interface.</summary>
+    /// <param name="Changed">Whether the command modified the resource.</param>
+    private sealed record SuspensionDocument(ResourceKey Resource, bool Suspended, bool Changed);
+}

@@ -1,0 +1,59 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Sources;
+
+/// <summary>
+/// Converts between the <see cref="RepositoryConfigMap"/> and a GitSource, so that the same code reports and reads
+/// the status of every source. Pure.
+/// </summary>
+public static class OwnRepository
+{
+    /// <summary>Returns a GitSource that has the metadata and the status in the ConfigMap, and an empty spec.</summary>
+    /// <param name="name">The name of the source. The status of a source with another name is omitted.</param>
+    public static KubeObject ToSource(KubeObject configMap, string name)
+    {
+        var metadata = configMap.ToNode()["metadata"]!.DeepClone().AsObject();
+        metadata["name"] = name;
+        metadata["generation"] = 1;
+        var source = new JsonObject
+        {
+            ["apiVersion"] = ResourceKinds.ApiVersion,
+            ["kind"] = GitSource.KindName,
+            ["metadata"] = metadata,
+            ["spec"] = new JsonObject(),
+        };
+        if (RepositoryConfigMap.SourceNameOf(configMap) == name && ReadStatus(configMap) is { } status)
+            source["status"] = JsonSerializer.SerializeToNode(status, ResourceJson.Options);
+        return KubeObject.Of(ResourceKinds.Sources, source);
+    }
+
+    /// <summary>Returns the object to apply. Its UID prevents the apply from recreating a deleted ConfigMap.</summary>
+    public static KubeObject ToApplyPatch(KubeObject configMap, string name, GitSourceStatus status) =>
+        configMap.ToApplyPatch(
+            "data",
+            new JsonObject
+            {
+                [RepositoryConfigMap.NameKey] = name,
+                [RepositoryConfigMap.StatusKey] = JsonSerializer.Serialize(status, ResourceJson.Options),
+            }
+        );
+
+    private static GitSourceStatus? ReadStatus(KubeObject configMap)
+    {
+        try
+        {
+            return configMap.At("data", RepositoryConfigMap.StatusKey)?.GetString() is { } json
+                ? JsonSerializer.Deserialize<GitSourceStatus>(json, ResourceJson.Options)
+                : null;
+        }
+        catch (JsonException)
+        {
+            // No schema validates a ConfigMap. The reconciler replaces a status that a manual edit has corrupted.
+            return null;
+        }
+    }
+}

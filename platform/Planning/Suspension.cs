@@ -1,0 +1,97 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.Json;
+using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>
+/// Blocks the changes of a suspended resource, and of all resources of a suspended source. The request is an
+/// annotation, because drift correction reverts a field of the spec but keeps an added annotation. Pure.
+/// </summary>
+public static class Suspension
+{
+    private const string AnnotationPath = $"metadata.annotations[{MetadataKeys.Suspend}]";
+    private const string SpecPath = "spec.suspend";
+
+    /// <summary>Returns whether the annotation or the spec suspends the resource.</summary>
+    public static bool IsActive(KubeObject live) => IsAnnotated(live) || IsInSpec(live);
+
+    /// <summary>Any value except <c>false</c> counts, so that a mistyped value does not let changes through.</summary>
+    public static bool IsAnnotated(KubeObject live) => live.Annotation(MetadataKeys.Suspend) is not (null or "false");
+
+    /// <summary>Returns whether the resource is a source with <c>spec.suspend: true</c>.</summary>
+    public static bool IsInSpec(KubeObject live) =>
+        IsSource(live.Key.Type.Kind) && live.At("spec", "suspend") is { ValueKind: JsonValueKind.True };
+
+    /// <summary>Returns whether the annotation was applied from a manifest in Git.</summary>
+    public static bool IsAnnotatedInGit(KubeObject live) =>
+        IsAnnotated(live) && FieldOwners.IsAppliedByUs(live, AnnotationPath);
+
+    /// <summary>
+    /// Returns the time of the last write by the field manager that suspended the resource, or null if it is unknown.
+    /// </summary>
+    public static DateTimeOffset? Since(KubeObject live)
+    {
+        var text = FieldOwners.LastWriteTime(live, PathOf(live));
+        return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var time) ? time : null;
+    }
+
+    /// <summary>Returns the sorted field managers that suspended the resource. Empty if a commit did.</summary>
+    public static ImmutableArray<string> ManagersOf(KubeObject live) =>
+        [.. FieldOwners.Of(live, [new FieldDelta(PathOf(live), null, null)]).Select(owner => owner.Manager).Distinct()];
+
+    /// <summary>Returns the command line that resumes a resource.</summary>
+    public static string ResumeCommand(ResourceKey key) =>
+        $"gitopskafka resume {ResourceKinds.Get(key.Kind).Singular}/{key.Name} -n {key.Namespace}";
+
+    /// <summary>Returns the block for all changes of a source, or null if the source has no annotation.</summary>
+    internal static BlockReason? CheckSource(ResourceKey source, ObservedState observed)
+    {
+        var live = observed.Find(ResourceKinds.ObjectOf(source));
+        if (live is null && observed.Find(RepositoryConfigMap.KeyIn(source.Namespace)) is { } configMap)
+            live = RepositoryConfigMap.SourceNameOf(configMap) == source.Name ? configMap : null;
+        return live is not null && IsAnnotated(live) ? Block(source, $"{source} is suspended") : null;
+    }
+
+    /// <summary>Returns the block for a change of a suspended resource, or null if the change may proceed.</summary>
+    internal static BlockReason? CheckResource(Change change, ObservedState observed)
+    {
+        // The annotation of a source suspends its resources. Its own spec can still be corrected.
+        if (IsSource(change.Key.Kind))
+            return null;
+        if (
+            observed.Find(ResourceKinds.ObjectOf(change.Key)) is not { IsTerminating: false } live
+            || !IsAnnotated(live)
+        )
+            return null;
+        // A commit that removes the annotation must not be blocked by it.
+        if (
+            change.Desired is { IsUnmanaged: false } desired
+            && !IsAnnotated(desired.Manifest)
+            && IsAnnotatedInGit(live)
+        )
+            return null;
+        return Block(change.Key, "this resource is suspended");
+    }
+
+    /// <summary>Blocks a change that is not blocked yet if its resource or its source is suspended.</summary>
+    /// <param name="sourceBlock">The result of <see cref="CheckSource"/>.</param>
+    internal static Change Apply(Change change, BlockReason? sourceBlock, ObservedState observed)
+    {
+        if (change.Blocked is not null)
+            return change;
+        var block = CheckResource(change, observed) ?? (change.IsUnmanaged ? null : sourceBlock);
+        return block is null ? change : change with { Blocked = block };
+    }
+
+    private static BlockReason Block(ResourceKey suspended, string problem) =>
+        new(PolicyGate.Paused, $"{problem}; to apply this change, run: {ResumeCommand(suspended)}");
+
+    private static bool IsSource(string kind) => ResourceKinds.Find(kind)?.Category == KindCategory.Source;
+
+    private static string PathOf(KubeObject live) => IsAnnotated(live) ? AnnotationPath : SpecPath;
+}

@@ -1,0 +1,17 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Queries.Diagnosis;
+
+/// <summary>The state of a resource and its causes. The property names are a stable interface. Immutable.</summary>
+/// <param name="State">The state that <c>get</c> shows, or <c>not found</c>.</param>
+/// <param name="Source">The source that applied the resource; null if it is not managed by Git.</param>
+/// <param name="Commit">The last applied commit. For a source, the active commit. Null if there is none.</param>
+/// <param name="Findings">Those of the resource, then those of its dependencies, then those of its source.</param>
+public sealed record ResourceDiagnosis(
+    ResourceKey Resource,
+    string State,
+    ResourceKey? Source,
+    string? Commit,
+    ImmutableArray<StatusFinding> Findings
+);

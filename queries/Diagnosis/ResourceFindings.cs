@@ -1,0 +1,120 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Resources;
+
+namespace GitOpsKafka.Queries.Diagnosis;
+
+/// <summary>Derives the findings about one live resource from its metadata and its conditions. Pure.</summary>
+public static class ResourceFindings
+{
+    private const string Ready = "Ready";
+    private const string Stalled = "Stalled";
+
+    private const string CheckProcesses =
+        "If this persists, check that the reconciler and the worker are running (docs/troubleshooting.md).";
+
+    /// <returns>Empty if the resource is ready and healthy, and is neither blocked nor suspended.</returns>
+    public static List<StatusFinding> Of(KubeObject live)
+    {
+        var key = ResourceKinds.ResourceOf(live.Key);
+        var conditions = live.At("status", "conditions")?.Deserialize<List<Condition>>(ResourceJson.Options) ?? [];
+        if (live.IsTerminating)
+            return [DescribeDeletion(key, live)];
+
+        var findings = new List<StatusFinding>();
+        if (Suspension.IsActive(live))
+            findings.Add(DescribeSuspension(key, live));
+        if (
+            conditions.Find(condition => condition is { Type: ReportedBlock.ConditionType, Status: "True" }) is
+            { } block
+        )
+            findings.Add(Describe(key, block, StatusLevel.Error, Remedies.Blocks, Remedies.Failures));
+        // A suspension or a block already explains why the status is missing or outdated.
+        if (findings.Count == 0 && DescribeMissingStatus(key, live, conditions) is { } missing)
+            findings.Add(missing);
+        if (DescribeReadiness(key, conditions) is { } notReady)
+            findings.Add(notReady);
+        findings.AddRange(
+            conditions
+                .Where(condition => condition.Type.EndsWith("Healthy", StringComparison.Ordinal))
+                .Where(condition => condition.Status == "False")
+                .Select(condition => Describe(key, condition, StatusLevel.Error, Remedies.HealthChecks))
+        );
+        return findings;
+    }
+
+    private static StatusFinding DescribeDeletion(ResourceKey key, KubeObject live)
+    {
+        var state = ResourceState.Of(live);
+        var finalizers = live.At("metadata", "finalizers")?.Deserialize<string[]>() ?? [];
+        var waiting = $"the resource is being deleted and waits for the finalizers: {string.Join(", ", finalizers)}";
+        return new StatusFinding(key, state.Level, state.Reason, state.Message.Length > 0 ? state.Message : waiting)
+        {
+            Since = live.At("metadata", "deletionTimestamp")?.GetDateTimeOffset(),
+            Remedy = Remedies.Find(state.Reason, Remedies.Blocks) ?? CheckProcesses,
+        };
+    }
+
+    private static StatusFinding DescribeSuspension(ResourceKey key, KubeObject live)
+    {
+        var remedy = $"Run: {Suspension.ResumeCommand(key)}";
+        if (Suspension.IsInSpec(live))
+            remedy = "Set spec.suspend to false.";
+        else if (Suspension.IsAnnotatedInGit(live))
+            remedy = $"Remove the annotation {MetadataKeys.Suspend} from the manifest in Git.";
+        return new StatusFinding(key, StatusLevel.Warning, "Suspended", "no changes are applied, and drift is kept")
+        {
+            Since = Suspension.Since(live),
+            Remedy = remedy,
+        };
+    }
+
+    private static StatusFinding? DescribeMissingStatus(ResourceKey key, KubeObject live, List<Condition> conditions)
+    {
+        if (!conditions.Exists(condition => condition.Type == Ready))
+        {
+            return new StatusFinding(key, StatusLevel.Warning, "NoStatus", "no status has been reported yet")
+            {
+                Since = live.At("metadata", "creationTimestamp")?.GetDateTimeOffset(),
+                Remedy = CheckProcesses,
+            };
+        }
+
+        var observed = live.At("status", "observedGeneration")?.GetInt64() ?? 0;
+        if (observed == live.Generation)
+            return null;
+        var message = $"the status describes generation {observed}, but the spec has generation {live.Generation}";
+        return new StatusFinding(key, StatusLevel.Warning, "StatusOutdated", message) { Remedy = CheckProcesses };
+    }
+
+    private static StatusFinding? DescribeReadiness(ResourceKey key, List<Condition> conditions)
+    {
+        var cause = conditions.Find(condition => condition is { Type: Stalled, Status: "True" })
+            ?? conditions.Find(condition => condition is { Type: Ready, Status: not "True" });
+        if (cause is null)
+            return null;
+        var level = cause.Status == "Unknown" ? StatusLevel.Warning : StatusLevel.Error;
+        var finding =
+            ResourceKinds.Get(key.Kind).Category == KindCategory.Source
+                ? Describe(key, cause, level, Remedies.Sources, Remedies.Blocks)
+                : Describe(key, cause, level, Remedies.Failures, Remedies.Blocks);
+        var fallback = level == StatusLevel.Warning ? "Wait. The change is in progress." : "Follow the message.";
+        return finding with { Remedy = finding.Remedy ?? fallback };
+    }
+
+    private static StatusFinding Describe(
+        ResourceKey key,
+        Condition condition,
+        StatusLevel level,
+        params ReadOnlySpan<string> remedySections
+    ) =>
+        new(key, level, condition.Reason, condition.Message)
+        {
+            Condition = condition.Type,
+            Since = condition.LastTransitionTime,
+            Remedy = Remedies.Find(condition.Reason, remedySections),
+        };
+}

@@ -1,0 +1,51 @@
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Queries.Sources;
+
+/// <summary>
+/// The state of a source after it has handled a request to reconcile. The property names are a stable interface.
+/// Immutable.
+/// </summary>
+/// <param name="Commit">The active commit; null if there is none.</param>
+/// <param name="Head">The newest commit that was fetched; null if there is none.</param>
+public sealed record ReconcileResult(
+    ResourceKey Source,
+    bool Ready,
+    bool Suspended,
+    string Reason,
+    string Message,
+    string? Commit,
+    string? Head,
+    int PendingChanges,
+    int BlockedChanges
+)
+{
+    /// <summary>
+    /// Returns the result of the request in the annotation, or null if it has not been handled. A later request of
+    /// another user replaces the annotation, and its result also answers the earlier request.
+    /// </summary>
+    public static ReconcileResult? Of(KubeObject source)
+    {
+        var status = ResourceJson.TryRead<GitSource>(source.Json)?.Status;
+        if (
+            status?.LastHandledRequest is not { } handled
+            || handled.RequestedAt != source.Annotation(MetadataKeys.ReconcileRequestedAt)
+            || status.Conditions.FirstOrDefault(condition => condition.Type == "Ready") is not { } ready
+        )
+            return null;
+        return new ReconcileResult(
+            ResourceKinds.ResourceOf(source.Key),
+            ready.Status == "True",
+            Suspension.IsActive(source),
+            ready.Reason,
+            ready.Message,
+            status.Commit,
+            status.Head,
+            handled.PendingChanges ?? 0,
+            handled.BlockedChanges ?? 0
+        );
+    }
+}

@@ -1,0 +1,77 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Reconciler.Sources;
+
+/// <summary>
+/// Records in the audit log when a resource or a source is suspended or resumed. After a restart, it publishes each
+/// active suspension again with the same event id.
+/// </summary>
+internal sealed class SuspensionRecorder(
+    WatchCaches caches,
+    IDesiredSource ownSource,
+    IEventPublisher publisher,
+    TimeProvider time
+)
+{
+    /// <summary>A scan reads every resource, so it is delayed in order not to compete with a pass.</summary>
+    private static readonly TimeSpan ScanDelay = TimeSpan.FromSeconds(1);
+
+    /// <summary>The start of each suspension that has been published.</summary>
+    private readonly Dictionary<ResourceKey, DateTimeOffset> _published = [];
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        await caches.WaitForSyncAsync(cancellationToken);
+        while (true)
+        {
+            var seenVersion = caches.Version;
+            await RecordAsync(cancellationToken);
+            await caches.WaitForChangeAsync(seenVersion, cancellationToken);
+            await Task.Delay(ScanDelay, time, cancellationToken);
+        }
+    }
+
+    private async Task RecordAsync(CancellationToken cancellationToken)
+    {
+        var ownRepository = FindOwnRepository();
+        var suspended = ResourceKinds
+            .All.SelectMany(kind => caches.Of(kind.Type).Snapshot.Values)
+            .Concat(ownRepository is null ? [] : [ownRepository])
+            .Where(Suspension.IsActive)
+            .DistinctBy(live => live.Key)
+            .ToDictionary(live => ResourceKinds.ResourceOf(live.Key));
+        foreach (var (key, live) in suspended.Where(entry => !_published.ContainsKey(entry.Key)))
+        {
+            var since = Suspension.Since(live) ?? time.GetUtcNow();
+            var started = new PlatformEvent.ReconciliationSuspended(key, Suspension.ManagersOf(live), since);
+            await publisher.PublishAsync([started], cancellationToken);
+            _published[key] = since;
+        }
+
+        foreach (var (key, since) in _published.Where(entry => !suspended.ContainsKey(entry.Key)).ToList())
+        {
+            // A deleted resource is not resumed. The own repository is, because it outlives its ConfigMap.
+            var objectKey = ResourceKinds.ObjectOf(key);
+            if (key == ownSource.Key || caches.Of(objectKey.Type).Snapshot.ContainsKey(objectKey))
+                await publisher.PublishAsync([new PlatformEvent.ReconciliationResumed(key, since)], cancellationToken);
+            _published.Remove(key);
+        }
+    }
+
+    private KubeObject? FindOwnRepository()
+    {
+        var source = ownSource.Key;
+        var configMaps = caches.Of(ResourceType.ConfigMaps).Snapshot;
+        return
+            configMaps.GetValueOrDefault(RepositoryConfigMap.KeyIn(source.Namespace)) is { } configMap
+            && RepositoryConfigMap.SourceNameOf(configMap) == source.Name
+            ? OwnRepository.ToSource(configMap, source.Name)
+            : null;
+    }
+}

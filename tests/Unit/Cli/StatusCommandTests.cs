@@ -1,0 +1,175 @@
+using System.Net;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Diagnosis;
+
+namespace GitOpsKafka.Tests.Unit.Cli;
+
+public sealed class StatusCommandTests : IDisposable
+{
+    private static readonly string Ready = Condition("Ready", "True", "Ready", "up to date");
+
+    private readonly CliHarness _cli = new();
+
+    public StatusCommandTests()
+    {
+        Add("GitSource/gitopskafka/platform", Ready);
+        Add("KafkaCluster/streaming/main", Ready);
+        Add("KafkaTopic/streaming/orders", Ready);
+    }
+
+    public void Dispose() => _cli.Dispose();
+
+    [Fact]
+    public async Task Ready_resource_has_no_findings() =>
+        Assert.Equal(
+            new CliResult(
+                0,
+                "KafkaTopic/streaming/orders: ready\n  source:  GitSource/gitopskafka/platform\n  commit:  aaaaaaaa\n",
+                ""
+            ),
+            await _cli.RunAsync("status", "kafkatopic/orders")
+        );
+
+    [Fact]
+    public async Task Causes_in_the_resource_its_parent_and_its_source_are_explained()
+    {
+        var blocked = Condition("Blocked", "True", "PartitionsCannotDecrease", "the topic has 6 partitions");
+        Add("KafkaTopic/streaming/orders", Ready, blocked);
+        Add("KafkaCluster/streaming/main", Ready, Condition("DiskHealthy", "False", "DiskNearlyFull", "91% used"));
+        Add("GitSource/gitopskafka/platform", Condition("Ready", "False", "RepositoryEmpty", "no commits"));
+
+        var result = await _cli.RunAsync("status", "topic", "orders");
+
+        Assert.Equal(1, result.Code);
+        Assert.Equal(
+            """
+            KafkaTopic/streaming/orders: blocked
+              source:  GitSource/gitopskafka/platform
+              commit:  aaaaaaaa
+
+            PartitionsCannotDecrease in KafkaTopic/streaming/orders
+              message: the topic has 6 partitions
+              since:   2026-03-01 12:00:00Z (3h ago)
+              remedy:  Raise spec.partitions, or delete and recreate the topic.
+
+            DiskNearlyFull in KafkaCluster/streaming/main
+              message: 91% used
+              since:   2026-03-01 12:00:00Z (3h ago)
+              remedy:  Expand the volumes (docs/guides/storage.md).
+
+            RepositoryEmpty in GitSource/gitopskafka/platform
+              message: no commits
+              since:   2026-03-01 12:00:00Z (3h ago)
+              remedy:  Push a commit.
+
+            """,
+            result.Output
+        );
+    }
+
+    [Fact]
+    public async Task Missing_parent_and_missing_status_are_reported_as_json()
+    {
+        Add("KafkaTopic/payments/invoices");
+
+        var result = await _cli.RunAsync("status", "KafkaTopic/payments/invoices", "-o", "json");
+
+        Assert.Equal(1, result.Code);
+        Assert.Equal(
+            ["warning NoStatus KafkaTopic/payments/invoices", "error NotFound KafkaCluster/payments/main"],
+            Findings(result)
+        );
+    }
+
+    [Theory]
+    [InlineData("deletionTimestamp", "\"2026-03-01T14:00:00Z\"", "Deleting")]
+    [InlineData("generation", "3", "StatusOutdated")]
+    [InlineData("annotations", """{"gitopskafka.io/suspend":"true"}""", "Suspended")]
+    public async Task Metadata_is_explained(string field, string value, string reason)
+    {
+        var live = Resource("KafkaTopic/streaming/orders", Ready);
+        var json = live.ToNode();
+        json["metadata"]![field] = JsonNode.Parse(value);
+        _cli.Kubernetes.Add(KubeObject.Of(live.Key.Type, json));
+
+        var result = await _cli.RunAsync("status", "topic/orders", "-o", "json");
+
+        Assert.Equal([$"warning {reason} KafkaTopic/streaming/orders"], Findings(result));
+    }
+
+    [Fact]
+    public async Task Without_a_resource_everything_that_needs_attention_is_listed()
+    {
+        Assert.Equal(
+            new CliResult(0, "", "nothing needs attention in namespace streaming\n"),
+            await _cli.RunAsync("status")
+        );
+        Add("KafkaTopic/payments/invoices", Condition("Ready", "False", "KafkaUnreachable", "timed out"));
+        Add("GitSource/gitopskafka/platform", Condition("Ready", "Unknown", "Reading", "reading"));
+
+        var local = await _cli.RunAsync("status", "-o", "json");
+        var all = await _cli.RunAsync("status", "-A", "-o", "json");
+
+        Assert.Equal(["warning Reading GitSource/gitopskafka/platform"], Findings(local));
+        Assert.Equal(
+            ["warning Reading GitSource/gitopskafka/platform", "error KafkaUnreachable KafkaTopic/payments/invoices"],
+            Findings(all)
+        );
+    }
+
+    [Fact]
+    public async Task Source_that_RBAC_hides_is_a_note_and_not_a_failure()
+    {
+        _cli.Kubernetes.ListFailure = new KubernetesApiException(HttpStatusCode.Forbidden, "Forbidden", "forbidden");
+
+        var result = await _cli.RunAsync("status", "topic/refunds", "-n", "gitopskafka", "-o", "json");
+
+        Assert.Equal(
+            ["error NotFound KafkaTopic/gitopskafka/refunds", "neutral AccessDenied GitSource/gitopskafka/*"],
+            Findings(result)
+        );
+    }
+
+    [Fact]
+    public void Same_reason_has_a_remedy_for_each_section()
+    {
+        Assert.Equal("Rename the GitSource.", Remedies.Find("NameTaken", Remedies.Sources));
+        Assert.StartsWith("Delete the object", Remedies.Find("NameTaken", Remedies.Failures), StringComparison.Ordinal);
+        Assert.Null(Remedies.Find("NameTaken", Remedies.Blocks));
+    }
+
+    private static string[] Findings(CliResult result) =>
+        [
+            .. JsonElement
+                .Parse(result.Output)
+                .GetProperty("findings")
+                .EnumerateArray()
+                .Select(item =>
+                    $"{item.GetProperty("level")} {item.GetProperty("reason")} {item.GetProperty("resource")}"
+                ),
+        ];
+
+    private static string Condition(string type, string status, string reason, string message) =>
+        $$"""
+            {"type":"{{type}}","status":"{{status}}","reason":"{{reason}}","message":"{{message}}",
+             "lastTransitionTime":"2026-03-01T12:00:00Z"}
+            """;
+
+    private static KubeObject Resource(string name, params string[] conditions)
+    {
+        var key = ResourceKinds.ObjectOf(ResourceKey.Parse(name));
+        var json = $$"""
+            {"metadata":{"name":"{{key.Name}}","namespace":"{{key.Namespace}}","generation":2,
+               "labels":{"gitopskafka.io/source":"platform"},"annotations":{"gitopskafka.io/commit":"aaaaaaaabbbb"} },
+             "spec":{"clusterRef":{"name":"main"} },
+             "status":{"observedGeneration":2,"conditions":[{{string.Join(',', conditions)}}]} }
+            """;
+        return KubeObject.Of(key.Type, JsonElement.Parse(json));
+    }
+
+    private void Add(string name, params string[] conditions) => _cli.Kubernetes.Add(Resource(name, conditions));
+}

@@ -1,0 +1,109 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+
+public sealed class SuspensionTests
+{
+    private static readonly DesiredResource Source = World.Desired(
+        """
+        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"GitSource",
+         "metadata":{"name":"platform","namespace":"gitopskafka"},"spec":{"url":"https://git.example.com/platform.git"}}
+        """
+    );
+
+    private static World Platform =>
+        new World().HasInGit(World.Cluster()).Has(World.Cluster()).HasNodesOf(World.Cluster());
+
+    [Fact]
+    public void Annotation_is_not_drift() =>
+        Assert.True(
+            Platform.HasInGit(World.Topic()).Has(World.Topic(), Suspend).HasTopic("orders.v1", 6).Plan().IsEmpty
+        );
+
+    [Theory]
+    [InlineData("true", "Paused")]
+    [InlineData("yes", "Paused")]
+    [InlineData("false", null)]
+    public void Annotation_blocks_a_commit_of_its_resource_only(string value, string? expected)
+    {
+        var world = Platform
+            .HasInGit(World.Topic(partitions: 12), World.Topic("payments.v1"))
+            .Has(World.Topic())
+            .Annotate(ResourceKinds.Topics, "orders.v1", MetadataKeys.Suspend, value);
+
+        Assert.Equal(
+            [("orders.v1", expected), ("payments.v1", null)],
+            world.Plan().Changes.Select(change => (change.Key.Name, change.Blocked?.Code))
+        );
+    }
+
+    [Fact]
+    public void Drift_of_a_suspended_resource_is_not_reverted()
+    {
+        var world = Platform
+            .HasInGit(World.Topic())
+            .Has(World.Topic(), Suspend)
+            .Edit(key => key.Name == "orders.v1", json => json["spec"]!["partitions"] = 3);
+
+        var change = Assert.Single(world.Plan().Changes);
+
+        Assert.Equal(ChangeOperation.Restore, change.Operation);
+        Assert.EndsWith(
+            "gitopskafka resume kafkatopic/orders.v1 -n streaming",
+            change.Blocked?.Explanation,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void Suspended_resource_and_its_parent_are_not_pruned()
+    {
+        var world = Platform
+            .RemoveFromGit(World.OrdersCluster)
+            .HasInGit(Source)
+            .Has(Source)
+            .Has(World.Topic(), Suspend);
+
+        Assert.Equal(
+            [("KafkaTopic", "Paused"), ("KafkaCluster", "InUse")],
+            world.Plan().Changes.Select(change => (change.Key.Kind, change.Blocked?.Code))
+        );
+    }
+
+    [Theory]
+    [InlineData(MetadataKeys.FieldManager, null)]
+    [InlineData(MetadataKeys.SuspendManager, "Paused")]
+    public void Commit_can_remove_only_an_annotation_that_came_from_Git(string manager, string? expected)
+    {
+        var world = Platform.HasInGit(World.Topic(partitions: 12)).Has(World.Topic(), Suspend);
+        var owner = JsonNode.Parse(
+            $$"""
+            [{"manager":"{{manager}}","operation":"Apply","fieldsType":"FieldsV1",
+              "fieldsV1":{"f:metadata":{"f:annotations":{"f:{{MetadataKeys.Suspend}}":{} } } } }]
+            """
+        );
+
+        world.Edit(key => key.Name == "orders.v1", json => json["metadata"]!["managedFields"] = owner);
+
+        Assert.Equal(expected, Assert.Single(world.Plan().Changes).Blocked?.Code);
+    }
+
+    [Fact]
+    public void Suspended_source_blocks_its_resources_but_not_those_outside_Git()
+    {
+        var world = Platform
+            .HasInGit(Source, World.Topic())
+            .Has(Source, Suspend)
+            .HasUnmanaged(World.Topic("payments.v1", partitions: 3));
+
+        Assert.Equal(
+            [("orders.v1", "Paused"), ("payments.v1", null)],
+            world.Plan().Changes.Select(change => (change.Key.Name, change.Blocked?.Code))
+        );
+    }
+
+    private static void Suspend(JsonObject json) => json["metadata"]!["annotations"]![MetadataKeys.Suspend] = "true";
+}
