@@ -3,6 +3,7 @@ using System.CommandLine.Help;
 using GitOpsKafka.Cli.Check;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Demo;
+using GitOpsKafka.Cli.Init;
 using GitOpsKafka.Cli.Install;
 using GitOpsKafka.Cli.Operations;
 using GitOpsKafka.Cli.Rebalance;
@@ -28,6 +29,7 @@ internal static class RootCommandFactory
             CheckCommand.Create(services),
             UninstallCommand.Create(services),
             RunCommand.Create(services),
+            InitCommand.Create(services),
             ValidateCommand.Create(services),
             PlanCommand.Create(services),
             GetCommand.Create(services),

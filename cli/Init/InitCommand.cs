@@ -1,0 +1,139 @@
+using System.CommandLine;
+using System.Text;
+using System.Text.RegularExpressions;
+using GitOpsKafka.Cli.Output;
+
+namespace GitOpsKafka.Cli.Init;
+
+/// <summary><c>gitopskafka init</c> writes a starter repository.</summary>
+internal static partial class InitCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # Write a starter repository with a GitHub Actions workflow to the current directory
+        gitopskafka init
+
+        # Write it to a new directory, with a GitLab CI pipeline and another namespace
+        gitopskafka init platform --ci gitlab -n kafka
+        """,
+        """
+        0  The missing files were written
+        2  Invalid usage, or a file could not be written
+        """
+    );
+
+    public static Command Create(CliServices services)
+    {
+        var directory = new Argument<string>("DIRECTORY")
+        {
+            Description = "The root directory of the repository. It is created if it does not exist.",
+            DefaultValueFactory = _ => ".",
+        };
+        var ci = new Option<string>("--ci")
+        {
+            Description = "The CI system that runs validate and plan.",
+            HelpName = string.Join('|', StarterRepository.CiSystems),
+            DefaultValueFactory = _ => StarterRepository.CiSystems[0],
+        };
+        ci.AcceptOnlyFromAmong([.. StarterRepository.CiSystems]);
+        var namespaceOption = CommonOptions.Namespace("The namespace of the resources. Defaults to streaming.");
+        var source = CommonOptions.Text(
+            "--source",
+            "The name of the source. The CI workflow passes it to plan. Defaults to platform.",
+            "NAME"
+        );
+        var output = CommonOptions.Output("text", "json", "yaml");
+        var command = new DocumentedCommand(
+            "init",
+            "Write a starter repository with a cluster, a topic, a user and a CI workflow. Existing files are kept.",
+            Help
+        )
+        {
+            directory,
+            ci,
+            namespaceOption,
+            source,
+            output,
+        };
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                var files = StarterRepository.Create(
+                    CheckNamespace(parsed.GetValue(namespaceOption) ?? "streaming"),
+                    CheckSource(parsed.GetValue(source) ?? "platform"),
+                    parsed.GetRequiredValue(ci)
+                );
+                var root = parsed.GetRequiredValue(directory);
+                var result = await WriteAsync(services.FullPath(root), files, cancellationToken);
+                Print(services.Console, parsed.GetRequiredValue(output), result);
+                return ExitCode.Success;
+            }
+        );
+        return command;
+    }
+
+    private static string CheckNamespace(string value) =>
+        NamespaceName().IsMatch(value)
+            ? value
+            : throw new CliException($"--namespace {value}: must be at most 63 lowercase letters, digits and '-'");
+
+    private static string CheckSource(string value) =>
+        SourceName().IsMatch(value)
+            ? value
+            : throw new CliException(
+                $"--source {value}: expected NAME or NAMESPACE/NAME, in lowercase letters, digits, '-' and '.'"
+            );
+
+    private static async Task<InitDocument> WriteAsync(
+        string root,
+        IEnumerable<(string Path, string Text)> files,
+        CancellationToken cancellationToken
+    )
+    {
+        if (File.Exists(root))
+            throw new CliException($"{root} is a file; pass a directory");
+        var result = new InitDocument([], []);
+        foreach (var (path, text) in files)
+        {
+            var fullPath = Path.Combine(root, path);
+            // A dangling symbolic link also counts, because writing would create its target.
+            if (Path.Exists(fullPath) || new FileInfo(fullPath).LinkTarget is not null)
+            {
+                result.Kept.Add(path);
+                continue;
+            }
+
+            Directory.CreateDirectory(Path.GetDirectoryName(fullPath)!);
+            // CreateNew fails instead of overwriting a file that has appeared since the check.
+            await using var file = new FileStream(fullPath, FileMode.CreateNew);
+            await file.WriteAsync(Encoding.UTF8.GetBytes(text), cancellationToken);
+            result.Created.Add(path);
+        }
+
+        return result;
+    }
+
+    private static void Print(CliConsole console, string format, InitDocument result)
+    {
+        if (format != "text")
+        {
+            console.WriteData(DocumentSerializer.Serialize(format, result));
+            return;
+        }
+
+        console.Write(result.Created.Select(path => StyledLine.Of(("created ", Tone.Success), (path, Tone.Plain))));
+        console.Write(result.Kept.Select(path => StyledLine.Of(("kept    ", Tone.Warning), (path, Tone.Plain))));
+        if (result.Created.Count > 0)
+            console.Note("Review the manifests, run 'gitopskafka validate' on the directory, and commit the files.");
+    }
+
+    [GeneratedRegex(@"^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\z", RegexOptions.ExplicitCapture)]
+    private static partial Regex NamespaceName();
+
+    [GeneratedRegex(@"^([a-z0-9][-a-z0-9]*/)?[a-z0-9][-a-z0-9.]*\z", RegexOptions.ExplicitCapture)]
+    private static partial Regex SourceName();
+
+    /// <summary>The JSON and YAML form of the result. The property names are a stable interface.</summary>
+    /// <param name="Kept">The files that already existed and were not modified.</param>
+    private sealed record InitDocument(List<string> Created, List<string> Kept);
+}
