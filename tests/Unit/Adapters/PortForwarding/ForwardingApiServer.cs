@@ -132,6 +132,9 @@ internal sealed class ForwardingApiServer : IAsyncDisposable
             return Status(403, "Forbidden", name, "User \"ada\" cannot get resource \"pods/portforward\"");
         if (!_pods.TryGetValue(name, out var pod))
             return Status(404, "NotFound", name, $"pods \"{name}\" not found");
+        // The kubelet's route for port forwarding produces no JSON.
+        if (context.Request.Headers.Accept == "application/json")
+            return Results.StatusCode(StatusCodes.Status406NotAcceptable);
         Forwarded.Enqueue($"{name}:{ports}");
         using var socket = await context.WebSockets.AcceptWebSocketAsync("v4.channel.k8s.io");
         var port = BitConverter.GetBytes(ushort.Parse(ports, CultureInfo.InvariantCulture));
