@@ -77,9 +77,9 @@ public sealed class AuditLogProjection
             {
                 Requested = envelope,
                 Blocked = null,
-                Progress = null,
-                Outcome = null,
-                LastFailure = null,
+                Progress = KeepIfLater(history.Progress, envelope),
+                Outcome = KeepIfLater(history.Outcome, envelope),
+                LastFailure = KeepIfLater(history.LastFailure, envelope),
             },
             PlatformEvent.ChangeBlocked => history with { Blocked = envelope },
             // The request of a new leader can precede the outcome that discards the same request of its predecessor.
@@ -96,6 +96,13 @@ public sealed class AuditLogProjection
             _ => history with { Outcome = envelope },
         };
     }
+
+    /// <summary>
+    /// Returns the event if it happened after the request. Changes of the event cluster do not travel through the
+    /// topic, so the events of the worker can reach the topic before the request does.
+    /// </summary>
+    private static EventEnvelope? KeepIfLater(EventEnvelope? known, EventEnvelope request) =>
+        known?.Time > request.Time ? known : null;
 
     private static ChangeHistory EmptyHistory(string id, ResourceKey resource) =>
         new(id, resource, null, null, [], null, null, null);

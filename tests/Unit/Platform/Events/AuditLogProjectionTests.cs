@@ -43,6 +43,20 @@ public sealed class AuditLogProjectionTests
             ).Open
         );
 
+    [Theory]
+    [InlineData(-60, false)]
+    [InlineData(60, true)]
+    public void Request_behind_the_outcome_reopens_the_change_only_if_it_is_newer(int seconds, bool isOpen)
+    {
+        var applied = Project(new PlatformEvent.ChangeApplied("c1", SampleEvents.Topic("orders"), [], 5, false));
+        var request = Seal(Requested("c1")) with { Time = SampleEvents.Noon.AddSeconds(seconds) };
+
+        var change = applied.With(request).Changes["c1"];
+
+        Assert.Same(request, change.Requested);
+        Assert.Equal(isOpen, change.IsOpen);
+    }
+
     [Fact]
     public void Retried_change_ends_when_another_change_of_the_resource_replaces_it()
     {
