@@ -39,7 +39,7 @@ internal static class WebhookSwitches
                 new(
                     "--install-namespace",
                     "Webhook:Namespace",
-                    "The namespace in which the webhook is installed. Defaults to gitopskafka.",
+                    "The namespace of the installation. Defaults to gitopskafka.",
                     "NAMESPACE"
                 ),
                 new(

@@ -40,7 +40,7 @@ internal sealed class AuditLogOptions
     );
     private readonly Option<string?> _installNamespace = CommonOptions.Text(
         "--install-namespace",
-        "The namespace of the installation whose audit log to read. Defaults to gitopskafka, or else the only "
+        "The namespace of the installation. Defaults to gitopskafka, or else the only "
             + "namespace that has an installation.",
         "NAMESPACE"
     );
