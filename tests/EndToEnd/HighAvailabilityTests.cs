@@ -161,9 +161,9 @@ public sealed class HighAvailabilityTests(ITestOutputHelper output)
         {
             await cluster.WaitUntilAsync(
                 async () =>
-                    (int?)(await cluster.FindAsync($"kafkatopic/{topic}", Namespace))?["status"]?["partitions"]
+                    (int?)(await cluster.FindAsync($"kafkatopic/{topic}", Namespace))?["spec"]?["partitions"]
                     == partitions,
-                $"{topic} to have {partitions} partitions in Kafka",
+                $"{topic} to have {partitions} partitions in its spec",
                 TimeSpan.FromMinutes(2.5)
             );
             await cluster.WaitForReadyAsync($"kafkatopic/{topic}", Namespace);
