@@ -1,0 +1,204 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using Confluent.Kafka;
+using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using k8s;
+using Xunit.Abstractions;
+
+namespace GitOpsKafka.Tests.EndToEnd;
+
+/// <summary>Tests a Connect pod that downloads a plugin and runs a connector from it.</summary>
+[Collection(RealPlatformCollection.Name)]
+[Trait("Category", "Soak")]
+public sealed class ConnectTests(RealPlatform platform, ITestOutputHelper output) : IAsyncLifetime
+{
+    private const string Namespace = "streaming";
+
+    private const string Version = "4.3.1";
+
+    private static readonly CancellationToken None = CancellationToken.None;
+
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(4);
+
+    private readonly long _started = Stopwatch.GetTimestamp();
+    private FileServer? _pluginServer;
+    private string _pluginSha512 = "";
+
+    public async Task InitializeAsync()
+    {
+        if (platform.SkipReason is not null || !platform.Cluster.IsLocal)
+            return;
+        var libs = Path.Combine(TestDependencies.WithNodes.Kafka(Version).Home, "libs");
+        var plugin = await File.ReadAllBytesAsync(Path.Combine(libs, $"connect-file-{Version}.jar"), None);
+        _pluginServer = new FileServer(plugin, platform.Cluster.Host);
+        _pluginSha512 = Convert.ToHexStringLower(SHA512.HashData(plugin));
+    }
+
+    public async Task DisposeAsync()
+    {
+        if (_pluginServer is not null)
+            await _pluginServer.DisposeAsync();
+    }
+
+    [SkippableFact]
+    public async Task Connector_from_a_downloaded_plugin_copies_records()
+    {
+        SkipUnlessLocal();
+        await platform.EnsureOrdersClusterAsync();
+        var manifests = new[] { OrdersManifests.Topic("archived.v1"), Archive("orders", user: null, "archived.v1") };
+
+        await RunAsync(manifests, "kafkaconnect/archive", async () =>
+        {
+            await WaitForReadyAsync("kafkatopic/archived.v1", "kafkaconnect/archive", "kafkaconnector/archive");
+            await AssertRecordsAreCopiedAsync(
+                new ClientConfig { BootstrapServers = "orders-bootstrap.streaming.svc:9092" },
+                "archived.v1"
+            );
+        });
+    }
+
+    /// <summary>The registry and its schema are left out, because the nodes lack the registry's image.</summary>
+    [SkippableFact]
+    public async Task Market_sample_becomes_ready_and_its_records_flow_through_a_connector()
+    {
+        SkipUnlessLocal();
+        var sample = await File.ReadAllTextAsync(Path.Combine(Checkout.Root, "manifests", "samples", "market.yaml"));
+        string[] manifests =
+        [
+            .. sample.Split("---\n").Where(text => !text.Contains("\nkind: Schema", StringComparison.Ordinal)),
+            ConnectManifests.MarketUser,
+            Archive("market", "archivist", "sales.v1"),
+        ];
+
+        await RunAsync(manifests, "kafkacluster/market", async () =>
+        {
+            await WaitForReadyAsync(
+                "kafkacluster/market",
+                "kafkatopic/sales.v1",
+                "kafkauser/till",
+                "kafkauser/market-schemas",
+                "kafkauser/archivist",
+                "kafkaconnect/archive",
+                "kafkaconnector/archive"
+            );
+            await AssertRecordsAreCopiedAsync(await ReadTillConfigAsync(), "sales.v1");
+        });
+    }
+
+    private void SkipUnlessLocal()
+    {
+        Skip.If(platform.SkipReason is not null, platform.SkipReason);
+        Skip.IfNot(platform.Cluster.IsLocal, $"The pods of {NodeCluster.KubeconfigVariable} cannot reach the plugin.");
+    }
+
+    private string Archive(string cluster, string? user, string topic) =>
+        ConnectManifests.Archive(cluster, user, topic, _pluginServer!.Url, _pluginSha512);
+
+    /// <summary>
+    /// Pushes the manifests in one commit, runs the scenario and removes them. It then waits until their pods are gone,
+    /// because other tests count the pods of the namespace.
+    /// </summary>
+    /// <param name="deletedLast">The resource that the others depend on.</param>
+    private async Task RunAsync(string[] manifests, string deletedLast, Func<Task> scenario)
+    {
+        var previousPods = (await platform.Pods.GetUidsAsync()).Keys;
+        await platform.PushAsync("archive.yaml", string.Join("---\n", manifests));
+        try
+        {
+            await scenario();
+        }
+        catch (Exception)
+        {
+            await PrintDiagnosticsAsync();
+            throw;
+        }
+        finally
+        {
+            await platform.RemoveAsync("archive.yaml");
+        }
+
+        await Eventually.TrueAsync(
+            async () =>
+                await platform.FindAsync(deletedLast, Namespace) is null
+                && !(await platform.Pods.GetUidsAsync()).Keys.Except(previousPods).Any(),
+            $"{deletedLast} and its pods to be deleted",
+            WaitTimeout
+        );
+        LogStep("everything deleted");
+    }
+
+    private async Task WaitForReadyAsync(params string[] resources)
+    {
+        foreach (var resource in resources)
+        {
+            await platform.WaitForConditionAsync(resource, "True", WaitTimeout, Namespace);
+            LogStep($"{resource} ready");
+        }
+    }
+
+    private async Task AssertRecordsAreCopiedAsync(ClientConfig client, string topic)
+    {
+        var records = Enumerable.Range(0, 100).Select(number => $"record {number:000}").ToList();
+        var producer = new Kcat(client, topic, platform.Cluster);
+        await producer.WaitForTopicAsync();
+        await producer.WriteAsync(records);
+
+        var copied = await Eventually.GetAsync(
+            async () => await ReadOutputFileAsync() is var lines && lines.Length >= records.Count ? lines : null,
+            "the connector to copy all records"
+        );
+
+        Assert.Equal(records, copied.Order(StringComparer.Ordinal));
+        Assert.Equal(0, await platform.Pods.GetRestartCountAsync(ConnectManifests.Pod));
+        LogStep($"{copied.Length} records copied");
+    }
+
+    private async Task<string[]> ReadOutputFileAsync()
+    {
+        var text = await platform.Pods.ExecAsync(ConnectManifests.Pod, null, "cat", ConnectManifests.OutputFile);
+        return text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    }
+
+    /// <summary>Returns the configuration of the producing service, from the Secret of its KafkaUser.</summary>
+    private async Task<ClientConfig> ReadTillConfigAsync()
+    {
+        var secret = (await platform.Kubernetes.CoreV1.ReadNamespacedSecretAsync("till", Namespace)).Data;
+        return new ClientConfig
+        {
+            BootstrapServers = "market-bootstrap.streaming.svc:9093",
+            SecurityProtocol = SecurityProtocol.Ssl,
+            SslCaPem = Encoding.UTF8.GetString(secret["ca.crt"]),
+            SslCertificatePem = Encoding.UTF8.GetString(secret["user.crt"]),
+            SslKeyPem = Encoding.UTF8.GetString(secret["user.key"]),
+        };
+    }
+
+    private async Task PrintDiagnosticsAsync()
+    {
+        string[][] commands =
+        [
+            ["get", "pods,kafkaclusters,kafkatopics,kafkausers,kafkaconnects,kafkaconnectors", "--output=wide"],
+            ["describe", "pod", ConnectManifests.Pod],
+            ["logs", ConnectManifests.Pod, "--all-containers", "--tail=100"],
+        ];
+        foreach (var command in commands)
+        {
+            var run = await platform.Cluster.Kubectl.RunAsync(None, [.. command, "--namespace", Namespace]);
+            output.WriteLine(run.Output + run.Error);
+        }
+
+        output.WriteLine(platform.Reconciler.LogTail());
+        output.WriteLine(platform.Worker.LogTail());
+    }
+
+    private void LogStep(string step) =>
+        output.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{Stopwatch.GetElapsedTime(_started).TotalSeconds, 6:0.0} s  {step}"
+            )
+        );
+}
