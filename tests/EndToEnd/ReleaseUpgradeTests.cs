@@ -1,0 +1,252 @@
+using System.Text.Json;
+using Confluent.Kafka;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using k8s;
+using k8s.Models;
+using Xunit.Abstractions;
+
+namespace GitOpsKafka.Tests.EndToEnd;
+
+/// <summary>Tests the documented steps that upgrade GitOpsKafka from the <see cref="PreviousRelease"/>.</summary>
+[Collection(EmptyClusterCollection.Name)]
+[Trait("Category", "Soak")]
+public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
+{
+    private const string Namespace = "streaming";
+
+    /// <summary>A cluster with racks and certificates, and a user.</summary>
+    private const string ClusterManifests = """
+        apiVersion: gitopskafka.io/v1alpha1
+        kind: KafkaCluster
+        metadata: {name: orders, namespace: streaming}
+        spec:
+          version: 4.3.1
+          controllers:
+            replicas: 1
+            storage: {volumes: [{id: 0, size: 1Gi}]}
+            resources: {requests: {cpu: 50m, memory: 384Mi}}
+            jvm: {heap: 256Mi}
+          brokers:
+            replicas: 3
+            storage: {volumes: [{id: 0, size: 1Gi}]}
+            resources: {requests: {cpu: 50m, memory: 384Mi}}
+            jvm: {heap: 256Mi}
+          rack: {topologyKey: topology.kubernetes.io/zone}
+          internalTls: true
+          listeners:
+            - {name: plain, port: 9092}
+            - {name: tls, port: 9093, tls: true, authentication: {type: mtls}}
+          config: {default.replication.factor: 3, min.insync.replicas: 2}
+        ---
+        apiVersion: gitopskafka.io/v1alpha1
+        kind: KafkaUser
+        metadata: {name: shop, namespace: streaming}
+        spec:
+          clusterRef: {name: orders}
+          authentication: {type: mtls}
+          quotas: {producerByteRate: 10Mi}
+
+        """;
+
+    private static readonly string[] Resources = ["kafkacluster/orders", "kafkauser/shop", "kafkatopic/orders.v1"];
+
+    private static readonly string[] Workloads =
+    [
+        "deployment/gitopskafka-webhook",
+        "statefulset/gitopskafka-worker",
+        "statefulset/gitopskafka-reconciler",
+    ];
+
+    /// <summary>Several resyncs, each of which compares all resources with their live state.</summary>
+    private static readonly TimeSpan ObservationTime = TimeSpan.FromSeconds(15);
+
+    private static readonly CancellationToken None = CancellationToken.None;
+
+    [SkippableFact]
+    public async Task Upgrade_under_load_restarts_no_Kafka_pod_reports_no_drift_and_continues_the_audit_log()
+    {
+        var previous = await PreviousRelease.BuildAsync();
+        await EmptyCluster.RunAsync(output, async cluster =>
+        {
+            await using var eventBroker = await KafkaBroker.StartNewAsync(None, host: cluster.Nodes.Host);
+            var events = eventBroker.BootstrapServers;
+            await InstallAsync(cluster, previous, events);
+            var heads = await SaveAuditHeadsAsync(cluster, previous, events);
+            var before = await DescribeKafkaAsync(cluster);
+            var client = new Kcat(
+                new ClientConfig { BootstrapServers = "orders-bootstrap.streaming.svc:9092" },
+                "orders.v1",
+                cluster.Nodes
+            );
+            await client.WaitForTopicAsync();
+
+            var written = await client.WriteWhileAsync(() => UpgradeAsync(cluster, events));
+
+            Assert.Equal(before, await DescribeKafkaAsync(cluster));
+            Assert.Equal(
+                written.Order(StringComparer.Ordinal),
+                (await client.ReadAsync(written.Count)).Order(StringComparer.Ordinal)
+            );
+            await AssertNoDriftWasReportedAsync(cluster, events);
+            var verification = await cluster.RunCliAsync(
+                "audit",
+                "verify",
+                $"--heads={heads}",
+                $"--bootstrap-servers={events}"
+            );
+            output.WriteLine(verification.EnsureSuccess().Output);
+            cluster.LogStep($"{written.Count} records and the audit log verified");
+        });
+    }
+
+    private static async Task InstallAsync(EmptyCluster cluster, PreviousRelease previous, string events)
+    {
+        await cluster.Nodes.LoadProductImageAsync(PreviousRelease.Commit, previous.Programs, None);
+        await cluster.KubectlAsync("create", "namespace", Namespace);
+        await cluster.PushAsync("orders.yaml", $"{ClusterManifests}---\n{OrdersManifests.Topic("orders.v1")}");
+        await ApplyOverlayAsync(cluster, previous.Source, PreviousRelease.Commit, events);
+        foreach (var resource in Resources)
+            await cluster.WaitForReadyAsync(resource, Namespace);
+        await WaitForOutcomesAsync(cluster, events);
+        cluster.LogStep($"{PreviousRelease.Commit} installed, and its cluster ready");
+    }
+
+    /// <summary>Follows the documented steps, and then shows that the new release applies a commit.</summary>
+    private static async Task UpgradeAsync(EmptyCluster cluster, string events)
+    {
+        (await cluster.RunCliAsync("validate", cluster.WorkingCopy.Folder)).EnsureSuccess();
+        // The command exits with 1 if the new release would change anything.
+        (await cluster.RunCliAsync("plan", cluster.WorkingCopy.Folder)).EnsureSuccess();
+        await ApplyOverlayAsync(cluster, Checkout.Root, ProductImage.Tag, events);
+        cluster.LogStep("upgraded");
+
+        await cluster.PushAsync("refunds.yaml", OrdersManifests.Topic("refunds.v1"));
+        await cluster.WaitForReadyAsync("kafkatopic/refunds.v1", Namespace);
+        cluster.LogStep("a new commit applied");
+        await Task.Delay(ObservationTime);
+        foreach (var resource in Resources)
+            await cluster.WaitForReadyAsync(resource, Namespace);
+        await WaitForOutcomesAsync(cluster, events);
+    }
+
+    /// <summary>
+    /// Applies an overlay that was written for the previous release, and waits until all pods run the image.
+    /// </summary>
+    /// <param name="source">The root of the release's files.</param>
+    private static async Task ApplyOverlayAsync(EmptyCluster cluster, string source, string tag, string events)
+    {
+        var overlay = Directory.CreateDirectory(Path.Combine(cluster.Home, "overlay")).FullName;
+        await File.WriteAllTextAsync(
+            Path.Combine(overlay, "kustomization.yaml"),
+            $$"""
+            apiVersion: kustomize.config.k8s.io/v1beta1
+            kind: Kustomization
+            namespace: {{Installation.Namespace}}
+            resources: [{{Path.GetRelativePath(overlay, Path.Combine(source, "manifests", "install"))}}]
+            images: [{name: gitopskafka, newTag: "{{tag}}"}]
+            configMapGenerator:
+              - name: gitopskafka-settings
+                behavior: merge
+                literals:
+                  - Git__Url={{cluster.Repository.GitUrl}}
+                  - Git__PollInterval=00:00:02
+                  - Bus__BootstrapServers={{events}}
+                  - Webhook__GracePeriod=00:00:01
+                  - Reconciler__Tick=00:00:03
+
+            """
+        );
+        await cluster.KubectlAsync("apply", "--server-side", "-k", overlay);
+
+        var image = $"{ProductImage.Repository}:{tag}";
+        await cluster.WaitUntilAsync(
+            async () =>
+            {
+                var pods = (await cluster.Kubernetes.CoreV1.ListNamespacedPodAsync(Installation.Namespace)).Items;
+                return pods.Count >= Workloads.Length && pods.All(pod => pod.Spec.Containers[0].Image == image);
+            },
+            $"all pods to have the image {image}"
+        );
+        foreach (var workload in Workloads)
+            await cluster.KubectlAsync("rollout", "status", workload, "-n", Installation.Namespace, "--timeout=3m");
+    }
+
+    private static Task WaitForOutcomesAsync(EmptyCluster cluster, string events) =>
+        cluster.WaitUntilAsync(
+            async () =>
+            {
+                var run = await cluster.RunCliAsync(
+                    "audit",
+                    "list",
+                    "--open",
+                    "-o",
+                    "json",
+                    "--bootstrap-servers",
+                    events
+                );
+                return JsonElement.Parse(run.EnsureSuccess().Output).GetArrayLength() == 0;
+            },
+            "every change to have an outcome",
+            TimeSpan.FromMinutes(2)
+        );
+
+    /// <summary>Verifies the audit log with the previous CLI, and returns a file with its chain heads.</summary>
+    private static async Task<string> SaveAuditHeadsAsync(EmptyCluster cluster, PreviousRelease previous, string events)
+    {
+        var run = await ToolRun.RunAsync(
+            "dotnet",
+            [
+                Path.Combine(previous.Programs, "gitopskafka.dll"),
+                "audit",
+                "verify",
+                "-o",
+                "json",
+                "--bootstrap-servers",
+                events,
+            ],
+            None
+        );
+        var file = Path.Combine(cluster.Home, "heads.json");
+        await File.WriteAllTextAsync(file, run.EnsureSuccess().Output);
+        return file;
+    }
+
+    /// <summary>
+    /// Returns what a restart of a Kafka pod would change. A StatefulSet's revision also shows a restart that is still
+    /// pending.
+    /// </summary>
+    private static async Task<List<string>> DescribeKafkaAsync(EmptyCluster cluster)
+    {
+        var lines = new List<string>();
+        foreach (var pod in (await cluster.Kubernetes.CoreV1.ListNamespacedPodAsync(Namespace)).Items)
+        {
+            var restarts = pod.Status.ContainerStatuses.Sum(container => container.RestartCount);
+            lines.Add($"{pod.Name()} {pod.Uid()} with {restarts} restarts");
+        }
+
+        Assert.Equal(4, lines.Count);
+        foreach (var set in (await cluster.Kubernetes.AppsV1.ListNamespacedStatefulSetAsync(Namespace)).Items)
+            lines.Add($"{set.Name()} {set.Uid()} at {set.Status.UpdateRevision}");
+        return lines;
+    }
+
+    private static async Task AssertNoDriftWasReportedAsync(EmptyCluster cluster, string events)
+    {
+        var export = await cluster.RunCliAsync("audit", "export", "--bootstrap-servers", events);
+        var published = export
+            .EnsureSuccess()
+            .Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            .Select(line => JsonElement.Parse(JsonElement.Parse(line).GetProperty("value").GetBytesFromBase64()))
+            .ToLookup(entry => entry.GetProperty("type").GetString(), entry => entry.GetRawText());
+        var changes = await cluster.RunCliAsync("audit", "list", "--bootstrap-servers", events);
+        cluster.Output.WriteLine(changes.EnsureSuccess().Output);
+
+        Assert.Contains(published[PlatformEvent.ChangeApplied.TypeName], entry =>
+            entry.Contains("refunds.v1", StringComparison.Ordinal)
+        );
+        var drift = string.Join('\n', published[PlatformEvent.DriftDetected.TypeName]);
+        Assert.True(drift.Length == 0, drift);
+    }
+}
