@@ -39,6 +39,7 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
     private NamespacePods Pods => new(platform.Kubernetes, platform.Cluster.Kubectl, Namespace);
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Quick_start_works_and_installed_pods_use_exactly_the_permissions_they_are_granted()
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);

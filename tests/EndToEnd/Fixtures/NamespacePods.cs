@@ -108,7 +108,8 @@ internal sealed class NamespacePods(IKubernetes kubernetes, Kubectl kubectl, str
             ]
         );
 
-    private static bool IsReady(V1Pod pod) =>
+    /// <summary>Returns whether a pod is ready and not terminating.</summary>
+    public static bool IsReady(V1Pod pod) =>
         pod.Metadata.DeletionTimestamp is null
         && pod.Status.Conditions?.Any(condition => condition is { Type: "Ready", Status: "True" }) == true;
 
