@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Events;
 
 namespace GitOpsKafka.Queries.Audit;
@@ -29,14 +30,28 @@ public sealed record AuditLogContents(ImmutableArray<AuditLogEntry> Entries, int
     /// <summary>Returns the changes that the events describe, oldest first.</summary>
     public IEnumerable<ChangeSummary> Changes() =>
         AuditLogProjection
-            .Of(Entries.Select(entry => entry.Envelope))
+            .Of(InCausalOrder(Entries).Select(entry => entry.Envelope))
             .Changes.Values.Select(history => new ChangeSummary(history))
             .OrderBy(change => change.Time)
             .ThenBy(change => change.History.ChangeId, StringComparer.Ordinal);
 
     public IEnumerable<AuditLogEntry> EventsOf(string changeId) =>
-        Entries
-            .Where(entry => ChangeHistory.IdOf(entry.Envelope.Data) == changeId)
-            .OrderBy(entry => entry.Record.Partition)
-            .ThenBy(entry => entry.Record.Offset);
+        InCausalOrder(
+            Entries
+                .Where(entry => ChangeHistory.IdOf(entry.Envelope.Data) == changeId)
+                .OrderBy(entry => entry.Record.Partition)
+                .ThenBy(entry => entry.Record.Offset)
+        );
+
+    /// <summary>
+    /// Sorts the events of the event cluster by time, and keeps all others in topic order. Requests for the event
+    /// cluster reach a worker without the topic, so the worker's spool can deliver an outcome before its request.
+    /// </summary>
+    private static IEnumerable<AuditLogEntry> InCausalOrder(IEnumerable<AuditLogEntry> entries)
+    {
+        var byDelivery = entries.ToLookup(entry =>
+            entry.Envelope.Subject.Name is EventCluster.Name or EventCluster.ReaderName
+        );
+        return byDelivery[false].Concat(byDelivery[true].OrderBy(entry => entry.Envelope.Time));
+    }
 }
