@@ -166,7 +166,7 @@ public sealed class RealPlatform : IAsyncLifetime
 
     /// <summary>
     /// Replaces the local processes with the pods of <c>manifests/install</c> while <paramref name="action"/> runs. The
-    /// quick start installs the pods. An overlay with the Secrets of docs/install.md then reconfigures them. They track
+    /// quick start installs the pods. An overlay with the documented Secrets then reconfigures them. They track
     /// the same repository as the local processes, and write to the event topic of the quick start.
     /// </summary>
     internal Task RunInstalledAsync(QuickStart quickStart, Func<Installation, Task> action) =>

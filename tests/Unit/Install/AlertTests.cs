@@ -29,7 +29,7 @@ public sealed partial class AlertTests
     [InlineData("docs/guides/event-topic.md")]
     [InlineData("docs/guides/monitoring.md")]
     [InlineData("docs/troubleshooting.md")]
-    [InlineData("docs/install.md")]
+    [InlineData("docs/guides/helm-chart.md")]
     public async Task Every_referenced_metric_is_exported(string file)
     {
         await using var services = new ServiceCollection().AddMetrics().BuildServiceProvider();
