@@ -65,11 +65,12 @@ public sealed class HelmInstallTests(ITestOutputHelper output)
             await AssertAuditLogIsCompleteAsync(cluster);
             var changes = (await cluster.RunCliAsync("audit", "list")).EnsureSuccess().Output;
             output.WriteLine(changes);
+            // Helm deletes the roles while the pods still terminate, so this holds only until the uninstall.
+            Assert.DoesNotContain(cluster.Nodes.AuditLog.Read(), entry => entry.Code == 403);
             await AssertUninstallKeepsKafkaRunningAsync(cluster);
             // The events of the first change had to wait in the spools.
             Assert.Matches($"KafkaCluster/{HelmRelease.Namespace}/gitopskafka-events +create .* applied", changes);
             Assert.Matches($"KafkaCluster/{Namespace}/shop +create .* applied", changes);
-            Assert.DoesNotContain(cluster.Nodes.AuditLog.Read(), entry => entry.Code == 403);
             Assert.InRange(elapsed, TimeSpan.Zero, FirstTopicDeadline);
         });
 
