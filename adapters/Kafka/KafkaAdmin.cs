@@ -54,7 +54,7 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         _metadata = new KafkaMetadata(bootstrap, BrokerCalls.Pooled(_pool, timeout / 3));
         _client = KafkaClients.CreateAdmin(bootstrap, credentials, logger, forwarder);
         _topics = new KafkaTopics(_metadata);
-        _topicWrites = new KafkaTopicWrites(_client, timeout);
+        _topicWrites = new KafkaTopicWrites(_client, _metadata, timeout);
         var calls = BrokerCalls.Pooled(_pool, timeout);
         _settings = new KafkaBrokerSettings(calls);
         _placement = new KafkaPlacement(_metadata, calls, DescribeClusterAsync, timeout);

@@ -15,15 +15,17 @@ internal sealed class KafkaTopicWrites
     private const int AssumedDefaultPartitions = 50;
 
     private readonly IAdminClient _client;
+    private readonly TopicPropagation _propagation;
     private readonly TimeSpan _timeout;
     private readonly KafkaBatcher<Creation, bool> _creations;
     private readonly KafkaBatcher<Expansion, bool> _expansions;
     private readonly KafkaBatcher<Deletion, bool> _deletions;
 
     /// <param name="timeout">The timeout of one request.</param>
-    public KafkaTopicWrites(IAdminClient client, TimeSpan timeout)
+    public KafkaTopicWrites(IAdminClient client, KafkaMetadata metadata, TimeSpan timeout)
     {
         _client = client;
+        _propagation = new TopicPropagation(metadata, timeout / 2);
         _timeout = timeout;
         _creations = KafkaBatcher.ForWrites<Creation>(SendCreationsAsync);
         _expansions = KafkaBatcher.ForWrites<Expansion>(SendExpansionsAsync);
@@ -41,10 +43,15 @@ internal sealed class KafkaTopicWrites
     public Task<bool> DeleteAsync(string name, CancellationToken cancellationToken) =>
         _deletions.RequestAsync(new Deletion(name), cancellationToken);
 
-    private Task<IReadOnlyList<CallResult<bool>>> SendCreationsAsync(IReadOnlyList<Creation> writes)
+    /// <summary>The next request is sent only after a broker has caught up with this one.</summary>
+    private async Task<IReadOnlyList<CallResult<bool>>> SendCreationsAsync(IReadOnlyList<Creation> writes)
     {
         var options = new CreateTopicsOptions { RequestTimeout = _timeout, OperationTimeout = _timeout / 2 };
-        return SendAsync(writes, () => _client.CreateTopicsAsync([.. writes.Select(write => write.Topic)], options));
+        var topics = writes.Select(write => write.Topic).ToList();
+        var results = await SendAsync(writes, () => _client.CreateTopicsAsync(topics, options));
+        var created = writes.Where((_, index) => results[index].Failure is null);
+        await _propagation.WaitAsync([.. created.Select(write => write.Name)]);
+        return results;
     }
 
     private Task<IReadOnlyList<CallResult<bool>>> SendExpansionsAsync(IReadOnlyList<Expansion> writes)

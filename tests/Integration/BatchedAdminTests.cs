@@ -59,6 +59,8 @@ public sealed class BatchedAdminTests
                 default
             )
         );
+        // A creation ends only when the broker lists the topic, so this read needs no retry.
+        Assert.Equal(Count - 1, (await admin.DescribeTopicsAsync(null, default)).Count);
         await AssertOnlyInvalidFailsAsync(index =>
             admin.AlterTopicConfigAsync(
                 Topic(index),
