@@ -8,7 +8,7 @@ namespace GitOpsKafka.Reconciler.Loop;
 internal sealed class BurstDelay(TimeSpan minimum)
 {
     /// <summary>The number of changes per second from which they count as a burst.</summary>
-    private const double BurstRate = 40;
+    private const double BurstRate = 20;
 
     /// <summary>Applying one resource writes a few objects in quick succession, which is not a burst.</summary>
     private const int MinBurstChanges = 8;
@@ -18,12 +18,17 @@ internal sealed class BurstDelay(TimeSpan minimum)
     private readonly TimeSpan _minimum = minimum;
     private TimeSpan _delay = minimum;
 
+    /// <summary>The number of changes since their rate was last below <see cref="BurstRate"/>.</summary>
+    private long _consecutiveChanges;
+
     /// <summary>Returns the delay for the next pass.</summary>
     /// <param name="changes">The number of changes since the previous call.</param>
     /// <param name="elapsed">The time since the previous call.</param>
     public TimeSpan Next(long changes, TimeSpan elapsed)
     {
-        if (changes < MinBurstChanges || changes < BurstRate * elapsed.TotalSeconds)
+        var isFast = changes >= BurstRate * elapsed.TotalSeconds;
+        _consecutiveChanges = isFast ? _consecutiveChanges + changes : 0;
+        if (_consecutiveChanges < MinBurstChanges)
             _delay = _minimum;
         else
             _delay = _delay * 2 < Maximum ? _delay * 2 : Maximum;

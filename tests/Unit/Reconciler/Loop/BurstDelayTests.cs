@@ -19,6 +19,14 @@ public sealed class BurstDelayTests
         Assert.Equal(Minimum, _burst.Next(1, TimeSpan.FromSeconds(1)));
     }
 
+    [Fact]
+    public void Steady_stream_with_few_changes_per_pass_is_a_burst()
+    {
+        var delays = Enumerable.Range(0, 4).Select(_ => _burst.Next(3, Minimum));
+
+        Assert.Equal([50, 50, 100, 200], delays.Select(delay => (int)delay.TotalMilliseconds));
+    }
+
     [Theory]
     [InlineData(3, 50)]
     [InlineData(20, 60_000)]
