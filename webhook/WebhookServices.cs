@@ -112,7 +112,7 @@ internal static class WebhookServices
     /// Publishes admission events to the audit log if a spool directory is configured. The queue is registered after
     /// the publisher, so that the publisher stops last.
     /// </summary>
-    private static void AddAuditLog(IServiceCollection services, IConfiguration configuration)
+    private static void AddAuditLog(IServiceCollection services, ConfigurationManager configuration)
     {
         var bus = configuration.GetSection("Bus");
         if (bus[nameof(BusOptions.SpoolDirectory)] is { Length: > 0 })

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
 using System.Text;
 
@@ -31,6 +32,7 @@ public static class KafkaClassArchives
     public static IReadOnlyList<string> ToolOptions(KafkaDistribution kafka) => LoadOptions(kafka, ToolArchive);
 
     /// <summary>Creates the archives, unless they exist or there is no cache folder.</summary>
+    [SuppressMessage("Usage", "VSTHRD011", Justification = "No caller blocks on the task.")]
     internal static Task EnsureAsync(KafkaDistribution kafka) =>
         Creations.GetOrAdd(kafka, static key => new Lazy<Task>(() => CreateAsync(key))).Value;
 

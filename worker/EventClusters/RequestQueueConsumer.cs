@@ -40,7 +40,7 @@ internal sealed partial class RequestQueueConsumer(
         }
         finally
         {
-            stopping.Cancel();
+            await stopping.CancelAsync();
             await Task.WhenAll(_running.Select(delivery => delivery.Completion));
             RemoveCompleted();
         }

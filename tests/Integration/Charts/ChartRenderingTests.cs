@@ -16,7 +16,7 @@ public sealed class ChartRenderingTests : IDisposable
         var chart = await _chart.RenderAsync("{}");
 
         var crds = chart.OfKind("CustomResourceDefinition");
-        Assert.Equal(ResourceKinds.All.Count(), crds.Count);
+        Assert.Equal(ResourceKinds.All.Length, crds.Count);
         Assert.All(crds, crd => AssertIs("keep", crd["metadata"]!["annotations"]!["helm.sh/resource-policy"]));
         AssertIs("'true'", chart.Settings["Reconciler__GitSourcesOnly"]);
         Assert.Null(chart.Variable("worker", "Setup__SourceConfigMap"));

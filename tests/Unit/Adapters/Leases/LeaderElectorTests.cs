@@ -217,7 +217,7 @@ public sealed class LeaderElectorTests
 
         public void Start(Action onWorking) => _running = RunAsync(onWorking);
 
-        public Task StopAsync()
+        public Task<OperationCanceledException> StopAsync()
         {
             Cancel();
             return Assert.ThrowsAnyAsync<OperationCanceledException>(() => _running);
