@@ -19,8 +19,8 @@ internal static class RemoveFinalizersCommand
         # Let Kubernetes delete resources in all namespaces without a worker
         gitopskafka remove-finalizers -A
 
-        # Remove the finalizers in two namespaces
-        gitopskafka remove-finalizers -n streaming,payments
+        # Remove the finalizers in two namespaces, but do not complete the deletion of a protected resource
+        gitopskafka remove-finalizers -n streaming,payments --keep-protected
         """,
         """
         0  Success
@@ -34,6 +34,10 @@ internal static class RemoveFinalizersCommand
             "A comma-separated list of namespaces. Defaults to the namespace of the current context."
         );
         var allNamespaces = CommonOptions.AllNamespaces();
+        var keepProtected = CommonOptions.Flag(
+            "--keep-protected",
+            "Skip terminating resources that have deletion protection. Without the finalizer, they are deleted."
+        );
         var kubernetes = new KubernetesOptions();
         var command = new DocumentedCommand(
             "remove-finalizers",
@@ -43,6 +47,7 @@ internal static class RemoveFinalizersCommand
         {
             namespaceOption,
             allNamespaces,
+            keepProtected,
         };
         kubernetes.AddTo(command);
         command.SetAction(
@@ -54,7 +59,8 @@ internal static class RemoveFinalizersCommand
                     : parsed.GetValue(namespaceOption) ?? access.Namespace;
                 if (namespaces is not null && namespaces.Split(',').Any(string.IsNullOrWhiteSpace))
                     throw new CliException("--namespace contains an empty name; use -A for all namespaces");
-                await RemoveAsync(access.Api, namespaces, services.Console, cancellationToken);
+                var keepsProtected = parsed.GetValue(keepProtected);
+                await RemoveAsync(access.Api, namespaces, keepsProtected, services.Console, cancellationToken);
                 return 0;
             }
         );
@@ -63,9 +69,11 @@ internal static class RemoveFinalizersCommand
 
     /// <summary>Removes the finalizer, and prints each resource that had it. Other finalizers are kept.</summary>
     /// <param name="namespaces">A comma-separated list of namespaces; null for all namespaces.</param>
+    /// <param name="keepsProtected">Whether to skip a <see cref="ProtectedDeletion"/>.</param>
     public static async Task RemoveAsync(
         IKubernetesApi api,
         string? namespaces,
+        bool keepsProtected,
         CliConsole console,
         CancellationToken cancellationToken
     )
@@ -79,9 +87,15 @@ internal static class RemoveFinalizersCommand
             var list = await api.ListAsync(scope.Type, scope.Namespace, null, cancellationToken);
             foreach (var live in list.Items.Where(TeardownFinalizer.IsSetOn))
             {
+                count++;
+                if (keepsProtected && ProtectedDeletion.IsPending(live))
+                {
+                    ProtectedDeletion.Warn(console, live);
+                    continue;
+                }
+
                 await api.RemoveFinalizerAsync(live, MetadataKeys.TeardownFinalizer, cancellationToken);
                 console.Write(StyledLine.Plain($"{ResourceKinds.ResourceOf(live.Key)}: finalizer removed"));
-                count++;
             }
         }
 

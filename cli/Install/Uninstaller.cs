@@ -27,7 +27,7 @@ internal sealed class Uninstaller(LiveInstallation installation, CliConsole cons
         await DeleteAsync(configurations, cancellationToken);
         // A running worker would add the finalizers again.
         await StopAsync(Component.Worker, plan, cancellationToken);
-        await RemoveFinalizersAsync(cancellationToken);
+        await RemoveFinalizersAsync(plan, cancellationToken);
         await DeleteAsync(plan.Sources, cancellationToken);
         // Objects that are already deleted are skipped.
         await DeleteAsync(plan.Owned.Reverse(), cancellationToken);
@@ -71,22 +71,31 @@ internal sealed class Uninstaller(LiveInstallation installation, CliConsole cons
     /// <summary>
     /// Retries, because the API server may call a webhook for a moment after its configuration is deleted.
     /// </summary>
-    private Task RemoveFinalizersAsync(CancellationToken cancellationToken) =>
+    private Task RemoveFinalizersAsync(UninstallPlan plan, CancellationToken cancellationToken) =>
         waiter.WaitAsync(
             "the removal of the finalizers",
-            async () =>
-            {
-                var resources = await installation.ListResourcesAsync(null, null, cancellationToken);
-                foreach (var live in resources.Where(TeardownFinalizer.IsSetOn))
-                    await installation.Api.RemoveFinalizerAsync(
-                        live,
-                        MetadataKeys.TeardownFinalizer,
-                        cancellationToken
-                    );
-                return Readiness.Ready($"no resource has the finalizer {MetadataKeys.TeardownFinalizer}");
-            },
+            () => TryRemoveFinalizersAsync(plan, cancellationToken),
             cancellationToken
         );
+
+    private async Task<Readiness> TryRemoveFinalizersAsync(UninstallPlan plan, CancellationToken cancellationToken)
+    {
+        var resources = await installation.ListResourcesAsync(null, null, cancellationToken);
+        var skipped = new List<KubeObject>();
+        foreach (var live in resources.Where(TeardownFinalizer.IsSetOn))
+        {
+            // The user has confirmed the deletion of everything in the namespace, and a finalizer would block it.
+            if (ProtectedDeletion.IsPending(live) && live.Key.Namespace != plan.Namespace?.Key.Name)
+                skipped.Add(live);
+            else
+                await installation.Api.RemoveFinalizerAsync(live, MetadataKeys.TeardownFinalizer, cancellationToken);
+        }
+
+        foreach (var live in skipped)
+            ProtectedDeletion.Warn(console, live);
+        var subject = skipped.Count == 0 ? "no resource" : "no other resource";
+        return Readiness.Ready($"{subject} has the finalizer {MetadataKeys.TeardownFinalizer}");
+    }
 
     /// <summary>Checks that no resource was created since the confirmation, because its CRD would delete it.</summary>
     private async Task RequireNoResourcesAsync(CancellationToken cancellationToken)

@@ -48,6 +48,7 @@ spec:
             {{- else }}
             - --all-namespaces
             {{- end }}
+            - --keep-protected
           {{- include "gitopskafka.container" $self | nindent 10 }}
           resources: {{- .Values.worker.resources | default dict | toYaml | nindent 12 }}
           volumeMounts: [{name: tmp, mountPath: /tmp}]

@@ -23,7 +23,10 @@ public sealed class ChartRenderingTests : IDisposable
         Assert.Equal("true", chart.Variable("worker", "Setup__LabelNamespace"));
         Assert.Equal("0.0.0.0:10250", chart.Variable("webhook", "Webhook__Listen"));
         AssertIs("Parallel", chart.Get("StatefulSet", "gitopskafka-reconciler")["spec"]!["podManagementPolicy"]);
-        AssertIs("[/app/gitopskafka.dll, remove-finalizers, --all-namespaces]", chart.Container("uninstall")["args"]);
+        AssertIs(
+            "[/app/gitopskafka.dll, remove-finalizers, --all-namespaces, --keep-protected]",
+            chart.Container("uninstall")["args"]
+        );
         Assert.Equal(
             ["gitopskafka-reconciler", "gitopskafka-webhook", "gitopskafka-worker"],
             chart.OfKind("PodDisruptionBudget").Select(NameOf).Order(StringComparer.Ordinal)

@@ -82,6 +82,9 @@ internal sealed class InstallClusterFake : KubernetesApiStub, IKubernetesDiagnos
         Objects[key] = KubeObject.Of(key.Type, json);
     }
 
+    public void MarkTerminating(ObjectKey key) =>
+        Edit(key, json => json["metadata"]!["deletionTimestamp"] = "2026-03-01T15:00:00Z");
+
     public Task<string> GetVersionAsync(CancellationToken cancellationToken) =>
         Version.Length > 0
             ? Task.FromResult(Version)

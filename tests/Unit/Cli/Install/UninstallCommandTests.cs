@@ -95,6 +95,40 @@ public sealed class UninstallCommandTests : InstallTestBase
         await AssertRejectedAsync("uninstall --yes --delete-namespace -n shop", "was not installed in shop");
     }
 
+    [Theory]
+    [InlineData("uninstall --yes", true)]
+    [InlineData("remove-finalizers -A --keep-protected", true)]
+    [InlineData("remove-finalizers -A", false)]
+    public async Task Protected_cluster_that_is_terminating_keeps_its_finalizer(string commandLine, bool isKept)
+    {
+        var unprotected = await InstallWithClusterAsync();
+        var ledger = Cluster.PutResource("KafkaCluster", "streaming", "ledger", """{"deletionProtection":true}""").Key;
+        Cluster.MarkTerminating(ledger);
+        Cluster.MarkTerminating(unprotected);
+
+        var result = await SucceedAsync(commandLine);
+
+        // The fake also gives the finalizer to topics, which never have it.
+        var held = Cluster.Objects.Values.Where(live =>
+            live.Key.Type.Kind != "KafkaTopic" && live.HasFinalizer(MetadataKeys.TeardownFinalizer)
+        );
+        ObjectKey[] expected = isKept ? [ledger] : [];
+        Assert.Equal(expected, held.Select(live => live.Key));
+        Assert.Equal(isKept, result.Error.Contains($"warning: {ledger} keeps its finalizer", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Terminating_event_cluster_does_not_block_the_deletion_of_its_namespace()
+    {
+        await InstallWithClusterAsync();
+        var eventCluster = KeyOf(ResourceKinds.Get("KafkaCluster").Type, "gitopskafka-events");
+        Cluster.MarkTerminating(eventCluster);
+
+        await SucceedAsync("uninstall --yes --delete-namespace");
+
+        AssertOrder($"release {eventCluster}", "delete Namespace/gitopskafka");
+    }
+
     private async Task<ObjectKey> InstallWithClusterAsync()
     {
         Harness.Environment["GITOPSKAFKA_GIT_TOKEN"] = "hunter2";
