@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -6,11 +7,18 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Cli.Install;
 
 /// <summary>What an uninstall deletes in addition to GitOpsKafka itself. Immutable.</summary>
-internal sealed record UninstallScope(bool DeletesResources, bool DeletesNamespace, bool DeletesCrds);
+internal sealed record UninstallScope(bool DeletesResources, bool DeletesNamespace, bool DeletesCrds)
+{
+    /// <summary>
+    /// Whether the GitSources of <c>bootstrap</c> are deleted. By default they are kept, because they have fields that
+    /// no flag restores, such as <c>suspend</c> and <c>signers</c>.
+    /// </summary>
+    public bool DeletesSources => DeletesResources || DeletesNamespace || DeletesCrds;
+}
 
 /// <summary>The objects that an uninstall deletes. The user confirms exactly these. Immutable.</summary>
 /// <param name="Owned">The objects of the installation, in apply order.</param>
-/// <param name="Sources">The GitSources that <c>bootstrap</c> created.</param>
+/// <param name="Sources">The GitSources that <c>bootstrap</c> created, unless they are kept.</param>
 /// <param name="Resources">The resources that the worker must tear down, in apply order.</param>
 /// <param name="Namespace">The namespace, or null if it is kept.</param>
 /// <param name="Kept">The resources that remain.</param>
@@ -37,7 +45,7 @@ internal sealed record UninstallPlan(
         var hasWorker = await RequireOwnershipAsync(installation, cancellationToken);
         var all = await installation.ListResourcesAsync(null, null, cancellationToken);
         var sources = all.FindAll(live =>
-            live.Key.Namespace == installation.Namespace && InstallLabels.IsManagedByCli(live)
+            scope.DeletesSources && live.Key.Namespace == installation.Namespace && InstallLabels.IsManagedByCli(live)
         );
         var eventCluster = all.FindAll(live => ManagedEventCluster.Contains(live.Key, installation.Namespace));
         var others = all.Except(sources).Except(eventCluster).ToList();
@@ -56,6 +64,8 @@ internal sealed record UninstallPlan(
         if (liveNamespace is not null && liveNamespace.Label(MetadataKeys.Operator) is null)
             throw new CliException($"GitOpsKafka was not installed in {installation.Namespace}; check --namespace");
         var owned = await installation.ListOwnedAsync(cancellationToken);
+        var keptSecrets = kept.Where(live => live.Key.Type == ResourceKinds.Sources).SelectMany(SecretsOf).ToHashSet();
+        owned.RemoveAll(live => keptSecrets.Contains(live.Key));
         return new UninstallPlan(owned, sources, deleted, liveNamespace, crds, kept);
     }
 
@@ -119,6 +129,15 @@ internal sealed record UninstallPlan(
             throw new CliException(
                 $"--delete-crds would delete {first.Key}; also pass --delete-resources and --delete-namespace"
             );
+    }
+
+    /// <summary>Returns the Secrets without which a GitSource cannot read its repository.</summary>
+    private static IEnumerable<ObjectKey> SecretsOf(KubeObject source)
+    {
+        if (source.At("spec", "credentials", "name")?.GetString() is { } credentials)
+            yield return new ObjectKey(ResourceType.Secrets, source.Key.Namespace, credentials);
+        if (source.At("spec", "trustedCertificates", "secretKeyRef", "name")?.GetString() is { } certificates)
+            yield return new ObjectKey(ResourceType.Secrets, source.Key.Namespace, certificates);
     }
 
     private static bool IsProtected(KubeObject live) =>

@@ -17,12 +17,21 @@ public sealed class UninstallCommandTests : InstallTestBase
         var result = await SucceedAsync("uninstall");
 
         Assert.Contains(
-            "are kept: 2 KafkaClusters, 2 KafkaTopics, 2 KafkaUsers.",
+            "are kept: 1 GitSource, 2 KafkaClusters, 2 KafkaTopics, 2 KafkaUsers.",
             result.Output,
             StringComparison.Ordinal
         );
         Assert.Equal(
-            ["CustomResourceDefinition", "KafkaCluster", "KafkaTopic", "KafkaUser", "Namespace", "StorageClass"],
+            [
+                "CustomResourceDefinition",
+                "GitSource",
+                "KafkaCluster",
+                "KafkaTopic",
+                "KafkaUser",
+                "Namespace",
+                "Secret",
+                "StorageClass",
+            ],
             Cluster.Objects.Keys.Select(key => key.Type.Kind).Distinct().Order()
         );
         Assert.DoesNotContain(Cluster.Objects.Values, live => live.HasFinalizer(MetadataKeys.TeardownFinalizer));
@@ -127,6 +136,31 @@ public sealed class UninstallCommandTests : InstallTestBase
         await SucceedAsync("uninstall --yes --delete-namespace");
 
         AssertOrder($"release {eventCluster}", "delete Namespace/gitopskafka");
+    }
+
+    [Fact]
+    public async Task Source_and_its_Secrets_are_kept_until_the_resources_are_deleted()
+    {
+        Harness.Write("token", "hunter2").Write("ca.pem", "certificate");
+        await SucceedAsync("bootstrap --repo https://git.example.org/previous.git --token-file token");
+        await SucceedAsync($"bootstrap --repo {Repository} --token-file token --ca-file ca.pem");
+        Cluster.Edit(Source, json => json["spec"]!["suspend"] = true);
+        var source = Cluster.Objects[Source];
+
+        await SucceedAsync("uninstall --yes");
+
+        Assert.Same(source, Cluster.Objects[Source]);
+        string[] used =
+        [
+            $"{source.At("spec", "credentials", "name")}",
+            $"{source.At("spec", "trustedCertificates", "secretKeyRef", "name")}",
+        ];
+        var secrets = Cluster.Objects.Keys.Where(key => key.Type == ResourceType.Secrets);
+        Assert.Equal(used, secrets.Select(key => key.Name).Order(StringComparer.Ordinal));
+
+        await SucceedAsync("uninstall --yes --delete-resources");
+
+        Assert.DoesNotContain(Cluster.Objects.Keys, key => key == Source || key.Type == ResourceType.Secrets);
     }
 
     private async Task<ObjectKey> InstallWithClusterAsync()
