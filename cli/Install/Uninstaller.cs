@@ -19,8 +19,7 @@ internal sealed class Uninstaller(LiveInstallation installation, CliConsole cons
         // The reconciler would recreate deleted resources from Git.
         await StopAsync(Component.Reconciler, plan, cancellationToken);
         // The worker and the webhook still run, so each cluster shuts down in order and its rules still apply.
-        foreach (var kind in plan.Resources.GroupBy(live => live.Key.Type).Reverse())
-            await DeleteAndWaitAsync(kind.Key.Plural, [.. kind], cancellationToken);
+        await DeleteResourcesAsync(plan, cancellationToken);
 
         // Without its pods, the webhook configuration would make the API server reject every change to a resource.
         var configurations = plan.Owned.Where(live => InstallTypes.WebhookConfigurations.Contains(live.Key.Type));
@@ -47,6 +46,23 @@ internal sealed class Uninstaller(LiveInstallation installation, CliConsole cons
     {
         foreach (var live in objects)
             await _writer.DeleteAsync(live, cancellationToken);
+    }
+
+    /// <summary>
+    /// Requests all deletions before it waits for any, because a user whose cluster is unreachable is released only
+    /// when that cluster is terminating. Dependents come first, because rule GEN-08 ignores only terminating ones.
+    /// </summary>
+    private async Task DeleteResourcesAsync(UninstallPlan plan, CancellationToken cancellationToken)
+    {
+        var kinds = plan.Resources.GroupBy(live => live.Key.Type).Reverse().ToList();
+        foreach (var kind in kinds)
+            await waiter.WaitAsync(
+                $"the deletion of the {kind.Key.Plural}",
+                () => TryStartDeletionAsync(kind.Key.Plural, [.. kind], cancellationToken),
+                cancellationToken
+            );
+        foreach (var kind in kinds)
+            await DeleteAndWaitAsync(kind.Key.Plural, [.. kind], cancellationToken);
     }
 
     private async Task StopAsync(Component component, UninstallPlan plan, CancellationToken cancellationToken)
@@ -117,20 +133,51 @@ internal sealed class Uninstaller(LiveInstallation installation, CliConsole cons
             cancellationToken
         );
 
+    private async Task<Readiness> TryStartDeletionAsync(
+        string name,
+        IReadOnlyList<KubeObject> objects,
+        CancellationToken cancellationToken
+    )
+    {
+        var remaining = await ListRemainingAsync(objects, cancellationToken);
+        return await RequestDeletionAsync(remaining, cancellationToken)
+            ?? Readiness.Ready($"the deletion of the {name} has started");
+    }
+
     private async Task<Readiness> TryDeleteAsync(
         string name,
         IReadOnlyList<KubeObject> objects,
         CancellationToken cancellationToken
     )
     {
-        var uids = objects.Select(live => live.Uid).ToHashSet(StringComparer.Ordinal);
-        var all = await installation.ListAsync(objects[0].Key.Type, null, null, cancellationToken);
-        var remaining = all.Where(live => uids.Contains(live.Uid)).ToList();
+        var remaining = await ListRemainingAsync(objects, cancellationToken);
         if (remaining.Count == 0)
             return Readiness.Ready($"the deletion of the {name} is complete");
 
+        var first = remaining[0].Key;
+        var scope = first.Namespace.Length == 0 ? "" : $" -n {first.Namespace}";
+        return await RequestDeletionAsync(remaining, cancellationToken)
+            ?? Readiness.Pending(
+                $"{ObjectWriter.NameOf(first)} still exists",
+                $"run 'kubectl describe {first.Type} {first.Name}{scope}'"
+            );
+    }
+
+    private async Task<List<KubeObject>> ListRemainingAsync(
+        IReadOnlyList<KubeObject> objects,
+        CancellationToken cancellationToken
+    )
+    {
+        var uids = objects.Select(live => live.Uid).ToHashSet(StringComparer.Ordinal);
+        var all = await installation.ListAsync(objects[0].Key.Type, null, null, cancellationToken);
+        return [.. all.Where(live => uids.Contains(live.Uid))];
+    }
+
+    /// <returns>The first denial, or null if every object is now terminating or deleted.</returns>
+    private async Task<Readiness?> RequestDeletionAsync(List<KubeObject> objects, CancellationToken cancellationToken)
+    {
         Readiness? denial = null;
-        foreach (var live in remaining.Where(live => !live.IsTerminating))
+        foreach (var live in objects.Where(live => !live.IsTerminating))
         {
             try
             {
@@ -143,12 +190,6 @@ internal sealed class Uninstaller(LiveInstallation installation, CliConsole cons
             }
         }
 
-        var first = remaining[0].Key;
-        var scope = first.Namespace.Length == 0 ? "" : $" -n {first.Namespace}";
-        return denial
-            ?? Readiness.Pending(
-                $"{ObjectWriter.NameOf(first)} still exists",
-                $"run 'kubectl describe {first.Type} {first.Name}{scope}'"
-            );
+        return denial;
     }
 }

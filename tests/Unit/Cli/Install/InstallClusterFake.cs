@@ -33,6 +33,9 @@ internal sealed class InstallClusterFake : KubernetesApiStub, IKubernetesDiagnos
     /// <summary>The writes in order, such as <c>apply Namespace/gitopskafka</c>. Dry runs are not included.</summary>
     public List<string> Writes { get; } = [];
 
+    /// <summary>Deleted objects that stay terminating until another object, the value, is deleted.</summary>
+    public Dictionary<ObjectKey, ObjectKey> HeldUntil { get; } = [];
+
     public string Version { get; set; } = "v1.34.3-gke.100";
 
     /// <summary>The permissions that the user lacks, such as <c>create clusterroles</c>.</summary>
@@ -139,9 +142,18 @@ internal sealed class InstallClusterFake : KubernetesApiStub, IKubernetesDiagnos
 
     public override Task<bool> DeleteAsync(ObjectKey key, string? uid, CancellationToken cancellationToken)
     {
-        if (!Objects.Remove(key))
+        if (!Objects.ContainsKey(key))
             return Task.FromResult(false);
         Writes.Add($"delete {ObjectWriter.NameOf(key)}");
+        if (HeldUntil.ContainsKey(key))
+        {
+            MarkTerminating(key);
+            return Task.FromResult(true);
+        }
+
+        Objects.Remove(key);
+        foreach (var held in HeldUntil.Where(entry => entry.Value == key))
+            Objects.Remove(held.Key);
         if (InstallTypes.Workloads.Contains(key.Type))
             Objects.Remove(PodOf(key));
         if (key.Type == ResourceType.Namespaces)

@@ -163,6 +163,19 @@ public sealed class UninstallCommandTests : InstallTestBase
         Assert.DoesNotContain(Cluster.Objects.Keys, key => key == Source || key.Type == ResourceType.Secrets);
     }
 
+    [Fact]
+    public async Task User_of_an_unreachable_cluster_does_not_block_the_deletion_of_that_cluster()
+    {
+        var cluster = await InstallWithClusterAsync();
+        var user = Cluster.PutResource("KafkaUser", "streaming", "checkout").Key;
+        Cluster.HeldUntil[user] = cluster;
+
+        await SucceedAsync("uninstall --yes --delete-resources --timeout 30s");
+
+        AssertOrder($"delete {user}", $"delete {cluster}", $"delete {Worker}");
+        Assert.DoesNotContain(user, Cluster.Objects.Keys);
+    }
+
     private async Task<ObjectKey> InstallWithClusterAsync()
     {
         Harness.Environment["GITOPSKAFKA_GIT_TOKEN"] = "hunter2";
