@@ -1,5 +1,7 @@
 using System.CommandLine;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Cli.Install;
 
@@ -68,7 +70,22 @@ internal static class InstallCommand
                     + $"create the Secret {InstallSecrets.EventTopic} yourself"
             );
         var objects = InstallManifests.Render(request.ApplyTo(null, ProductVersion.Number));
-        services.Console.WriteData(YamlText.WriteAll(objects.Select(item => item.Json)));
+        services.Console.WriteData(YamlText.WriteAll(objects.Select(item => WithPruneProtection(item).Json)));
         return ExitCode.Success;
+    }
+
+    /// <summary>
+    /// Keeps Flux and Argo CD from deleting the CRDs, which would delete every Kafka cluster, and the namespace, which
+    /// contains the audit log.
+    /// </summary>
+    private static KubeObject WithPruneProtection(KubeObject item)
+    {
+        if (item.Key.Type != InstallTypes.Crds && item.Key.Type != ResourceType.Namespaces)
+            return item;
+        var json = item.ToNode();
+        var annotations = json["metadata"]!["annotations"] ??= new JsonObject();
+        annotations["kustomize.toolkit.fluxcd.io/prune"] = "disabled";
+        annotations["argocd.argoproj.io/sync-options"] = "Prune=false,Delete=false";
+        return KubeObject.Of(item.Key.Type, json);
     }
 }

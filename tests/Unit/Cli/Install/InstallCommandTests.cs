@@ -199,6 +199,22 @@ public sealed class InstallCommandTests : InstallTestBase
     }
 
     [Fact]
+    public async Task Export_protects_only_the_CRDs_and_the_namespace_from_pruning()
+    {
+        var export = await SucceedAsync("install --export");
+
+        Assert.All(export.Output.Split("\n---\n"), document =>
+        {
+            var isProtected = document
+                .Split('\n')
+                .Any(line => line is "kind: CustomResourceDefinition" or "kind: Namespace");
+            Assert.Equal(isProtected, document.Contains("fluxcd.io/prune: disabled", StringComparison.Ordinal));
+            Assert.Equal(isProtected, document.Contains("Prune=false,Delete=false", StringComparison.Ordinal));
+        });
+        Assert.Equal(ResourceKinds.All.Length + 1, export.Output.Split("argocd.argoproj.io/sync-options:").Length - 1);
+    }
+
+    [Fact]
     public async Task Image_that_cannot_be_pulled_ends_the_wait_before_the_timeout()
     {
         await SucceedAsync("install --image typo:1");
