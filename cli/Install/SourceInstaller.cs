@@ -46,7 +46,8 @@ internal sealed class SourceInstaller(
     /// </summary>
     public async Task ApplyAsync(CancellationToken cancellationToken)
     {
-        foreach (var secret in request.RenderSecrets())
+        var stored = await Installation.Api.GetAsync(request.CredentialsKey, cancellationToken);
+        foreach (var secret in request.RenderSecrets(stored))
             await installer.Writer.ApplyAsync(secret, cancellationToken);
         // The API server may be unable to call the webhook for a moment after its pods are ready.
         if (previous is null || !IsManagedByGit(previous))

@@ -95,6 +95,7 @@ internal sealed partial class SourceOptions
         var key = new ObjectKey(ResourceKinds.Sources, installNamespace, parsed.GetValue(_name) ?? DefaultName);
         return new SourceRequest(key, url, credentials, ca)
         {
+            Username = parsed.GetValue(_username),
             Branch = parsed.GetValue(_branch),
             Path = parsed.GetValue(_path),
             DefaultNamespace = parsed.GetValue(_defaultNamespace),
@@ -119,14 +120,9 @@ internal sealed partial class SourceOptions
     {
         var entries = new Dictionary<string, byte[]>(StringComparer.Ordinal);
         if (ReadSecret(parsed, services, _tokenFile, TokenVariable) is { } token)
-            entries["token"] = token;
-        if (parsed.GetValue(_username) is { } username)
-        {
-            if (entries.Count == 0)
-                throw new CliException($"--username requires a token; pass --token-file, or set {TokenVariable}");
-            entries["username"] = Encoding.UTF8.GetBytes(username);
-        }
-
+            entries[SourceRequest.TokenKey] = token;
+        else if (parsed.GetValue(_username) is not null)
+            throw new CliException($"--username requires a token; pass --token-file, or set {TokenVariable}");
         return entries;
     }
 

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rules;
@@ -25,11 +26,17 @@ internal sealed partial record SourceRequest(
 {
     public const string CaKey = "ca.crt";
 
+    public const string TokenKey = "token";
+
+    public string? Username { get; init; }
+
     public string? Branch { get; init; }
 
     public string? Path { get; init; }
 
     public string? DefaultNamespace { get; init; }
+
+    public ObjectKey CredentialsKey => new(ResourceType.Secrets, Key.Namespace, CredentialsName);
 
     private string CredentialsName => $"{InstallSecrets.SourcePrefix}{Key.Name}-auth-{ServerHash}";
 
@@ -41,10 +48,15 @@ internal sealed partial record SourceRequest(
     /// </summary>
     private string ServerHash => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(ServerOf(Url))))[..8];
 
-    public IEnumerable<KubeObject> RenderSecrets()
+    /// <param name="storedCredentials">The Secret at <see cref="CredentialsKey"/>, or null if there is none.</param>
+    public IEnumerable<KubeObject> RenderSecrets(KubeObject? storedCredentials)
     {
-        if (Credentials.Count > 0)
-            yield return InstallSecrets.Create(Key.Namespace, CredentialsName, Credentials);
+        var entries = new Dictionary<string, byte[]>(Credentials, StringComparer.Ordinal);
+        var username = Username ?? SecretText.Read(storedCredentials, "username");
+        if (entries.ContainsKey(TokenKey) && !string.IsNullOrEmpty(username))
+            entries["username"] = Encoding.UTF8.GetBytes(username);
+        if (entries.Count > 0)
+            yield return InstallSecrets.Create(Key.Namespace, CredentialsName, entries);
         if (Ca.Count > 0)
             yield return InstallSecrets.Create(Key.Namespace, CaName, Ca);
     }

@@ -106,6 +106,22 @@ public sealed class BootstrapCommandTests : InstallTestBase
         Assert.DoesNotContain("hunter2", result.ToString(), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(Repository, "ada")]
+    [InlineData($"{Repository} --username grace", "grace")]
+    [InlineData($"{Repository} --username ''", null)]
+    [InlineData("https://git.example.org/platform.git", null)]
+    public async Task New_token_keeps_the_user_name_for_the_same_server(string arguments, string? username)
+    {
+        Harness.Write("token", "hunter2").Write("other", "hunter3");
+        await SucceedAsync($"{Bootstrap} --token-file token --username ada");
+
+        await SucceedAsync($"bootstrap --repo {arguments} --token-file other");
+
+        Assert.Equal("hunter3", SecretText.Read(Credentials, "token"));
+        Assert.Equal(username, SecretText.Read(Credentials, "username"));
+    }
+
     [Fact]
     public async Task Source_is_applied_again_while_the_API_server_cannot_call_the_webhook()
     {
