@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
@@ -21,7 +22,7 @@ internal sealed class SourceInstaller(
 
     /// <summary>Renders the GitSource. It writes nothing.</summary>
     /// <exception cref="CliException">
-    /// The GitSource is invalid, or conflicts with one that a repository manages.
+    /// The GitSource is invalid or ambiguous, or conflicts with one that a repository manages.
     /// </exception>
     public static async Task<SourceInstaller> PrepareAsync(
         Installer installer,
@@ -29,16 +30,18 @@ internal sealed class SourceInstaller(
         CancellationToken cancellationToken
     )
     {
-        var key = request.Key;
-        var sources = await installer.Installation.ListAsync(key.Type, key.Namespace, null, cancellationToken);
+        var installation = installer.Installation;
+        var sources = await installation.ListAsync(request.Key.Type, installation.Namespace, null, cancellationToken);
+        var key = ResolveKey(request, sources);
+        var resolved = request with { Key = key };
         var live = sources.FirstOrDefault(source => source.Key == key);
-        var desired = request.RenderSource(live);
+        var desired = resolved.RenderSource(live);
         // The reconciler would revert the change.
         if (live is not null && IsManagedByGit(live) && !HasFieldsOf(live, desired))
             throw new CliException(
                 $"a repository manages {key}, and the flags differ from its spec; change its manifest in Git instead"
             );
-        return new SourceInstaller(installer, request, desired, live);
+        return new SourceInstaller(installer, resolved, desired, live);
     }
 
     /// <summary>
@@ -72,6 +75,24 @@ internal sealed class SourceInstaller(
         if (previous?.At("status", "appliedCommit") is not null && HasFieldsOf(previous, desired))
             return;
         await installer.Waiter.WaitAsync("the commit", () => ProbeCommitAsync(cancellationToken), cancellationToken);
+    }
+
+    /// <summary>
+    /// Returns the key of the GitSource to apply. If an earlier run used another name than the default, the URL selects
+    /// the source. The command does not guess, because a source that gets another repository prunes its resources.
+    /// </summary>
+    private static ObjectKey ResolveKey(SourceRequest request, ImmutableArray<KubeObject> sources)
+    {
+        var candidates = sources.Where(live => live.Key == request.Key || InstallLabels.IsManagedByCli(live)).ToList();
+        if (request.IsNamed || candidates.TrueForAll(live => live.Key == request.Key))
+            return request.Key;
+        if (candidates.FindAll(live => live.At("spec", "url")?.GetString() == request.Url) is [var match])
+            return match.Key;
+        var names = candidates.Select(live => live.Key.Name).Order(StringComparer.Ordinal);
+        throw new CliException(
+            "--repo does not identify one of the existing GitSources; "
+                + $"pass --source {string.Join(" or --source ", names)} to change it, or a new name to add a source"
+        );
     }
 
     private static bool IsManagedByGit(KubeObject source) => source.Label(MetadataKeys.Source) is not null;

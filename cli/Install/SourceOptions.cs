@@ -28,7 +28,9 @@ internal sealed partial class SourceOptions
     private readonly Option<string?> _path = CommonOptions.Text(SharedSwitches.Path);
     private readonly Option<string?> _defaultNamespace = CommonOptions.Text(SharedSwitches.DefaultNamespace);
     private readonly Option<string?> _name = CommonOptions.Text(
-        SharedSwitches.Source.WithNote($"It is the name of the GitSource. Defaults to {DefaultName}.")
+        SharedSwitches.Source.WithNote(
+            $"It is the name of the GitSource. Defaults to the name from an earlier run, or to {DefaultName}."
+        )
     );
     private readonly Option<string?> _tokenFile = CommonOptions.Text(
         SharedSwitches.TokenFile.WithNote($"Defaults to the token in ${TokenVariable}.")
@@ -95,6 +97,7 @@ internal sealed partial class SourceOptions
         var key = new ObjectKey(ResourceKinds.Sources, installNamespace, parsed.GetValue(_name) ?? DefaultName);
         return new SourceRequest(key, url, credentials, ca)
         {
+            IsNamed = parsed.GetValue(_name) is not null,
             Username = parsed.GetValue(_username),
             Branch = parsed.GetValue(_branch),
             Path = parsed.GetValue(_path),

@@ -28,6 +28,9 @@ internal sealed partial record SourceRequest(
 
     public const string TokenKey = "token";
 
+    /// <summary>Whether the user passed the name in <see cref="Key"/>, which is otherwise the default.</summary>
+    public bool IsNamed { get; init; }
+
     public string? Username { get; init; }
 
     public string? Branch { get; init; }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -120,6 +121,28 @@ public sealed class BootstrapCommandTests : InstallTestBase
 
         Assert.Equal("hunter3", SecretText.Read(Credentials, "token"));
         Assert.Equal(username, SecretText.Read(Credentials, "username"));
+    }
+
+    [Fact]
+    public async Task Run_without_a_source_name_uses_the_source_of_an_earlier_run()
+    {
+        await SucceedAsync($"{Bootstrap} --source team");
+
+        await SucceedAsync($"{Bootstrap} --branch prod");
+
+        var source = Assert.Single(Cluster.Objects.Values, live => live.Key.Type == ResourceKinds.Sources);
+        Assert.Equal("team", source.Key.Name);
+        Assert.Equal("prod", source.At("spec", "branch")?.GetString());
+    }
+
+    [Fact]
+    public async Task Source_name_is_required_if_the_URL_does_not_identify_a_source()
+    {
+        await SucceedAsync($"{Bootstrap} --source team");
+        await AssertRejectedAsync("bootstrap --repo https://git.example.com/other.git", "pass --source team to");
+
+        await SucceedAsync($"{Bootstrap} --source platform --path other");
+        await AssertRejectedAsync(Bootstrap, "pass --source platform or --source team to");
     }
 
     [Fact]
