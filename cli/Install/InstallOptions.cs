@@ -100,6 +100,12 @@ internal sealed partial class InstallOptions
             throw new CliException("--set expects KEY=VALUE, such as Reconciler:ResyncInterval=1m");
         if (SecretKeyPattern().IsMatch(key))
             throw new CliException($"--set would store {parts[0]} in a ConfigMap; pass it in --kafka-config instead");
+        var isRepository = key.Equals(InstallManifests.RepositoryKey, StringComparison.OrdinalIgnoreCase);
+        if (isRepository && parts[1].Length > 0 && !SourceOptions.IsUrlWithoutSecrets(parts[1]))
+            throw new CliException(
+                $"--set {parts[0]} is stored in a ConfigMap, so it must be a clone URL without a password or token; "
+                    + "for a private repository, run 'gitopskafka bootstrap' with --repo and --token-file"
+            );
         return KeyValuePair.Create(key, parts[1]);
     }
 

@@ -73,7 +73,7 @@ internal sealed partial class SourceOptions
     {
         var url = parsed.GetRequiredValue(_url);
         // The message omits the URL, because it may contain a password.
-        if (!UrlPattern().IsMatch(url) || UrlUserName.IsToken(url))
+        if (!IsUrlWithoutSecrets(url))
             throw new CliException(
                 "--repo must be a URL such as https://git.example.com/platform.git or "
                     + "git@git.example.com:team/platform.git; pass a password or token with --token-file"
@@ -104,6 +104,9 @@ internal sealed partial class SourceOptions
             DefaultNamespace = parsed.GetValue(_defaultNamespace),
         };
     }
+
+    /// <summary>Returns whether the text is a clone URL that contains no password, token or query.</summary>
+    public static bool IsUrlWithoutSecrets(string text) => UrlPattern().IsMatch(text) && !UrlUserName.IsToken(text);
 
     private static void RejectFlags(ParseResult parsed, string requirement, params Option[] options)
     {

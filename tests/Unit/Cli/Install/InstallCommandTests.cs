@@ -73,6 +73,16 @@ public sealed class InstallCommandTests : InstallTestBase
     }
 
     [Fact]
+    public async Task Repository_URL_without_credentials_can_be_set_and_removed()
+    {
+        await SucceedAsync($"install --set Git:Url={Repository}");
+        Assert.Equal(Repository, (string?)Settings["Git__Url"]);
+
+        await SucceedAsync("install --set Git:Url=");
+        Assert.Null(Settings["Git__Url"]);
+    }
+
+    [Fact]
     public async Task Downgrade_needs_a_flag()
     {
         await SucceedAsync("install");
@@ -165,6 +175,8 @@ public sealed class InstallCommandTests : InstallTestBase
     [Theory]
     [InlineData("--set hunter2", "--set expects KEY=VALUE")]
     [InlineData("--set Bus:Kafka:sasl.password=hunter2", "pass it in --kafka-config instead")]
+    [InlineData("--set Git:Url=https://ada:hunter2@git.example.com/a.git --export", "without a password or token")]
+    [InlineData("--set git__url=https://ghp_hunter2@github.com/team/a.git", "without a password or token")]
     [InlineData("--image https://ada:hunter2@registry/gk", "--image must be an image name")]
     [InlineData("--namespace Ops", "--namespace Ops: expected")]
     [InlineData("--timeout soon", "--timeout soon: expected a duration")]
