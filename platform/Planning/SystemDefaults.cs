@@ -1,10 +1,12 @@
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>
 /// Plans the system resources that a source applied and no longer contains. Instead of being pruned, they return to
-/// their defaults, so reverting the commit that added a manifest reverts its effect.
+/// their defaults, so reverting the commit that added a manifest reverts its effect. If that source is later deleted,
+/// the primary source adopts them.
 /// </summary>
 internal static class SystemDefaults
 {
@@ -19,8 +21,11 @@ internal static class SystemDefaults
         if (policy.SystemResources is not { } system)
             return [];
         var sourceLabel = revision.Commit.SourceLabel;
+        var otherSources = observed
+            .Others.Revisions.Select(other => other.Commit.SourceLabel)
+            .ToHashSet(StringComparer.Ordinal);
         var removed = inventory
-            .NotInRevision.Where(live => live.Label(MetadataKeys.Source) == sourceLabel && !live.IsTerminating)
+            .NotInRevision.Where(live => !live.IsTerminating && (IsOwned(live) || IsAdoptable(live)))
             .Select(live => ResourceKinds.ResourceOf(live.Key))
             .Where(key => system.FindDefault(key) is not null)
             .OrderBy(key => ResourceKinds.Rank(key.Kind))
@@ -31,7 +36,31 @@ internal static class SystemDefaults
         return removed
             .Where(key => !ignored.ContainsKey(key))
             .Where(key => !observed.Others.Contain(key) && observed.Others.FindUnreadSourceFor(key) is null)
-            .Select(key => planResource(system.FindDefault(key)!))
+            .Select(key => planResource(DesiredOf(system.FindDefault(key)!)))
             .OfType<Change>();
+
+        bool IsOwned(KubeObject live) => live.Label(MetadataKeys.Source) == sourceLabel;
+
+        bool IsAdoptable(KubeObject live) =>
+            policy.ReconcileUnmanaged && IsOrphanAtDefaults(live, system, otherSources);
+
+        // The deleted source may have taken the resource from this source, which must not prevent the adoption.
+        DesiredResource DesiredOf(DesiredResource defaults) =>
+            observed.Find(defaults.Manifest.Key) is { } live && !IsOwned(live)
+                ? defaults with
+                {
+                    IsReleased = true,
+                }
+                : defaults;
     }
+
+    /// <summary>
+    /// Returns whether a source that no longer exists last applied the defaults. If it applied a manifest of its own,
+    /// the resource keeps that manifest, because deleting a source changes none of its resources.
+    /// </summary>
+    private static bool IsOrphanAtDefaults(KubeObject live, ISystemResources system, HashSet<string> otherSources) =>
+        live.Label(MetadataKeys.Source) is { } sourceLabel
+        && !otherSources.Contains(sourceLabel)
+        && system.FindDefault(ResourceKinds.ResourceOf(live.Key)) is { } defaults
+        && live.Annotation(MetadataKeys.DesiredHash) == defaults.Hash;
 }

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
@@ -124,6 +125,45 @@ public sealed class EventClusterPlanningTests
 
         Assert.Empty(Planner.Plan(world.Revision, world.Observed with { Others = others }, Policy).Changes);
     }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Primary_source_adopts_the_defaults_of_a_deleted_source(bool wasTakenFromPrimary)
+    {
+        var world = new World().Has(Cluster, json =>
+        {
+            SetOtherSource(json);
+            if (wasTakenFromPrimary)
+                json["metadata"]!["annotations"]![MetadataKeys.TakenFrom] = $"platform/{Cluster.Hash}";
+        });
+
+        var change = Assert.Single(world.Plan(Policy).Changes);
+
+        Assert.Null(change.Blocked);
+        var apply = Assert.IsType<Effect.ApplyObject>(change.Effects[0]);
+        Assert.Equal(World.Commit.SourceLabel, apply.Desired.Label(MetadataKeys.Source));
+        Assert.Equal(Cluster.Hash, apply.Desired.Annotation(MetadataKeys.DesiredHash));
+        Assert.Empty(world.Plan(Policy with { ReconcileUnmanaged = false }).Changes);
+    }
+
+    [Fact]
+    public void Manifest_of_a_deleted_source_is_not_replaced_by_the_defaults() =>
+        Assert.Empty(new World().Has(Override, SetOtherSource).Plan(Policy).Changes);
+
+    [Fact]
+    public void Defaults_of_an_existing_source_are_not_adopted()
+    {
+        var world = new World().Has(Cluster, SetOtherSource);
+        var source = ResourceKey.Of("GitSource", "gitopskafka", "team");
+        var active = new OtherSources([world.Revision with { Commit = World.Commit with { Source = source } }], []);
+        var unread = new OtherSources([], [source]);
+
+        Assert.Empty(Planner.Plan(world.Revision, world.Observed with { Others = active }, Policy).Changes);
+        Assert.Empty(Planner.Plan(world.Revision, world.Observed with { Others = unread }, Policy).Changes);
+    }
+
+    private static void SetOtherSource(JsonObject json) => json["metadata"]!["labels"]![MetadataKeys.Source] = "team";
 
     private static Revision Read(string text) =>
         RevisionReader.Read(
