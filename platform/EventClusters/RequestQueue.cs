@@ -105,7 +105,8 @@ public sealed class RequestQueue
 
     /// <summary>
     /// The sequences of two sources are not comparable, so the later request wins. A manifest from Git must be able to
-    /// replace default settings with which the nodes cannot start.
+    /// replace default settings with which the nodes cannot start. A corrected default has the same commit as the
+    /// broken one, so only its manifest differs.
     /// </summary>
     private static bool Supersedes(PlatformEvent later, PlatformEvent earlier)
     {
@@ -114,8 +115,11 @@ public sealed class RequestQueue
             return false;
         if (later is not PlatformEvent.ChangeRequested newer || earlier is not PlatformEvent.ChangeRequested older)
             return true;
-        return newer.Cause.Commit.Source != older.Cause.Commit.Source
-            || newer.Cause.Commit.Sequence > older.Cause.Commit.Sequence;
+        if (newer.Cause.Commit.Source != older.Cause.Commit.Source)
+            return true;
+        return newer.Cause.Commit.Sequence == older.Cause.Commit.Sequence
+            ? !JsonElement.DeepEquals(newer.Manifest, older.Manifest)
+            : newer.Cause.Commit.Sequence > older.Cause.Commit.Sequence;
     }
 
     private static bool IsKey(string name) => name.Length == 12 && name.All(char.IsAsciiDigit);

@@ -94,6 +94,21 @@ public sealed class RequestQueueTests
         Assert.False(queue.IsSuperseded(queue.Entries[1]));
     }
 
+    [Theory]
+    [InlineData(7, true)]
+    [InlineData(6, false)]
+    public void Request_is_superseded_by_another_manifest_unless_its_commit_is_older(long sequence, bool expected)
+    {
+        var corrected = With(Topic, "partitions", "99").Manifest.Json;
+
+        var queue = Store(
+            Empty.Add(Request("c1")).Add(Request("c2", sequence: sequence) with { Manifest = corrected })
+        );
+
+        Assert.Equal(expected, queue.IsSuperseded(queue.Entries[0]));
+        Assert.False(queue.IsSuperseded(queue.Entries[1]));
+    }
+
     [Fact]
     public void Request_of_a_former_leader_supersedes_nothing()
     {
