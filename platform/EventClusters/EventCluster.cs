@@ -63,5 +63,5 @@ public sealed class EventCluster : ISystemResources
         key.Namespace == Namespace ? Defaults.FirstOrDefault(desired => desired.Key == key) : null;
 
     public BlockReason? Check(DesiredResource desired) =>
-        Contains(desired.Key) ? EventClusterGuard.Check(desired, _topic) : null;
+        FindDefault(desired.Key) is { } defaults ? EventClusterGuard.Check(desired, defaults, _topic) : null;
 }

@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -13,14 +14,15 @@ namespace GitOpsKafka.Platform.EventClusters;
 /// </summary>
 internal static class EventClusterGuard
 {
+    /// <param name="defaults">The default manifest of the same resource.</param>
     /// <param name="topicName">The name of the event topic in Kafka.</param>
-    public static BlockReason? Check(DesiredResource desired, string topicName)
+    public static BlockReason? Check(DesiredResource desired, DesiredResource defaults, string topicName)
     {
         List<string> unmet = desired.Value switch
         {
             KafkaCluster cluster => [.. CheckCluster(cluster.Spec)],
             KafkaTopic topic => [.. CheckTopic(topic, desired.Manifest, topicName)],
-            KafkaUser user => [.. CheckUser(user)],
+            KafkaUser user => [.. CheckUser(user), .. CheckAcls(user, (KafkaUser)defaults.Value)],
             _ => [],
         };
         if (!DeletionProtection.IsEnabled(desired.Manifest))
@@ -82,5 +84,17 @@ internal static class EventClusterGuard
             yield return "spec.authentication.type to mtls";
         if (user.Spec.Secret.Name is { } secret && secret != user.Metadata.Name)
             yield return $"spec.secret.name to {user.Metadata.Name}";
+    }
+
+    /// <summary>Checks the ACLs of the processes. They do not depend on the ACLs of the reader.</summary>
+    private static IEnumerable<string> CheckAcls(KafkaUser user, KafkaUser defaults)
+    {
+        if (user.Metadata.Name != EventCluster.Name)
+            yield break;
+        var missing = AclBinding.Of(defaults).Except(AclBinding.Of(user)).ToList();
+        if (missing.Count > 0)
+            yield return $"spec.acls to include the default ACLs ({string.Join(", ", missing)})";
+        if (user.Spec.Acls.Any(acl => acl.Permission == AclPermission.Deny))
+            yield return "spec.acls to contain no deny ACL";
     }
 }

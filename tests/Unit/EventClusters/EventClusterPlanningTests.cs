@@ -73,6 +73,19 @@ public sealed class EventClusterPlanningTests
         "set spec.config[retention.ms] to -1"
     )]
     [InlineData(2, "secret", """{"name":"other"}""", "spec.secret.name to gitopskafka-events")]
+    [InlineData(2, "acls", null, "spec.acls to include the default ACLs (allow Read on topic")]
+    [InlineData(
+        2,
+        "acls",
+        """[{"resource":{"type":"topic","name":"gitopskafka.changes"},"operations":["Read"]}]""",
+        "default ACLs (allow Write on topic"
+    )]
+    [InlineData(
+        2,
+        "acls",
+        """[{"resource":{"type":"topic","name":"*"},"operations":["All"],"permission":"deny"}]""",
+        "spec.acls to contain no deny ACL"
+    )]
     [InlineData(3, "authentication", null, "spec.authentication.type to mtls")]
     public void Manifest_that_the_processes_could_not_use_is_blocked(
         int resource,
@@ -87,6 +100,17 @@ public sealed class EventClusterPlanningTests
 
         Assert.Equal("EventClusterRequirement", change.Blocked?.Code);
         Assert.Contains(remedy, change.Blocked!.Explanation, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Processes_may_have_additional_ACLs_and_the_reader_may_have_none()
+    {
+        var processes = Default.Defaults[2];
+        var acls = processes.Manifest.ToNode()["spec"]!["acls"]!.AsArray();
+        acls.Add(JsonNode.Parse("""{"resource":{"type":"cluster"},"operations":["Describe"]}"""));
+
+        Assert.Null(Default.Check(With(processes, "acls", acls.ToJsonString())));
+        Assert.Null(Default.Check(With(Default.Defaults[3], "acls", null)));
     }
 
     [Fact]
