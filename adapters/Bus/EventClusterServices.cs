@@ -24,6 +24,13 @@ public static class EventClusterServices
             .Bind(configuration.GetSection(EventClusterOptions.Section));
         if (!configuration.UsesEventCluster())
             return services;
+        services
+            .AddOptions<PumpOptions>()
+            .Validate(
+                HasAllowedGroup,
+                $"Pump:GroupId must start with {EventCluster.GroupPrefix}, because the event cluster denies other "
+                    + "consumer groups. Add the prefix, or set Bus:BootstrapServers."
+            );
         return services
             .AddSingleton<IValidateOptions<EventClusterOptions>, EventClusterSettingsValidator>()
             .PostConfigure<BusOptions>(bus =>
@@ -37,6 +44,11 @@ public static class EventClusterServices
             .AddSingleton<IEventTopicProbe, EventTopicProbe>()
             .AddHostedService<BusConnectionLoop>();
     }
+
+    /// <summary>Accepts an empty group, which <see cref="PumpOptionsValidator"/> reports.</summary>
+    private static bool HasAllowedGroup(PumpOptions pump) =>
+        string.IsNullOrEmpty(pump.GroupId)
+        || pump.GroupId.StartsWith(EventCluster.GroupPrefix, StringComparison.Ordinal);
 
     private static EventCluster CreateEventCluster(IServiceProvider provider)
     {

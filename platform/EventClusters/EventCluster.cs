@@ -20,6 +20,9 @@ public sealed class EventCluster : ISystemResources
     /// <summary>The name of the user that can only read the event topic, and of its Secret.</summary>
     public const string ReaderName = "gitopskafka-events-reader";
 
+    /// <summary>The prefix of the consumer groups that the ACLs of the processes allow.</summary>
+    public const string GroupPrefix = "gitopskafka-";
+
     internal const string ListenerName = "events";
 
     internal const int ListenerPort = 9093;

@@ -106,7 +106,7 @@ internal static class EventClusterManifests
     private static JsonObject ProcessUserSpec(EventClusterSettings settings) =>
         UserSpec(
             Acl("topic", settings.Topic, "literal", "Read", "Write", "Describe", "DescribeConfigs"),
-            Acl("group", "gitopskafka-", "prefixed", "Read", "Describe")
+            Acl("group", EventCluster.GroupPrefix, "prefixed", "Read", "Describe")
         );
 
     private static JsonObject ReaderSpec(EventClusterSettings settings) =>

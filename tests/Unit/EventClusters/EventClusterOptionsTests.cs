@@ -47,7 +47,33 @@ public sealed class EventClusterOptionsTests
         Assert.Contains(message, failure.Message, StringComparison.Ordinal);
     }
 
-    private static ServiceProvider Build(string key = "Unused", string? value = null)
+    [Fact]
+    public void Consumer_group_that_the_ACLs_deny_is_rejected()
+    {
+        using var services = Build(group: "workers");
+
+        var failure = Assert.Throws<OptionsValidationException>(() =>
+            services.GetRequiredService<IOptions<PumpOptions>>().Value
+        );
+
+        Assert.Contains("Pump:GroupId must start with gitopskafka-", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", "gitopskafka-blue")]
+    [InlineData("kafka.example.com:9092", "workers")]
+    public void Consumer_group_needs_the_prefix_only_in_the_event_cluster(string servers, string group)
+    {
+        using var services = Build("Bus:BootstrapServers", servers, group);
+
+        Assert.Equal(group, services.GetRequiredService<IOptions<PumpOptions>>().Value.GroupId);
+    }
+
+    private static ServiceProvider Build(
+        string key = "Unused",
+        string? value = null,
+        string group = "gitopskafka-worker"
+    )
     {
         var configuration = new ConfigurationBuilder()
             .AddInMemoryCollection(
@@ -62,6 +88,7 @@ public sealed class EventClusterOptionsTests
         return new ServiceCollection()
             .AddLogging()
             .Configure<KubernetesApiOptions>(configuration.GetSection("Kubernetes"))
+            .Configure<PumpOptions>(pump => pump.GroupId = group)
             .AddBus(configuration.GetSection("Bus"))
             .AddEventCluster(configuration)
             .BuildServiceProvider();
