@@ -90,8 +90,9 @@ internal sealed class CommitBenchmark : Benchmark
     )
     {
         await using var platform = await CommitPlatform.StartAsync(cancellationToken);
+        // With a shorter warm-up, JIT compilation would slow down the small commit and improve the ratio.
         await platform.CommitAsync(
-            TopicFiles(Names("warm-up", WarmUpCount), CommitManifests.OneWeekMs),
+            TopicFiles(Names("warm-up", options.Count), CommitManifests.OneWeekMs),
             cancellationToken
         );
         var small = await platform.CommitAsync(

@@ -159,6 +159,8 @@ internal sealed class CommitPlatform : IAsyncDisposable
             BootstrapServers,
             $"--Kafka:Bootstrap:KafkaCluster/{Workload.Namespace}/orders",
             BootstrapServers,
+            "--LeaderElection:Enabled=true",
+            $"--LeaderElection:Namespace={Workload.Namespace}",
         ];
         Worker = Own(
             new MeasuredProcess(
