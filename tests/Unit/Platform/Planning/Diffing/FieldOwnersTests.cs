@@ -58,7 +58,7 @@ public sealed class FieldOwnersTests
     }
 
     [Fact]
-    public void CLI_is_the_only_GitOpsKafka_field_manager_that_is_reported()
+    public void Only_GitOpsKafka_field_managers_that_act_for_a_person_are_reported()
     {
         var managers = typeof(MetadataKeys)
             .GetFields()
@@ -74,8 +74,14 @@ public sealed class FieldOwnersTests
         );
 
         Assert.Equal(
-            "gitopskafka-cli",
-            Assert.Single(FieldOwners.Of(live, Diff(Topic("""{"partitions": 3}"""), live))).Manager
+            [
+                "gitopskafka-cli",
+                "gitopskafka-cli-reconcile",
+                "gitopskafka-cli-suspend",
+                "gitopskafka-install",
+                "gitopskafka-setup",
+            ],
+            FieldOwners.Of(live, Diff(Topic("""{"partitions": 3}"""), live)).Select(owner => owner.Manager)
         );
     }
 
