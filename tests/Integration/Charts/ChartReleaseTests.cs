@@ -267,6 +267,8 @@ public sealed class ChartReleaseTests(ITestOutputHelper output) : IAsyncLifetime
         settings["SettingsDirectory"] = Directory.CreateDirectory(Path.Combine(folder, "settings")).FullName;
         settings["Bus__SpoolDirectory"] = Path.Combine(folder, "spool");
         settings["Git__CacheDirectory"] = Path.Combine(folder, "git");
+        // A pod would read its namespace from its service account's volume.
+        settings["LeaderElection__Namespace"] = @namespace;
         settings["Hooks__SecretFile"] = Path.Combine(folder, "no-hook-secret");
         var kubeconfig = await Cluster.WriteKubeconfigAsync(@namespace, $"gitopskafka-{component}", default);
         // Each file in the settings directory sets the key that it is named after.
