@@ -63,7 +63,8 @@ public sealed class DependencyOutageTests(CrashServers servers, ITestOutputHelpe
             "KafkaConnect",
             "shop",
             $$"""
-            bootstrapServers: "{{servers.Kafka.BootstrapServers}}", version: {{kafka.Version}}, jvm: {heap: 256Mi}
+            bootstrapServers: "{{servers.Kafka.BootstrapServers}}", version: {{kafka.Version}}, jvm: {heap: 256Mi},
+              template: {extraEnv: [{name: CLASSPATH, value: "/opt/kafka/libs/connect-file-{{kafka.Version}}.jar"}]}
             """
         );
         var processes = StartProcesses(environment);
