@@ -155,7 +155,7 @@ internal sealed class Floor(Kubectl kubectl, string bootstrapServers) : IDisposa
         };
 
     /// <summary>Lists the end offsets of the topics, which succeeds once the broker has created their logs.</summary>
-    private async Task WaitForLogsAsync(IEnumerable<string> names)
+    private async Task WaitForLogsAsync(IReadOnlyList<string> names)
     {
         var partitions = names
             .Select(name => new TopicPartitionOffsetSpec
@@ -165,6 +165,10 @@ internal sealed class Floor(Kubectl kubectl, string bootstrapServers) : IDisposa
             })
             .ToList();
         var started = Stopwatch.GetTimestamp();
+
+        // librdkafka caches that a topic is unknown, and then finds no leader for it until the entry expires.
+        while (!AreListed(names) && Stopwatch.GetElapsedTime(started) < Timeout)
+            await Task.Delay(TimeSpan.FromMilliseconds(100));
         while (true)
         {
             try
@@ -178,6 +182,13 @@ internal sealed class Floor(Kubectl kubectl, string bootstrapServers) : IDisposa
             }
         }
     }
+
+    private bool AreListed(IEnumerable<string> names) =>
+        _admin
+            .GetMetadata(Timeout)
+            .Topics.Select(topic => topic.Topic)
+            .ToHashSet()
+            .IsSupersetOf(names.Select(KafkaName));
 
     private async Task ApplyAsync(IEnumerable<string> manifests, CancellationToken cancellationToken)
     {
