@@ -1,4 +1,4 @@
-# One image for all processes: dotnet /app/GitOpsKafka.{Reconciler,Worker,Webhook}.dll, and the CLI /app/gitopskafka.dll.
+# One image for all processes: dotnet /app/GitOpsKafka.{Reconciler,Worker,Webhook,Backup,Ui}.dll, and the CLI /app/gitopskafka.dll.
 # To use a mirror or your own base images, pass: --build-arg SDK=… --build-arg RUNTIME=…
 ARG SDK=mcr.microsoft.com/dotnet/sdk:10.0
 # The runtime image has no shell and no package manager.

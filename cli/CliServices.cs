@@ -1,10 +1,12 @@
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Usage;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
 
@@ -52,6 +54,9 @@ internal sealed record CliServices
     /// <summary>Creates the observers with which <c>plan --with-kafka</c> queries the servers.</summary>
     public Func<IKafkaAdminProvider, IConnectApiProvider, IReadOnlyList<KindObserver>> Observers { get; init; } =
         ObserverServices.CreateObservers;
+
+    /// <summary>Opens the store from which <c>plan</c> previews a restore.</summary>
+    public Func<StorageLocation, TimeProvider, IObjectStore> ObjectStore { get; init; } = ObjectStores.Open;
 
     public required Func<EventTopicTarget, IAuditLogSource> AuditLog { get; init; }
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Cli.Check;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Demo;
@@ -8,6 +9,7 @@ using GitOpsKafka.Cli.Install;
 using GitOpsKafka.Cli.Operations;
 using GitOpsKafka.Cli.Rebalance;
 using GitOpsKafka.Cli.Run;
+using GitOpsKafka.Cli.Ui;
 using GitOpsKafka.Cli.Usage;
 
 namespace GitOpsKafka.Cli;
@@ -34,10 +36,12 @@ internal static class RootCommandFactory
             PlanCommand.Create(services),
             GetCommand.Create(services),
             StatusCommand.Create(services),
+            UiCommand.Create(services),
             ReconcileCommand.Create(services),
             SuspendCommands.CreateSuspend(services),
             SuspendCommands.CreateResume(services),
             RebalanceCommand.Create(services),
+            BackupCommand.Create(services),
             AuditCommand.Create(services),
             RemoveFinalizersCommand.Create(services),
             RulesCommand.Create(services),

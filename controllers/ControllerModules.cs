@@ -1,4 +1,6 @@
+using GitOpsKafka.Controllers.Backups;
 using GitOpsKafka.Controllers.Clusters;
+using GitOpsKafka.Controllers.Clusters.Lag;
 using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.Karapace;
@@ -29,5 +31,9 @@ internal static class ControllerModules
             .AddKarapaceModule()
             .AddSchemaModule()
             .AddConnectModule()
-            .AddConnectorModule();
+            .AddConnectorModule()
+            .AddBackupModule(configuration);
+
+    /// <summary>Adds the loops that only export metrics, on which no change depends.</summary>
+    public static IServiceCollection AddExporters(this IServiceCollection services) => services.AddConsumerLag();
 }

@@ -14,6 +14,53 @@ internal static partial class Log
         string origin
     );
 
+    [LoggerMessage(2080, LogLevel.Information, "Changed the canary topic of {ResourceKey}: {Change}")]
+    public static partial void CanaryTopicChanged(this ILogger logger, ResourceKey resourceKey, string change);
+
+    [LoggerMessage(
+        2081,
+        LogLevel.Warning,
+        "Failed to reconcile the canary topic of {ResourceKey}: {Reason}; "
+            + "retrying (a repeated error is logged once per hour)"
+    )]
+    public static partial void CanaryTopicFailed(this ILogger logger, ResourceKey resourceKey, string reason);
+
+    [LoggerMessage(
+        2082,
+        LogLevel.Warning,
+        "A canary probe of {ResourceKey} failed because of broker {Broker}: {Reason} (logged once per minute)"
+    )]
+    public static partial void CanaryProbeFailed(
+        this ILogger logger,
+        ResourceKey resourceKey,
+        int broker,
+        string reason
+    );
+
+    [LoggerMessage(
+        2083,
+        LogLevel.Error,
+        "{ResourceKey} lost {Records} acknowledged records of canary partition {Partition}, which broker {Broker} "
+            + "leads; other topics may have lost records too"
+    )]
+    public static partial void CanaryRecordsLost(
+        this ILogger logger,
+        ResourceKey resourceKey,
+        int records,
+        int partition,
+        int broker
+    );
+
+    [LoggerMessage(
+        2084,
+        LogLevel.Warning,
+        "The canary cannot probe {ResourceKey}: {Reason}; retrying (logged once per hour)"
+    )]
+    public static partial void CanaryObstructed(this ILogger logger, ResourceKey resourceKey, string reason);
+
+    [LoggerMessage(2085, LogLevel.Debug, "A request for the canary of {ResourceKey} failed: {Reason}; retrying")]
+    public static partial void CanaryRequestFailed(this ILogger logger, ResourceKey resourceKey, string reason);
+
     [LoggerMessage(
         2002,
         LogLevel.Information,

@@ -22,4 +22,11 @@ public sealed class WorkerOptions
     /// <value>Default 2 minutes, 1 second to 1 hour.</value>
     [DurationRange("1s", "1h")]
     public TimeSpan DependencyTimeout { get; set; } = DefaultDependencyTimeout;
+
+    /// <summary>
+    /// How long the deletion of a topic or a backup waits for a final checkpoint before it proceeds without one.
+    /// </summary>
+    /// <value>Default 2 minutes, 1 second to 1 hour.</value>
+    [DurationRange("1s", "1h")]
+    public TimeSpan FinalCheckpointTimeout { get; set; } = TimeSpan.FromMinutes(2);
 }

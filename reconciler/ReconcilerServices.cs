@@ -1,12 +1,14 @@
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Reconciler.EventClusters;
+using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Hooks;
 using GitOpsKafka.Reconciler.Loop;
@@ -50,6 +52,7 @@ public static class ReconcilerServices
         services.AddSingleton<StoredSources>();
         services.AddSingleton<OwnRepositoryReporter>();
         services.AddSingleton<SuspensionRecorder>();
+        AddFeedback(services, configuration);
         services.AddHostedService<ReconcilerHostedService>();
         return services;
     }
@@ -61,7 +64,8 @@ public static class ReconcilerServices
     {
         var configuration = builder.Configuration;
         builder
-            .Services.AddAdapters(configuration, "reconciler")
+            .Services.AddTracing(configuration, "gitopskafka-reconciler")
+            .AddAdapters(configuration, "reconciler")
             .AddReconciler(configuration)
             .AddEventClusterOutbox(configuration)
             .AddSingleton(provider => new ReadinessCheck(
@@ -122,6 +126,20 @@ public static class ReconcilerServices
             services.AddEmptySource(git);
         else
             services.AddGitSource(git, provider => CreateReading(provider.GetRequiredService<WatchCaches>()));
+    }
+
+    private static void AddFeedback(IServiceCollection services, IConfiguration configuration)
+    {
+        services
+            .AddOptionsWithValidateOnStart<FeedbackOptions, FeedbackOptionsValidator>()
+            .Bind(configuration.GetSection(FeedbackOptions.Section));
+        services
+            .AddOptionsWithValidateOnStart<ConsoleLinkOptions, ConsoleLinkOptionsValidator>()
+            .Bind(configuration.GetSection(ConsoleLinkOptions.Section));
+        var cloneUrl = configuration.GetSection(GitSourceOptions.Section)[nameof(GitSourceOptions.Url)];
+        services.AddSingleton<IValidateOptions<FeedbackOptions>>(new FeedbackConsistencyValidator(cloneUrl));
+        services.AddSingleton<FeedbackLoop>();
+        services.AddSingleton<OwnRepositoryFeedback>();
     }
 
     /// <summary>Returns the check that the repository was read and planned, which does not apply to a standby.</summary>

@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Reconciler.Feedback;
 
 namespace GitOpsKafka.Reconciler;
 
@@ -36,6 +37,7 @@ internal static class ReconcilerSwitches
                     "FILE"
                 ),
                 SharedSwitches.HookSecretFile,
+                .. FeedbackSwitches.All,
                 SharedSwitches.BootstrapServers.WithNote("Required."),
                 SharedSwitches.Topic.WithNote("Defaults to gitopskafka.changes."),
                 SharedSwitches.SpoolDirectory.WithNote("Required."),

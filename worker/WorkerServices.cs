@@ -1,6 +1,8 @@
+using GitOpsKafka.Adapters.AuditCheckpoints;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Worker.Consuming;
@@ -23,6 +25,7 @@ public static class WorkerServices
             provider.GetRequiredService<IOptions<WorkerOptions>>().Value.Name
         ));
         services.AddChangeHandling(configuration);
+        services.AddExporters();
         services.AddSingleton<ChangeConsumer>();
         services.AddEventPump(configuration.GetSection("Pump"), CreateDeliveryHandler);
         return services;
@@ -40,9 +43,11 @@ public static class WorkerServices
     {
         var configuration = builder.Configuration;
         builder
-            .Services.AddAdapters(configuration, "worker")
+            .Services.AddTracing(configuration, "gitopskafka-worker")
+            .AddAdapters(configuration, "worker")
             .AddWorker(configuration)
             .AddSetup(configuration)
+            .AddAuditCheckpoints(configuration)
             .AddHostedService(CreateFallback)
             .AddSingleton(provider => new ReadinessCheck(
                 "cluster",

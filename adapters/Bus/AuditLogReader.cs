@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Events;
 using Microsoft.Extensions.Logging;
 
@@ -15,6 +16,16 @@ public sealed class AuditLogReader(BusOptions options, ILogger<AuditLogReader> l
 
     internal AuditLogReader(BusClientFactory clients, ILogger<AuditLogReader> logger)
         : this(clients.Options, logger) => _clients = clients;
+
+    /// <summary>Creates a reader that reaches the brokers through the API server, unless the forwarder is null.</summary>
+    public static AuditLogReader Create(BusOptions options, PortForwarder? forwarder, ILogger<AuditLogReader> logger)
+    {
+        options.Forwarder = forwarder;
+        return new AuditLogReader(options, logger);
+    }
+
+    /// <summary>Opens a client for a caller that queries the offsets repeatedly.</summary>
+    public EventTopicOffsets OpenOffsets() => new(_clients);
 
     /// <summary>
     /// Returns the records, in offset order within each partition, up to the end offsets at the start of the call. With

@@ -12,6 +12,8 @@ public static class Aliases
     [
         new("gitopskafka audit", "--bootstrap", "--bootstrap-servers"),
         new("gitopskafka audit", "--filename", "--file"),
+        new("gitopskafka backup cancel", "--bootstrap", "--bootstrap-servers"),
+        new("gitopskafka backup restore", "--bootstrap", "--bootstrap-servers"),
         new("gitopskafka plan", "--default-namespace", "--namespace"),
         new("gitopskafka plan", "--filename", "--file"),
         new("gitopskafka run", "--bootstrap", "--bootstrap-servers"),

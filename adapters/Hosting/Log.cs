@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Adapters.Hosting;
 
-/// <summary>Log messages about process hosting, with ids 4100 to 4199.</summary>
+/// <summary>Log messages about process hosting, with ids 4100 to 4149.</summary>
 internal static partial class Log
 {
     [LoggerMessage(

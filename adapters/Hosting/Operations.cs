@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using OpenTelemetry.Metrics;
@@ -40,11 +41,16 @@ public static class Operations
         return services;
     }
 
-    public static void MapOperations(this WebApplication application)
+    public static void MapOperations(this IEndpointRouteBuilder endpoints)
     {
-        application.MapGet("/healthz", static () => Results.Text("ok"));
-        application.MapGet("/readyz", CheckReadiness);
-        application.MapPrometheusScrapingEndpoint();
+        endpoints.MapGet("/healthz", static () => Results.Text("ok"));
+        endpoints.MapGet("/readyz", CheckReadiness);
+        endpoints.MapPrometheusScrapingEndpoint(
+            path: null,
+            meterProvider: null,
+            configureBranchedPipeline: pipeline => pipeline.Use(GaugeExposition.InvokeAsync),
+            optionsName: null
+        );
     }
 
     /// <summary>Runs the readiness checks.</summary>

@@ -115,7 +115,7 @@ public static class SharedSwitches
         new(
             "--bootstrap-servers",
             "Bus:BootstrapServers",
-            "The bootstrap servers of the Kafka cluster that has the event topic.",
+            "The bootstrap servers of a Kafka cluster. Pass those of the cluster that has the event topic.",
             "HOST:PORT"
         );
 

@@ -3,6 +3,7 @@ using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -36,6 +37,8 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     private readonly KafkaMembership _membership;
     private readonly KafkaFeatures _features;
     private readonly KafkaUsers _users;
+    private readonly KafkaGroups _groups;
+    private readonly KafkaOffsets _offsets;
 
     /// <param name="timeout">The timeout of one request.</param>
     /// <param name="credentials">
@@ -61,6 +64,8 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         _membership = new KafkaMembership(calls, DescribeClusterAsync, timeout);
         _features = new KafkaFeatures(calls, DescribeClusterAsync, timeout);
         _users = new KafkaUsers(_metadata, new ControllerCalls(calls, DescribeClusterAsync));
+        _groups = new KafkaGroups(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
+        _offsets = new KafkaOffsets(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
         _health = new KafkaHealth(
             _metadata,
             new BrokerCalls(credentials, timeout / 3, forwarder: forwarder),
@@ -227,6 +232,25 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
 
     public Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken) =>
         _users.SetQuotaAsync(entity, limits, cancellationToken);
+
+    public Task<ConsumerGroupsView> DescribeGroupsAsync(NameSelection groups, CancellationToken cancellationToken) =>
+        _groups.DescribeAsync(groups, cancellationToken);
+
+    public Task<IReadOnlyDictionary<PartitionId, Observed<OffsetRange>>> ListOffsetsAsync(
+        IReadOnlyCollection<PartitionId> partitions,
+        CancellationToken cancellationToken
+    ) => _offsets.ListAsync(partitions, cancellationToken);
+
+    public Task<IReadOnlyDictionary<PartitionId, Observed<TimedOffset?>>> FindOffsetsAsync(
+        IReadOnlyCollection<PartitionId> partitions,
+        DateTimeOffset time,
+        CancellationToken cancellationToken
+    ) => _offsets.FindAsync(partitions, time, cancellationToken);
+
+    public Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
+        IReadOnlyCollection<string> topics,
+        CancellationToken cancellationToken
+    ) => _offsets.DescribeRetentionAsync(topics, cancellationToken);
 
     public void Dispose()
     {

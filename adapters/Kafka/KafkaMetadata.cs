@@ -16,12 +16,7 @@ namespace GitOpsKafka.Adapters.Kafka;
 /// </param>
 internal sealed class KafkaMetadata(string bootstrap, BrokerCalls calls)
 {
-    private readonly ImmutableArray<BrokerView> _bootstrap =
-    [
-        .. bootstrap
-            .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Select(ParseServer),
-    ];
+    private readonly ImmutableArray<BrokerView> _bootstrap = ParseServers(bootstrap);
     private volatile KafkaView? _lastKnown;
 
     /// <summary>Reads the brokers and the given topics.</summary>
@@ -51,7 +46,18 @@ internal sealed class KafkaMetadata(string bootstrap, BrokerCalls calls)
 
     private ImmutableArray<BrokerView> Candidates() => _bootstrap.AddRange(_lastKnown?.Brokers ?? []);
 
-    private static BrokerView ParseServer(string server)
+    /// <summary>Parses a comma-separated list of bootstrap servers.</summary>
+    /// <inheritdoc cref="ParseServer"/>
+    public static ImmutableArray<BrokerView> ParseServers(string servers) =>
+        [
+            .. servers
+                .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+                .Select(ParseServer),
+        ];
+
+    /// <summary>Parses one bootstrap server.</summary>
+    /// <exception cref="KafkaAdminException">The text does not have the form <c>HOST:PORT</c>.</exception>
+    public static BrokerView ParseServer(string server)
     {
         var colon = server.LastIndexOf(':');
         return

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 
@@ -76,7 +77,7 @@ internal sealed class KafkaTopics
         {
             if (topic.Error != ErrorCode.NoError)
                 AddFailure(results, "describe topic", topic.Name, new Error(topic.Error));
-            else if (names is not null || !topic.IsInternal)
+            else if (names is not null || (!topic.IsInternal && topic.Name != CanaryTopic.Name))
                 existing[topic.Name] = topic;
         }
 

@@ -52,6 +52,8 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
 
     public IKubernetesDiagnostics Diagnostics => new KubernetesDiagnostics(_client);
 
+    public IAccessReviewer AccessReviewer => new AccessReviewer(_client);
+
     /// <summary>The number of requests sent so far, including watches and failed requests.</summary>
     public long RequestCount => _client.RequestCount;
 

@@ -44,7 +44,7 @@ internal sealed class AuditFilterOptions
     {
         var @namespace = parsed.GetValue(_allNamespaces) ? null : parsed.GetValue(_namespace);
         var since = parsed.GetValue(_since) is { } when ? ParseSince(when, time.GetUtcNow()) : (DateTimeOffset?)null;
-        var resource = parsed.GetValue(_resource) is { } text ? ParseResource(text, @namespace) : null;
+        var resource = parsed.GetValue(_resource) is { } text ? ParseResource("--resource", text, @namespace) : null;
         return new AuditLogFilter(since, resource, parsed.GetValue(_commit))
         {
             Namespace = resource is null ? @namespace : null,
@@ -57,7 +57,9 @@ internal sealed class AuditFilterOptions
             $"--since {text}: expected a duration such as 15m or 7d, or a timestamp such as 2026-03-01T12:00:00Z"
         );
 
-    private static ResourceKey ParseResource(string text, string? defaultNamespace)
+    /// <param name="label">The name of the flag or argument, for the error message.</param>
+    /// <exception cref="CliException">The text does not name a resource.</exception>
+    public static ResourceKey ParseResource(string label, string text, string? defaultNamespace)
     {
         var key = text.Split('/') switch
         {
@@ -67,7 +69,7 @@ internal sealed class AuditFilterOptions
         };
         return key
             ?? throw new CliException(
-                $"--resource {text}: expected KIND/NAMESPACE/NAME, such as topic/streaming/orders.v1, "
+                $"{label} {text}: expected KIND/NAMESPACE/NAME, such as topic/streaming/orders.v1, "
                     + "or KIND/NAME with -n"
             );
     }

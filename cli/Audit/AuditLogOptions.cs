@@ -27,11 +27,7 @@ internal sealed class AuditLogOptions
             $"Defaults to ${TopicVariable}, then the topic of the installation, then {DefaultTopic}."
         )
     );
-    private readonly Option<string?> _config = CommonOptions.Text(
-        "--kafka-config",
-        "Path to a file of librdkafka properties, such as security.protocol and sasl.*, with one name=value per line.",
-        "FILE"
-    );
+    private readonly Option<string?> _config = KafkaProperties.CreateOption();
     private readonly Option<string?> _file = CommonOptions.Text(
         "--file",
         "Read an exported audit log instead of the event topic.",
@@ -63,6 +59,14 @@ internal sealed class AuditLogOptions
         }
     }
 
+    /// <summary>Adds the flags except <c>--file</c>, for a command that follows the event topic.</summary>
+    /// <remarks>That command has its own flags for Kubernetes and port forwarding.</remarks>
+    public void AddTopicFlagsTo(Command command)
+    {
+        foreach (var option in new Option[] { _bootstrap, _topic, _config, _installNamespace })
+            command.Add(option);
+    }
+
     /// <summary>Opens the export, or else the given event topic, or else the event topic of the installation.</summary>
     /// <exception cref="CliException">No audit log is specified, and no installation is found.</exception>
     /// <exception cref="PortForwardException">The brokers need port forwarding, which failed.</exception>
@@ -78,14 +82,25 @@ internal sealed class AuditLogOptions
         var forwarder = services.Forwarder(() => kubernetes.Value.Api, _portForward.Read(parsed));
         try
         {
-            var (target, @namespace) = await FindTopicAsync(parsed, services, kubernetes, cancellationToken);
+            var (target, @namespace, checkpointNamespace) = await FindTopicAsync(
+                parsed,
+                services,
+                kubernetes,
+                services.Console.Warn,
+                cancellationToken
+            );
             if (forwarder is not null)
             {
                 forwarder.SearchNamespace = @namespace;
                 await forwarder.CheckBootstrapServersAsync(target.Bootstrap, cancellationToken);
             }
 
-            return new OpenAuditLog(services.AuditLog(target with { Forwarder = forwarder }), Close);
+            return new OpenAuditLog(services.AuditLog(target with { Forwarder = forwarder }), Close)
+            {
+                ReadCheckpointAsync = checkpointNamespace is null
+                    ? null
+                    : token => ReadCheckpointAsync(kubernetes, checkpointNamespace, @namespace is null, token),
+            };
         }
         catch
         {
@@ -101,27 +116,56 @@ internal sealed class AuditLogOptions
         }
     }
 
-    /// <summary>Returns the event topic. Flags take precedence over the configuration of the installation.</summary>
-    /// <returns>Also the namespace of the installation, or null if the bootstrap servers are given.</returns>
-    private async Task<(EventTopicTarget Target, string? Namespace)> FindTopicAsync(
-        ParseResult parsed,
-        CliServices services,
+    /// <param name="isOptional">Whether the command must also work without access to Kubernetes.</param>
+    private static async Task<CheckpointEvidence> ReadCheckpointAsync(
         Lazy<KubernetesAccess> kubernetes,
+        string @namespace,
+        bool isOptional,
         CancellationToken cancellationToken
     )
     {
-        var properties = parsed.GetValue(_config) is { } config ? ReadProperties(config, services) : [];
+        try
+        {
+            return await CheckpointEvidence.ReadAsync(kubernetes.Value.Api, @namespace, cancellationToken);
+        }
+        catch (Exception failure)
+            when (isOptional && failure is KubernetesApiException or KubeConfigException or YamlException)
+        {
+            return new CheckpointEvidence(null, FailureMessages.Describe(failure));
+        }
+    }
+
+    /// <summary>Returns the event topic. Flags take precedence over the configuration of the installation.</summary>
+    /// <returns>
+    /// Also the namespace of the installation, or null if the bootstrap servers are given, and the namespace of the
+    /// audit checkpoint, or null if the topic is not known to belong to an installation.
+    /// </returns>
+    public async Task<(EventTopicTarget Target, string? Namespace, string? CheckpointNamespace)> FindTopicAsync(
+        ParseResult parsed,
+        CliServices services,
+        Lazy<KubernetesAccess> kubernetes,
+        Action<string> warn,
+        CancellationToken cancellationToken
+    )
+    {
+        var properties = parsed.GetValue(_config) is { } config ? KafkaProperties.Read(config, services) : [];
         var topic = parsed.GetValue(_topic) ?? services.Variable(TopicVariable);
         var bootstrap = parsed.GetValue(_bootstrap)
             ?? services.Variable(BootstrapVariable)
             ?? properties.GetValueOrDefault(KafkaProperties.BootstrapServers);
+        var installNamespace = parsed.GetValue(_installNamespace);
         if (!string.IsNullOrEmpty(bootstrap))
-            return (new EventTopicTarget(bootstrap, topic ?? DefaultTopic, properties), null);
+        {
+            // The installation is not queried here, so another topic than the default may not be its event topic.
+            var given = new EventTopicTarget(bootstrap, topic ?? DefaultTopic, properties);
+            return (given, null, given.Topic == DefaultTopic ? installNamespace : null);
+        }
 
-        var worker = await FindWorkerAsync(kubernetes, parsed.GetValue(_installNamespace), cancellationToken);
-        var discovery = new EventTopicDiscovery(kubernetes.Value.Api, services.Console.Warn);
+        var worker = await FindWorkerAsync(kubernetes, installNamespace, cancellationToken);
+        var discovery = new EventTopicDiscovery(kubernetes.Value.Api, warn);
         var found = await discovery.DiscoverAsync(worker, properties, cancellationToken);
-        return (found with { Topic = topic ?? found.Topic }, worker.Key.Namespace);
+        var target = found with { Topic = topic ?? found.Topic };
+        return (target, worker.Key.Namespace, target.Topic == found.Topic ? worker.Key.Namespace : null);
     }
 
     private static async Task<KubeObject> FindWorkerAsync(
@@ -147,13 +191,5 @@ internal sealed class AuditLogOptions
 
         var place = @namespace is null ? "this Kubernetes cluster" : $"the namespace {@namespace}";
         throw new CliException($"{Unspecified}. GitOpsKafka is not installed in {place}");
-    }
-
-    private static Dictionary<string, string> ReadProperties(string path, CliServices services)
-    {
-        var fullPath = services.FullPath(path);
-        return File.Exists(fullPath)
-            ? KafkaProperties.Parse(path, File.ReadAllText(fullPath))
-            : throw new CliException($"--kafka-config {path}: no such file");
     }
 }

@@ -1,13 +1,32 @@
+using System.CommandLine;
+
 namespace GitOpsKafka.Cli.Audit;
 
 /// <summary>
 /// Parses a file of librdkafka properties, with one <c>name=value</c> per line. A line that starts with <c>#</c> is a
-/// comment. Pure.
+/// comment.
 /// </summary>
 internal static class KafkaProperties
 {
     /// <summary>The property that can replace <c>--bootstrap-servers</c>.</summary>
     public const string BootstrapServers = "bootstrap.servers";
+
+    public static Option<string?> CreateOption() =>
+        CommonOptions.Text(
+            "--kafka-config",
+            "Path to a file of librdkafka properties, such as security.protocol and sasl.*, with one name=value per "
+                + "line.",
+            "FILE"
+        );
+
+    /// <exception cref="CliException">The file is missing or invalid.</exception>
+    public static Dictionary<string, string> Read(string path, CliServices services)
+    {
+        var fullPath = services.FullPath(path);
+        return File.Exists(fullPath)
+            ? Parse(path, File.ReadAllText(fullPath))
+            : throw new CliException($"--kafka-config {path}: no such file");
+    }
 
     /// <param name="file">
     /// The file name for error messages. They never include a value, because it may be a secret.

@@ -8,5 +8,8 @@ internal sealed class OpenAuditLog(IAuditLogSource source, Action? close = null)
 {
     public IAuditLogSource Source => source;
 
+    /// <summary>Reads the audit checkpoint of the installation; null if the log was selected without one.</summary>
+    public Func<CancellationToken, Task<CheckpointEvidence>>? ReadCheckpointAsync { get; init; }
+
     public void Dispose() => close?.Invoke();
 }

@@ -37,6 +37,7 @@ internal static class AuditCommand
         {
             AuditListCommand.Create(services, logOptions),
             AuditShowCommand.Create(services, logOptions),
+            AuditStateCommand.Create(services, logOptions),
             AuditVerifyCommand.Create(services, logOptions),
             AuditFollowCommand.Create(services, logOptions),
             AuditExportCommand.Create(services, logOptions),

@@ -12,7 +12,7 @@ internal static class AuditVerifyCommand
 {
     private static readonly HelpSections Help = new(
         """
-        # Verify the audit log
+        # Verify the audit log, and compare it with the signed audit checkpoint of the installation
         gitopskafka audit verify
 
         # Save the chain heads. Store the file where the administrators of the event topic cannot modify it
@@ -23,10 +23,13 @@ internal static class AuditVerifyCommand
 
         # Verify an export without connecting to Kafka
         gitopskafka audit verify --file audit.jsonl
+
+        # Verify an export against a saved audit checkpoint and a public key that you trust
+        gitopskafka audit verify --file audit.jsonl --checkpoint checkpoint.json --public-key audit.pub
         """,
         """
         0  The audit log is intact
-        1  The audit log is not intact; each finding is printed with its position
+        1  The audit log is not intact, or its audit checkpoint is invalid; each finding is printed
         2  Invalid usage, or the audit log could not be read
         """
     );
@@ -49,6 +52,8 @@ internal static class AuditVerifyCommand
             heads,
             output,
         };
+        var checkpointOptions = new CheckpointOptions();
+        checkpointOptions.AddTo(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
@@ -56,10 +61,12 @@ internal static class AuditVerifyCommand
                     ? await ReadHeadsAsync(services.FullPath(file), cancellationToken)
                     : [];
                 using var auditLog = await logOptions.OpenAsync(parsed, services, cancellationToken);
+                var evidence = await checkpointOptions.ReadAsync(parsed, services, auditLog, cancellationToken);
                 return await RunAsync(
-                    services.Console,
+                    services,
                     auditLog.Source,
                     savedHeads,
+                    evidence,
                     parsed.GetRequiredValue(output),
                     cancellationToken
                 );
@@ -69,18 +76,42 @@ internal static class AuditVerifyCommand
     }
 
     private static async Task<int> RunAsync(
-        CliConsole console,
+        CliServices services,
         IAuditLogSource auditLog,
         IReadOnlyCollection<ChainHead> savedHeads,
+        CheckpointEvidence? evidence,
         string format,
         CancellationToken cancellationToken
     )
     {
-        var report = await AuditLogVerification.VerifyAsync(auditLog, savedHeads, cancellationToken);
+        var console = services.Console;
+        var now = services.Time.GetUtcNow();
+        AuditLogReport report;
+        CheckpointResult? checkpoint = null;
+        if (evidence is null)
+            report = await AuditLogVerification.VerifyAsync(auditLog, savedHeads, cancellationToken);
+        else
+            (report, checkpoint) = await CheckpointVerification.VerifyAsync(
+                auditLog,
+                savedHeads,
+                evidence,
+                now,
+                cancellationToken
+            );
+
+        var document = VerificationDocument.Of(report) with { Checkpoint = checkpoint };
         if (format == "text")
             console.Write(VerificationLines.Of(report));
         else
-            console.WriteData(DocumentSerializer.Serialize(format, VerificationDocument.Of(report)));
+            console.WriteData(DocumentSerializer.Serialize(format, document));
+        if (checkpoint is not null)
+        {
+            foreach (var note in CheckpointLines.Notes(checkpoint))
+                console.Note(note);
+            if (evidence is { IsForExport: false } && CheckpointLines.StaleWarning(checkpoint, now) is { } warning)
+                console.Warn(warning);
+        }
+
         console.Note(VerificationLines.Summary(report));
         return report.IsIntact ? ExitCode.Success : ExitCode.Findings;
     }

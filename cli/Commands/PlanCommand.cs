@@ -1,5 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Cli.Observed;
 
@@ -27,6 +28,9 @@ internal static class PlanCommand
 
         # Preview the branch of a pull request
         gitopskafka plan --revision origin/raise-retention
+
+        # Write a comment for a pull request
+        gitopskafka plan -o markdown
 
         # Also compare the manifests with the topics in Kafka
         gitopskafka plan --with-kafka
@@ -58,13 +62,18 @@ internal static class PlanCommand
             "Also query the Kafka clusters, schema registries and Connect clusters for their live topics, "
                 + "schemas and connectors."
         );
+        var trustStorage = CommonOptions.Flag(
+            RestorePreviewer.TrustFlag,
+            "Preview a new KafkaRestore even if no live resource uses its storage. This sends the credentials that "
+                + "the manifest references to the server that it names, so use it only for reviewed manifests."
+        );
         var servers = new ServerAddressOption();
         var portForward = new PortForwardOption();
         var prune = new PruneOption(
             "By default, deletions are planned only if the input is a single directory. With --prune, any input "
                 + "counts as the whole source. With --prune=false, no deletions are planned."
         );
-        var output = CommonOptions.Output("text", "json", "yaml", "name");
+        var output = CommonOptions.Output("text", "json", "yaml", "name", "markdown");
         var kubernetes = new KubernetesOptions();
         var command = new DocumentedCommand(
             "plan",
@@ -76,6 +85,7 @@ internal static class PlanCommand
             namespaceOption,
             source,
             withKafka,
+            trustStorage,
             output,
         };
         command.Aliases.Add("diff");
@@ -101,6 +111,7 @@ internal static class PlanCommand
                         parsed.GetRequiredValue(output)
                     )
                     {
+                        TrustsRestoreStorage = parsed.GetValue(trustStorage),
                         PortForward = portForward.Read(parsed),
                         Helm = helm.Read(parsed),
                         IsVerbose = parsed.GetValue<bool>(CommonOptions.VerboseName),

@@ -1,3 +1,4 @@
+using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
@@ -17,14 +18,9 @@ internal sealed class PlanHandler(CliServices services)
     {
         if (await ReadAsync(request, cancellationToken) is not { } revision)
             return ExitCode.Error;
-        var observed = await ObserveAsync(request, revision, cancellationToken);
-        var plan = CreatePlan(request, revision, observed);
-        if (request.Format == "text")
-            services.Console.Write(PlanLines.Of(plan));
-        else if (request.Format == "name")
-            services.Console.Write(plan.Changes.Select(change => StyledLine.Plain(change.Key.ToString())));
-        else
-            services.Console.WriteData(DocumentSerializer.Serialize(request.Format, PlanDocument.Of(plan, revision)));
+        var (observed, policy) = await ObserveAsync(request, revision, cancellationToken);
+        var plan = Planner.Preview(revision, observed, policy);
+        await PrintAsync(request, plan, revision, observed, cancellationToken);
         foreach (var denial in AdmissionPreview.Denials(plan, revision, observed))
             services.Console.Warn($"the webhook will deny {denial}");
         if (revision.Skipped > 0)
@@ -33,6 +29,42 @@ internal sealed class PlanHandler(CliServices services)
             services.Console.Note("deletions are not planned for partial input; add --prune if it is the whole source");
         services.Console.Note(PlanPrinter.Summary(plan));
         return plan.IsEmpty && plan.Outstanding.IsEmpty ? ExitCode.Success : ExitCode.Findings;
+    }
+
+    private async Task PrintAsync(
+        PlanRequest request,
+        Plan plan,
+        Revision revision,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        if (request.Format == "name")
+        {
+            services.Console.Write(plan.Changes.Select(change => StyledLine.Plain(change.Key.ToString())));
+            return;
+        }
+
+        var previewer = new RestorePreviewer(services, request.Kubernetes, request.TrustsRestoreStorage);
+        var backups = new PlanBackups(
+            observed,
+            await previewer.PreviewAsync(plan, revision, observed, cancellationToken)
+        );
+        if (request.Format == "text")
+            services.Console.Write(PlanLines.Of(plan, backups));
+        else if (request.Format == "markdown")
+            services.Console.WriteData(
+                PlanMarkdown.Of(
+                    plan,
+                    revision.Commit,
+                    AdmissionPreview.Denials(plan, revision, observed),
+                    backups.Describe
+                )
+            );
+        else
+            services.Console.WriteData(
+                DocumentSerializer.Serialize(request.Format, PlanDocument.Of(plan, revision, backups))
+            );
     }
 
     /// <returns>Null if the manifests have errors, which this method prints.</returns>
@@ -58,6 +90,8 @@ internal sealed class PlanHandler(CliServices services)
         var report = ManifestReport.Of(input, revision, isStrict: false);
         foreach (var line in ProblemLines.Of(report))
             services.Console.Note(line);
+        if (request.Format == "markdown")
+            services.Console.WriteData(PlanMarkdown.OfErrors([.. ProblemLines.Of(report).Select(line => $"{line}")]));
         services.Console.Note($"{report.Summary}: cannot plan a revision that has errors");
         return null;
     }
@@ -93,11 +127,15 @@ internal sealed class PlanHandler(CliServices services)
     }
 
     /// <summary>For partial input, the plan leaves out every resource that the input does not mention.</summary>
-    private Plan CreatePlan(PlanRequest request, Revision revision, ObservedState observed)
+    private PlanPolicy CreatePolicy(PlanRequest request, ISystemResources? systemResources)
     {
         var isWhole = !IsPartial(request);
-        var policy = PlanPolicy.Default with { Prune = request.Prune ?? isWhole, ReconcileUnmanaged = isWhole };
-        return Planner.Preview(revision, observed, policy);
+        return PlanPolicy.Default with
+        {
+            Prune = request.Prune ?? isWhole,
+            ReconcileUnmanaged = isWhole,
+            SystemResources = isWhole ? systemResources : null,
+        };
     }
 
     /// <summary>
@@ -112,7 +150,7 @@ internal sealed class PlanHandler(CliServices services)
             || (request.Revision is null && !Directory.Exists(services.FullPath(path)));
     }
 
-    private async Task<ObservedState> ObserveAsync(
+    private async Task<(ObservedState Observed, PlanPolicy Policy)> ObserveAsync(
         PlanRequest request,
         Revision revision,
         CancellationToken cancellationToken
@@ -120,8 +158,16 @@ internal sealed class PlanHandler(CliServices services)
     {
         using var kubernetes = services.Kubernetes(request.Kubernetes);
         var observed = await LiveStateReader.ObserveAsync(kubernetes.Api, cancellationToken);
+        var eventCluster = await InstalledEventCluster.FindAsync(
+            kubernetes.Api,
+            revision,
+            observed,
+            services.Console.Warn,
+            cancellationToken
+        );
+        var policy = CreatePolicy(request, eventCluster);
         if (!request.WithKafka)
-            return observed;
+            return (observed, policy);
         using var forwarder = services.Forwarder(() => kubernetes.Api, request.PortForward);
         var routes = new ServerRoutes(request.KafkaBootstrap, forwarder);
         var connects = services.Connects(routes);
@@ -130,7 +176,8 @@ internal sealed class PlanHandler(CliServices services)
         using var kafkaOwner = kafka as IDisposable;
         var reader = new ViewReader(services.Observers(kafka, connects), Warn);
         observed = await reader.AddViewsAsync(observed, cancellationToken);
-        return await reader.AddPreviewStateAsync(observed, CreatePlan(request, revision, observed), cancellationToken);
+        var draft = Planner.Preview(revision, observed, policy);
+        return (await reader.AddPreviewStateAsync(observed, draft, cancellationToken), policy);
 
         void Warn(ResourceKey cluster, KafkaAdminException failure) =>
             services.Console.Warn(

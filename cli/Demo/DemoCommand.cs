@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Cli.Demo.Serving;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 
@@ -10,7 +11,7 @@ internal static class DemoCommand
     private const string NextSteps = """
 
         What to try next:
-          gitopskafka demo --serve                  # keep the demo running, and explore it from another terminal
+          gitopskafka demo --serve                  # explore a running platform in the web console
           gitopskafka validate manifests/samples    # validate the sample manifests in a clone of GitOpsKafka
           gitopskafka --help                        # list all commands
         To run Kafka on your own cluster, follow docs/quick-start.md.
@@ -21,7 +22,7 @@ internal static class DemoCommand
         # Run the demo on a simulated cluster
         gitopskafka demo
 
-        # Keep the demo running, so that you can try the other commands with the addresses that it prints
+        # Explore a simulated platform in the web console, and with the other commands
         gitopskafka demo --serve
 
         # Run real brokers on the cluster of the current context (8 pods, about 4 GiB, several minutes)
@@ -55,8 +56,11 @@ internal static class DemoCommand
         CancellationToken cancellationToken
     )
     {
+        var port = options.ReadPort(parsed);
         if (!parsed.GetValue(options.Cluster))
         {
+            if (parsed.GetValue(options.Serve))
+                return await new ServeHandler(services).RunAsync(port, cancellationToken);
             await using var embedded = new EmbeddedPlatform(services.Time);
             return await RunScenarioAsync(
                 embedded,
@@ -64,7 +68,7 @@ internal static class DemoCommand
                 {
                     Kubernetes = _ => new KubernetesAccess(embedded.Simulated, () => embedded.Manifests.Namespace),
                 },
-                parsed.GetValue(options.Serve) ? console => ServeAsync(embedded, console, cancellationToken) : null,
+                serve: null,
                 cancellationToken
             );
         }
@@ -142,34 +146,6 @@ internal static class DemoCommand
                   export GITOPSKAFKA_BOOTSTRAP_SERVERS={platform.BusOptions.BootstrapServers}
                   gitopskafka get -n {platform.Manifests.Namespace}
                   gitopskafka audit follow
-                Commit to {platform.Git.Folder} to see a change applied within seconds.
-                """
-            )
-        );
-        await Task.Delay(Timeout.Infinite, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-    }
-
-    private static async Task ServeAsync(
-        EmbeddedPlatform platform,
-        CliConsole console,
-        CancellationToken cancellationToken
-    )
-    {
-        await using var server = new DemoApiServer(platform.Simulated);
-        var kubeconfig = await platform.WriteKubeconfigAsync(
-            await server.StartAsync(cancellationToken),
-            cancellationToken
-        );
-        console.Write(
-            StyledLine.Plain(
-                $"""
-
-                The demo runs until you press Ctrl+C. In another terminal, try:
-                  export KUBECONFIG={kubeconfig}
-                  export GITOPSKAFKA_BOOTSTRAP_SERVERS={platform.BusOptions.BootstrapServers}
-                  gitopskafka get kafkatopics -A
-                  gitopskafka audit follow
-                  kubectl -n streaming patch kafkatopic orders.v1 --type merge -p '{"{\"spec\":{\"partitions\":24}}"}'
                 Commit to {platform.Git.Folder} to see a change applied within seconds.
                 """
             )

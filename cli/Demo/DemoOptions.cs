@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Net;
 using GitOpsKafka.Cli.Observed;
 
 namespace GitOpsKafka.Cli.Demo;
@@ -6,11 +7,24 @@ namespace GitOpsKafka.Cli.Demo;
 /// <summary>The options of <c>demo</c>.</summary>
 internal sealed class DemoOptions
 {
+    /// <summary>It differs from the port of <c>gitopskafka ui</c>, so that both can run.</summary>
+    public const int DefaultPort = 8493;
+
     public Option<bool> Serve { get; } =
         CommonOptions.Flag(
             "--serve",
-            "Keep the demo running until Ctrl+C, so that you can explore it with the other commands."
+            "Run a simulated platform and its web console until Ctrl+C, instead of the steps. "
+                + "With --cluster, run the steps and then keep the brokers running."
         );
+
+    public Option<int?> Port { get; } =
+        new("--port")
+        {
+            Description =
+                "With --serve, the port of the console on 127.0.0.1. 0 selects a free port. "
+                + $"Defaults to {DefaultPort} if it is free.",
+            HelpName = "PORT",
+        };
 
     public Option<bool> Cluster { get; } =
         CommonOptions.Flag(
@@ -38,8 +52,21 @@ internal sealed class DemoOptions
 
     public void AddTo(Command command)
     {
-        foreach (var option in new Option[] { Serve, Cluster, Namespace, Kubeconfig, Context })
+        foreach (var option in new Option[] { Serve, Port, Cluster, Namespace, Kubeconfig, Context })
             command.Add(option);
+    }
+
+    /// <returns>Null if the user did not choose a port.</returns>
+    /// <exception cref="CliException">The port is invalid, or the demo has no console.</exception>
+    public int? ReadPort(ParseResult parsed)
+    {
+        if (parsed.GetValue(Port) is not { } port)
+            return null;
+        if (!parsed.GetValue(Serve) || parsed.GetValue(Cluster))
+            throw new CliException("--port requires --serve, and cannot be used with --cluster");
+        if (port is < 0 or > IPEndPoint.MaxPort)
+            throw new CliException($"--port {port}: expected a number from 0 to {IPEndPoint.MaxPort}");
+        return port;
     }
 
     public KubernetesTarget ReadTarget(ParseResult parsed, CliServices services) =>

@@ -94,10 +94,12 @@ internal abstract class DemoPlatform : IAsyncDisposable
     /// <summary>
     /// Commits the working tree and triggers the reconciler, as the push webhook of a Git server does.
     /// </summary>
-    public void Push(string message)
+    /// <returns>The SHA of the commit.</returns>
+    public string Push(string message, string author = DemoRepository.DefaultAuthor)
     {
-        Git.Commit(message);
+        var sha = Git.Commit(message, author);
         Services.GetRequiredService<WakeUpSignal>().Signal();
+        return sha;
     }
 
     /// <summary>Performs a server-side apply as a user with kubectl.</summary>

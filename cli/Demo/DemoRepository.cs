@@ -6,6 +6,8 @@ namespace GitOpsKafka.Cli.Demo;
 /// <summary>A real Git repository in a temporary folder. Not thread-safe.</summary>
 internal sealed class DemoRepository : IDisposable
 {
+    public const string DefaultAuthor = "Ada Lovelace";
+
     private readonly Repository _repository;
     private readonly TimeProvider _time;
 
@@ -17,6 +19,9 @@ internal sealed class DemoRepository : IDisposable
     }
 
     public string Folder { get; }
+
+    /// <summary>Whether the working tree differs from the last commit. This also reloads the index from disk.</summary>
+    public bool HasUncommittedChanges => _repository.RetrieveStatus().IsDirty;
 
     /// <summary>Writes a file to the working tree.</summary>
     public void Write(string path, string text)
@@ -42,11 +47,12 @@ internal sealed class DemoRepository : IDisposable
     }
 
     /// <summary>Commits the whole working tree, and returns the SHA of the commit.</summary>
-    public string Commit(string message)
+    public string Commit(string message, string author = DefaultAuthor)
     {
         LibGit2Sharp.Commands.Stage(_repository, "*");
-        var author = new Signature("Ada Lovelace", "ada@example.com", _time.GetUtcNow());
-        return _repository.Commit(message, author, author).Sha;
+        var email = $"{author.Split(' ')[0].ToLowerInvariant()}@example.com";
+        var signature = new Signature(author, email, _time.GetUtcNow());
+        return _repository.Commit(message, signature, signature).Sha;
     }
 
     public void Dispose() => _repository.Dispose();

@@ -24,11 +24,11 @@ internal class EmbeddedPlatform : DemoPlatform
     );
 
     private readonly CancellationTokenSource _stop = new();
-    private readonly SimulatedKafka _kafka;
     private readonly TimeProvider _time;
     private readonly Task _nodes;
 
-    public EmbeddedPlatform(TimeProvider time)
+    /// <param name="partitionBytes">The size of the smallest partitions, on which the time of a move depends.</param>
+    public EmbeddedPlatform(TimeProvider time, long partitionBytes = 1 << 20)
         : base(time)
     {
         _time = time;
@@ -37,13 +37,24 @@ internal class EmbeddedPlatform : DemoPlatform
             new Random(1),
             new SimulatedKubernetesOptions { BookmarkInterval = TimeSpan.FromSeconds(10) }
         );
-        _kafka = new SimulatedKafka(Simulated, time, TimeSpan.FromMilliseconds(150), partitionBytes: 1 << 20);
+        SimulatedKafka = new SimulatedKafka(
+            Simulated,
+            time,
+            TimeSpan.FromMilliseconds(150),
+            partitionBytes: partitionBytes
+        );
+        Connects = new SimulatedConnects(Simulated);
         var reviewer = new AdmissionReviewer(static () => NoRelatedResources.Instance, UpdatePreview.None, time);
         Simulated.UseAdmission(review => reviewer.Review(new(review)).Body.ToArray());
-        _nodes = new SimulatedNodes(Simulated, time, new Random(2), Timing).RunAsync(_stop.Token);
+        Nodes = new SimulatedNodes(Simulated, time, new Random(2), Timing);
+        _nodes = Nodes.RunAsync(_stop.Token);
     }
 
     public SimulatedKubernetes Simulated { get; }
+
+    public SimulatedKafka SimulatedKafka { get; }
+
+    public SimulatedConnects Connects { get; }
 
     public override DemoManifests Manifests => DemoManifests.Embedded;
 
@@ -53,9 +64,11 @@ internal class EmbeddedPlatform : DemoPlatform
 
     public override TimeSpan StepTimeout => TimeSpan.FromSeconds(60);
 
-    public override int? UnavailableWrites => _kafka.UnavailableWrites;
+    public override int? UnavailableWrites => SimulatedKafka.UnavailableWrites;
 
     public override bool HasWebhook => true;
+
+    protected SimulatedNodes Nodes { get; }
 
     public override Task<KubeObject> ApplyAsUserAsync(
         KubeObject desired,
@@ -107,8 +120,9 @@ internal class EmbeddedPlatform : DemoPlatform
     protected override void Configure(HostApplicationBuilder builder) =>
         builder
             .Services.AddSingleton<IKubernetesApi>(Simulated)
-            .AddSingleton<IKafkaAdminProvider>(_kafka)
-            .AddSingleton<IConnectApiProvider>(new SimulatedConnects(Simulated))
+            .AddSingleton<IKafkaAdminProvider>(SimulatedKafka)
+            .AddSingleton<ICanaryClientFactory>(SimulatedKafka)
+            .AddSingleton<IConnectApiProvider>(Connects)
             .AddSingleton(provider => new WatchCaches(
                 Simulated,
                 null,

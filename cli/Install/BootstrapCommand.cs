@@ -47,6 +47,9 @@ internal static class BootstrapCommand
                 // A wrong URL or token is reported before the longer wait for the brokers.
                 await source.ApplyAsync(cancellationToken);
                 await installer.WaitForEventClusterAsync(config, cancellationToken);
+                // With an external Kafka, the reconciler may be configured to ignore resources outside Git.
+                if (!config.HasExternalKafka)
+                    await source.WaitForAdoptionAsync(cancellationToken);
                 await source.WaitForFirstCommitAsync(cancellationToken);
                 installer.PrintSummary();
                 return ExitCode.Success;

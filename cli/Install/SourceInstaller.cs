@@ -67,6 +67,20 @@ internal sealed class SourceInstaller(
     }
 
     /// <summary>
+    /// Waits until a worker has adopted a new GitSource. That change travels through the event topic, so it shows that
+    /// the installation works even if the repository has no manifests yet.
+    /// </summary>
+    public async Task WaitForAdoptionAsync(CancellationToken cancellationToken)
+    {
+        if (previous is null)
+            await installer.Waiter.WaitAsync(
+                "the event topic",
+                () => ProbeAdoptionAsync(cancellationToken),
+                cancellationToken
+            );
+    }
+
+    /// <summary>
     /// Waits until the resources of the commit are ready. If the same source has applied a commit before, the command
     /// is an upgrade, which must not fail because of a change that a team has in progress.
     /// </summary>
@@ -115,6 +129,11 @@ internal sealed class SourceInstaller(
     private async Task<KubeObject> GetAsync(CancellationToken cancellationToken) =>
         await Installation.Api.GetAsync(request.Key, cancellationToken)
         ?? throw new CliException($"{request.Key} was deleted; run the command again");
+
+    private async Task<Readiness> ProbeAdoptionAsync(CancellationToken cancellationToken) =>
+        (await GetAsync(cancellationToken)).Annotation(MetadataKeys.DesiredHash) is null
+            ? Readiness.Pending("no worker has received a change yet", "run 'gitopskafka check'")
+            : Readiness.Ready("the workers receive changes from the event topic");
 
     private async Task<Readiness> ProbeCommitAsync(CancellationToken cancellationToken)
     {

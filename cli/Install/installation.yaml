@@ -150,6 +150,8 @@ rules:
   - kafkaconnects
   - kafkaconnectors
   - restproxies
+  - kafkabackups
+  - kafkarestores
   verbs:
   - list
   - watch
@@ -219,6 +221,8 @@ rules:
   - kafkaconnects
   - kafkaconnectors
   - restproxies
+  - kafkabackups
+  - kafkarestores
   verbs:
   - get
   - list
@@ -241,6 +245,8 @@ rules:
   - kafkaconnects
   - kafkaconnectors
   - restproxies
+  - kafkabackups
+  - kafkarestores
   verbs:
   - list
   - watch
@@ -293,6 +299,8 @@ rules:
   - kafkaconnects
   - kafkaconnectors
   - restproxies
+  - kafkabackups
+  - kafkarestores
   verbs:
   - get
   - list
@@ -311,6 +319,8 @@ rules:
   - kafkaconnects/status
   - kafkaconnectors/status
   - restproxies/status
+  - kafkabackups/status
+  - kafkarestores/status
   verbs:
   - patch
 - apiGroups:
@@ -1122,6 +1132,8 @@ webhooks:
     - kafkaconnects
     - kafkaconnectors
     - restproxies
+    - kafkabackups
+    - kafkarestores
     scope: Namespaced
   - apiGroups:
     - gitopskafka.io

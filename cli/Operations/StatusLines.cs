@@ -1,4 +1,5 @@
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Sla;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.Diagnosis;
@@ -15,6 +16,8 @@ internal static class StatusLines
             yield return Field("source", source.ToString());
         if (diagnosis.Commit is { } commit)
             yield return Field("commit", EventText.ShortId(commit));
+        foreach (var line in diagnosis.Sla is { } sla ? ServiceLevelLines(sla) : [])
+            yield return line;
         foreach (var line in Of(diagnosis.Findings, now))
             yield return line;
     }
@@ -35,6 +38,21 @@ internal static class StatusLines
             if (finding.Remedy is { } remedy)
                 yield return Field("remedy", remedy);
         }
+    }
+
+    private static IEnumerable<StyledLine> ServiceLevelLines(SlaStatus sla)
+    {
+        var latency = sla.LatencyP99 is null ? "" : $", p99 {sla.LatencyP99}";
+        yield return Field("sla", $"{sla.Availability} available{latency}, {sla.LostRecords} lost in {sla.Window}");
+        var budgets = new List<string>();
+        if (sla.AvailabilityBudgetRemaining is { } availability)
+            budgets.Add($"{availability} left for availability");
+        if (sla.LatencyBudgetRemaining is { } slowProbes)
+            budgets.Add($"{slowProbes} left for latency");
+        if (budgets.Count > 0)
+            yield return Field("budget", string.Join(", ", budgets));
+        if (sla.LastChange is { } lastChange)
+            yield return Field("change", lastChange);
     }
 
     private static StyledLine Field(string name, string value) =>

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -23,6 +24,10 @@ internal sealed record ChangeDocument(
     IEnumerable<ChangeDocument.Entry>? Events
 )
 {
+    /// <summary>What the canary measured during the change. Absent if that is unknown.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ClientImpactData? Clients { get; init; }
+
     public static ChangeDocument Of(ChangeSummary change, IEnumerable<AuditLogEntry>? events = null) =>
         new(
             change.History.ChangeId,
@@ -36,7 +41,10 @@ internal sealed record ChangeDocument(
             change.Deltas,
             change.Effects,
             events?.Select(Entry.Of)
-        );
+        )
+        {
+            Clients = change.Clients,
+        };
 
     /// <param name="Event">The event exactly as it was published.</param>
     internal sealed record Entry(int Partition, long Offset, JsonElement Event)

@@ -30,6 +30,7 @@ internal static class ChangeLines
                     Tone.Plain
                 )
             ),
+            .. change.Clients is { } clients ? [Field("clients", clients.ToString())] : Array.Empty<StyledLine>(),
             .. Section("fields", change.Deltas.Select(PlanPrinter.Print)),
             .. Section(
                 "effects",
@@ -49,6 +50,12 @@ internal static class ChangeLines
 
     private static IEnumerable<StyledLine> CauseLines(CauseData cause)
     {
+        if (EventText.IsFromDefaults(cause))
+        {
+            yield return Field("cause", "the worker applied the configured defaults of the event cluster");
+            yield break;
+        }
+
         var isFromCommit = cause.Kind is not ("drift" or "kubectl");
         if (!isFromCommit)
             yield return Field(

@@ -34,8 +34,15 @@ internal static class ChangeTable
             change.Cause is { } cause ? AuthorOf(cause) : Unknown,
             new StyledText(change.Outcome, change.Level.ToTone()),
             change.Duration is { } duration ? Durations.Format(duration) : "-",
-            change.Remark ?? "",
+            MessageOf(change),
         ];
+
+    private static string MessageOf(ChangeSummary change)
+    {
+        if (change.Clients is not { } clients)
+            return change.Remark ?? "";
+        return change.Remark is { } remark ? $"{remark}; clients: {clients}" : $"clients: {clients}";
+    }
 
     /// <summary>
     /// Returns the author of a change. For drift and manual changes, this is the field manager, because the author of
@@ -45,6 +52,7 @@ internal static class ChangeTable
         cause.Kind switch
         {
             "drift" => $"drift: {EventText.Managers(cause.Managers)}",
+            _ when EventText.IsFromDefaults(cause) => "configured defaults",
             "kubectl" => $"manual: {EventText.Managers(cause.Managers)}",
             _ => EventText.Author(cause.Commit),
         };

@@ -1,3 +1,5 @@
+using GitOpsKafka.Cli.Backups;
+using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -20,13 +22,13 @@ internal sealed record PlanDocument(
 
     public IEnumerable<OutstandingEntry> Outstanding { get; init; } = [];
 
-    public static PlanDocument Of(Plan plan, Revision revision) =>
+    public static PlanDocument Of(Plan plan, Revision revision, PlanBackups backups) =>
         new(
             plan.Id,
             revision.Commit.Source,
             revision.Commit.Sha,
             PlanPrinter.Summary(plan),
-            plan.Changes.Select(Entry.Of)
+            plan.Changes.Select(change => Entry.Of(change, backups))
         )
         {
             Skipped = revision.Skipped,
@@ -59,7 +61,13 @@ internal sealed record PlanDocument(
         BlockReason? Blocked
     )
     {
-        public static Entry Of(Change change) =>
+        /// <summary>The backup of each topic that the change deletes; null if it deletes none.</summary>
+        public IEnumerable<TopicCoverage>? Backups { get; init; }
+
+        /// <summary>What the change would restore; null unless it creates a restore.</summary>
+        public RestorePreview? Restore { get; init; }
+
+        public static Entry Of(Change change, PlanBackups backups) =>
             new(
                 change.Id,
                 change.Key,
@@ -70,6 +78,10 @@ internal sealed record PlanDocument(
                 change.Deltas.Select(Redaction.Of),
                 change.Effects.Select(PlannedEffect.Of),
                 change.Blocked
-            );
+            )
+            {
+                Backups = backups.CoverageOf(change),
+                Restore = backups.PreviewOf(change),
+            };
     }
 }

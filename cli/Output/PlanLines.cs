@@ -1,3 +1,4 @@
+using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Cli.Output;
@@ -5,8 +6,8 @@ namespace GitOpsKafka.Cli.Output;
 /// <summary>Adds color to the lines of <see cref="PlanPrinter"/>. Pure.</summary>
 internal static class PlanLines
 {
-    public static IEnumerable<StyledLine> Of(Plan plan) =>
-        PlanPrinter.Print(plan).Select(line => StyledLine.Of((line, ToneOf(line))));
+    public static IEnumerable<StyledLine> Of(Plan plan, PlanBackups backups) =>
+        PlanPrinter.Print(plan, backups.Describe).Select(line => StyledLine.Of((line, ToneOf(line))));
 
     public static Tone ToneOf(string line) =>
         line switch

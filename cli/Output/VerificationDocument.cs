@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Output;
 
@@ -14,6 +15,9 @@ internal sealed record VerificationDocument(
     ImmutableArray<VerificationDocument.Entry> Findings
 )
 {
+    /// <summary>Null if the log was selected without an installation and without a checkpoint.</summary>
+    public CheckpointResult? Checkpoint { get; init; }
+
     public static VerificationDocument Of(AuditLogReport report) =>
         new(report.IsIntact, report.Records, report.Chains, [.. report.Findings.Select(Entry.Of)]);
 

@@ -1,8 +1,10 @@
+using GitOpsKafka.Adapters.AuditCheckpoints;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Reconciler.Hooks;
@@ -89,7 +91,8 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
         }
     }
 
-    private static WebApplication Build(RunSettings settings, bool isVerbose)
+    /// <summary>Builds the host of the reconciler and the worker, without starting it.</summary>
+    internal static WebApplication Build(RunSettings settings, bool isVerbose)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().UseUrls(settings.Urls);
@@ -107,11 +110,13 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
             .AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.None);
         builder
             .Services.AddRoutingCore()
+            .AddTracing(new ConfigurationBuilder().AddEnvironmentVariables().Build(), "gitopskafka")
             .AddSingleton(TimeProvider.System)
             .AddKubernetes(builder.Configuration.GetSection("Kubernetes").Bind)
             .AddPortForwarding(settings.PortForward)
             .AddKafkaAdmins(builder.Configuration.GetSection("Kafka").Bind)
             .AddAllInOne(builder.Configuration)
+            .AddAuditCheckpoints(builder.Configuration, settings.CheckpointNamespace)
             .AddOperations();
         var hooks = builder.Configuration.GetSection(HookOptions.Section);
         if (hooks.Exists())

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Reconciler.Feedback;
 
 namespace GitOpsKafka.Cli.Run;
 
@@ -77,6 +78,17 @@ internal sealed class RunOptions
 
     public Option<string?> HookSecretFile { get; } = CommonOptions.Text(SharedSwitches.HookSecretFile);
 
+    /// <summary>The options for commit statuses and notifications, each with the flag of the reconciler.</summary>
+    public IReadOnlyList<(Switch Flag, Option<string?> Option)> Feedback { get; } =
+    [.. FeedbackSwitches.All.Select(flag => (flag, CommonOptions.Text(flag)))];
+
+    public Option<string?> CheckpointNamespace { get; } =
+        CommonOptions.Text(
+            "--checkpoint-namespace",
+            "Sign audit checkpoints, and store them and their key in this namespace. Requires --bootstrap-servers.",
+            "NAMESPACE"
+        );
+
     public Option<string?> WebhookCertificateFile { get; } =
         CommonOptions.Text(
             "--webhook-certificate-file",
@@ -117,6 +129,7 @@ internal sealed class RunOptions
                 Bootstrap,
                 Topic,
                 Spool,
+                CheckpointNamespace,
                 Kubeconfig,
                 Context,
                 Namespace,
@@ -128,6 +141,8 @@ internal sealed class RunOptions
                 WebhookListen,
             }
         )
+            command.Add(option);
+        foreach (var (_, option) in Feedback)
             command.Add(option);
         Servers.AddTo(command);
         PortForward.AddTo(command);

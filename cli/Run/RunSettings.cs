@@ -26,6 +26,9 @@ internal sealed class RunSettings : IDisposable
 
     public PortForwardMode PortForward { get; private init; }
 
+    /// <summary>The namespace of the audit checkpoint and its key; null if no checkpoints are signed.</summary>
+    public string? CheckpointNamespace { get; private init; }
+
     /// <summary>The command-line arguments of the admission webhook; empty if it is disabled.</summary>
     public IReadOnlyList<string> WebhookArguments { get; private init; } = [];
 
@@ -36,6 +39,10 @@ internal sealed class RunSettings : IDisposable
     public static RunSettings Read(RunOptions options, ParseResult parsed, CliServices services)
     {
         var bootstrap = parsed.GetValue(options.Bootstrap) ?? services.Variable("GITOPSKAFKA_BOOTSTRAP_SERVERS");
+        var checkpointNamespace = parsed.GetValue(options.CheckpointNamespace);
+        // A checkpoint would outlive the in-memory log, which then looks truncated.
+        if (checkpointNamespace is not null && string.IsNullOrEmpty(bootstrap))
+            throw new CliException("--checkpoint-namespace requires --bootstrap-servers");
         var embeddedBus = string.IsNullOrEmpty(bootstrap) ? MockBus.Start() : null;
         var topic = parsed.GetValue(options.Topic) ?? services.Variable("GITOPSKAFKA_TOPIC") ?? DefaultTopic;
         var spool = parsed.GetValue(options.Spool) is { } spoolPath
@@ -55,10 +62,17 @@ internal sealed class RunSettings : IDisposable
                 .Where(setting => setting.Value is not null)
         )
             values[name] = value;
+        foreach (var (flag, option) in options.Feedback)
+        {
+            if (parsed.GetValue(option) is { } value)
+                values[flag.Setting] = flag.ValueName == "FILE" ? services.FullPath(value) : value;
+        }
+
         return new RunSettings(values, embeddedBus)
         {
             Urls = parsed.GetValue(options.Urls) ?? "http://127.0.0.1:0",
             PortForward = options.PortForward.Read(parsed),
+            CheckpointNamespace = checkpointNamespace,
             WebhookArguments = [.. BuildWebhookArguments(options, parsed, services)],
         };
     }

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Clusters.Configuration;
+using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Teardowns;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -17,7 +18,8 @@ internal sealed class ClusterController(
     ObjectWriter writer,
     TeardownProgress teardowns,
     OutcomeReporter reporter,
-    PendingSettingsWriter pendingSettings
+    PendingSettingsWriter pendingSettings,
+    PauseGate pauses
 ) : IKindController
 {
     public string Kind => KafkaCluster.KindName;
@@ -51,6 +53,8 @@ internal sealed class ClusterController(
     private async Task<StepResult> TakeStepAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         var snapshot = await planner.ObserveAsync(run, cancellationToken);
+        if (run.LastSnapshot is null)
+            await pauses.BeginAsync(run, snapshot.Observed.Find(run.Desired.Manifest.Key), cancellationToken);
         run.LastSnapshot = snapshot;
         run.IsFinalizing &= snapshot.FindEffect<ClusterEffect.Finalize>() is not null;
         if (UnmanagedResources.IsSuperseded(run.Desired, snapshot.Observed) && run.CanBeSuperseded)
@@ -63,7 +67,13 @@ internal sealed class ClusterController(
                 isRetried: blocked.Code == TerminatingResources.Code
                     || change.Effects is [ClusterEffect.MovePartitions { Scaling: null }]
             );
-        return await ExecuteStepsAsync(run, snapshot, cancellationToken) switch
+        var result = await ExecuteStepsAsync(run, snapshot, cancellationToken);
+        if (
+            !IsMoveLeft(snapshot)
+            && result is ClusterStepResult.Continue or ClusterStepResult.Wait { IsIntentional: true }
+        )
+            await pauses.ReleaseAsync(run, snapshot, cancellationToken);
+        return result switch
         {
             ClusterStepResult.Continue completed => run.Complete(completed.Snapshot.Observed),
             ClusterStepResult.Wait wait => ToRequeue(run, snapshot, wait),
@@ -78,7 +88,7 @@ internal sealed class ClusterController(
             waitingFor = $"{wait.Reason}, and for {minIsrWait}";
         var deadline = new RolloutDeadline(run.ProgressTimeout)
         {
-            IsIntentional = wait.IsIntentional,
+            IsIntentional = wait.IsIntentional || wait.IsPaused,
             IsSuspended = snapshot.Nodes.Nodes.Any(node => node.Pod.IsStarting),
         };
         return StepResult.Requeue.ForRollout(waitingFor, $"{PodFingerprint(snapshot.Nodes)} {wait.Progress}", deadline);
@@ -105,6 +115,7 @@ internal sealed class ClusterController(
                 case ClusterStepResult.Wait when paused is not null:
                     return paused;
                 case var result:
+                    StepTrace.NameAfter(step);
                     return result;
             }
         }
@@ -116,6 +127,10 @@ internal sealed class ClusterController(
                     : new ClusterStepResult.Continue(snapshot)
             );
     }
+
+    /// <summary>An intentional wait for restarts hides the wait of the moves, which may be paused.</summary>
+    private static bool IsMoveLeft(ClusterSnapshot snapshot) =>
+        snapshot.FindEffect<ClusterEffect.MovePartitions>() is not null;
 
     private static string PodFingerprint(ClusterNodes nodes) =>
         string.Join(' ', nodes.Nodes.Select(node => $"{node.Pod.Uid}:{node.Pod.IsReady}:{node.Pod.IsTerminating}"));

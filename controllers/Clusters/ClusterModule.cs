@@ -1,6 +1,8 @@
+using GitOpsKafka.Controllers.Clusters.Canary;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Configuration;
 using GitOpsKafka.Controllers.Clusters.Health;
+using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Clusters.Quorums;
 using GitOpsKafka.Controllers.Clusters.Rolling;
@@ -22,6 +24,8 @@ internal static class ClusterModule
             .AddCertificates(configuration.GetSection(CertificateOptions.Section))
             .AddCertificateReconciler()
             .AddHealthChecking(configuration.GetSection(HealthOptions.Section))
+            .AddCanary()
+            .AddSlaMonitoring()
             .AddSingleton<ClusterReader>()
             .AddSingleton<ClusterPlanner>()
             .AddSingleton<ClusterSteps>()

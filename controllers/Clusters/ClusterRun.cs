@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Controllers.Runner;
@@ -22,6 +23,11 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
 
     /// <summary>The observation of the last step; null before the first step.</summary>
     public ClusterSnapshot? LastSnapshot { get; set; }
+
+    /// <summary>When the change began, which may be before this run. It is set in the first step.</summary>
+    public DateTimeOffset ChangeStart { get; set; }
+
+    public PauseState Pausing { get; } = new();
 
     /// <summary>The highest number of nodes that this run has seen in its rolling restart.</summary>
     public int RestartTotal { get; set; }

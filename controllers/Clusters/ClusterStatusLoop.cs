@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Health;
+using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Upgrades;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -21,6 +22,7 @@ internal sealed class ClusterStatusLoop(
     ClusterIdCache ids,
     MetadataFactsCache metadata,
     HealthResultCache health,
+    SlaEvaluator sla,
     StatusWriter status,
     TimeProvider time,
     ILogger<ClusterStatusLoop> logger
@@ -35,6 +37,7 @@ internal sealed class ClusterStatusLoop(
         ids.Changed += RequestPass;
         metadata.Changed += RequestPass;
         health.Changed += RequestPass;
+        sla.Changed += RequestPass;
         try
         {
             await base.RunAsync(cancellationToken);
@@ -44,6 +47,7 @@ internal sealed class ClusterStatusLoop(
             ids.Changed -= RequestPass;
             metadata.Changed -= RequestPass;
             health.Changed -= RequestPass;
+            sla.Changed -= RequestPass;
         }
     }
 
@@ -73,7 +77,8 @@ internal sealed class ClusterStatusLoop(
             Time.GetUtcNow(),
             ids.Get(live.Uid),
             health.Get(live.Uid),
-            metadata.GetUnreported(live)
+            metadata.GetUnreported(live),
+            sla.GetStatus(live.Uid)
         );
     }
 

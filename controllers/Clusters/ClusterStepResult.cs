@@ -24,5 +24,11 @@ internal abstract record ClusterStepResult
 
         /// <inheritdoc cref="GitOpsKafka.Platform.Kinds.Clusters.Rolling.RollingRestartAction.Wait.IsIntentional"/>
         public bool IsIntentional { get; init; }
+
+        /// <summary>
+        /// Whether the wait protects the service level objectives. It has no progress deadline, and unlike an
+        /// intentional wait it also delays the later steps.
+        /// </summary>
+        public bool IsPaused { get; init; }
     }
 }

@@ -35,6 +35,8 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
         var liveConnectors = observed
             .OfType(ResourceKinds.Connectors)
             .Values.Where(live => !live.IsTerminating && ResourceKinds.ParentOf(live) == connect)
+            // Only the change that ends a hold may replace it in the status.
+            .Where(live => Hold.ReportedBy(live) is null)
             .ToList();
         if (liveConnectors.Count == 0)
             return;

@@ -42,11 +42,13 @@ internal sealed class ChangeHandler(
             request.Cause.Commit.Sha,
             request.ChangeId
         );
+        using var span = ChangeSpan.Start(request, attempt);
         var key = ResourceKinds.ObjectOf(request.Resource);
         var manifest = KubeObject.Of(key.Type, request.Manifest);
         var isDelete = request.Operation == ChangeOperation.Delete;
         if (await IsFencedAsync(request, manifest, key, stoppingToken))
         {
+            ChangeSpan.SetOutcome(new Outcome.Superseded(0));
             await reporter.ReportFencedAsync(request, stoppingToken);
             return;
         }
@@ -59,6 +61,7 @@ internal sealed class ChangeHandler(
             superseded = new Outcome.Superseded(0);
         if (superseded is not null)
         {
+            ChangeSpan.SetOutcome(superseded);
             await reporter.ReportOutcomeAsync(request, superseded, hasEvents ? resource.Live : null, stoppingToken);
             return;
         }
@@ -73,6 +76,7 @@ internal sealed class ChangeHandler(
                 supersededToken,
                 stoppingToken
             );
+        ChangeSpan.SetOutcome(outcome);
         // The change has run, so report its outcome even if the process is stopping. Otherwise the audit log would lack
         // it until redelivery.
         var eventSubject =

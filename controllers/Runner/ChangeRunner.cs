@@ -16,7 +16,9 @@ internal sealed class ChangeRunner(
     ProgressDeadlineFactory deadlines,
     UncachedObserver observer,
     CachedReader cache,
+    HoldGuard holds,
     OutcomeReporter reporter,
+    ImpactMeter impact,
     TimeProvider time
 )
 {
@@ -40,11 +42,15 @@ internal sealed class ChangeRunner(
             supersededToken
         );
         var run = controller.CreateRun(new RunContext(request, resource, dependency), desired);
-        return await RunAsync(
-            new RunWaiter(controller, run, parent, deadlines, cache, reporter, time),
-            () => controller.ApplyAsync(run, stoppingToken),
-            supersededToken,
-            stoppingToken
+        return await impact.MeasureAsync(run, Dependencies.Of(desired.Manifest), () =>
+            RunAsync(
+                new RunWaiter(controller, run, parent, deadlines, cache, reporter, time),
+                async () =>
+                    await holds.CheckAsync(controller, run, stoppingToken)
+                    ?? await controller.ApplyAsync(run, stoppingToken),
+                supersededToken,
+                stoppingToken
+            )
         );
     }
 
@@ -64,13 +70,15 @@ internal sealed class ChangeRunner(
         var manifest = KubeObject.Of(key.Type, request.Manifest);
         using var dependency = deadlines.StartDependencyWait(Dependencies.Of(manifest), key.Type, supersededToken);
         var run = new DeleteRun(new RunContext(request, new TrackedResource(key), dependency));
-        return await RunAsync(
-            new RunWaiter(controller, run, parent: null, deadlines, cache, reporter, time),
-            async () =>
-                await PlanDeleteAsync(run, supersededToken, stoppingToken)
-                ?? await controller.DeleteAsync(run, stoppingToken),
-            supersededToken,
-            stoppingToken
+        return await impact.MeasureAsync(run, Dependencies.Of(manifest), () =>
+            RunAsync(
+                new RunWaiter(controller, run, parent: null, deadlines, cache, reporter, time),
+                async () =>
+                    await PlanDeleteAsync(run, supersededToken, stoppingToken)
+                    ?? await controller.DeleteAsync(run, stoppingToken),
+                supersededToken,
+                stoppingToken
+            )
         );
     }
 
@@ -81,10 +89,12 @@ internal sealed class ChangeRunner(
         CancellationToken stoppingToken
     )
     {
+        using var trace = new StepTrace();
+        Task<StepResult> TakeTracedStepAsync() => trace.RunAsync(takeStep);
         while (true)
         {
             waiter.BeginStep();
-            if (await StepAndWaitAsync(waiter, takeStep, supersededToken, stoppingToken) is { } outcome)
+            if (await StepAndWaitAsync(waiter, TakeTracedStepAsync, supersededToken, stoppingToken) is { } outcome)
                 return outcome;
             if (waiter.IsSuperseded(supersededToken))
                 return new Outcome.Superseded(0);

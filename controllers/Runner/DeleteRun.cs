@@ -22,6 +22,9 @@ internal sealed class DeleteRun(RunContext context) : Run(context)
     /// <summary>The progress that was last reported in the audit log.</summary>
     public string LastProgress { get; set; } = "";
 
+    /// <summary>What the deletion waits for before it deletes anything; null until that is known.</summary>
+    public DeletePreparation? Preparation { get; set; }
+
     public override bool CanBeSuperseded => !IsObjectDeleted;
 
     private (Change Change, KubeObject Live) Plan =>

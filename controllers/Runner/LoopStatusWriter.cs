@@ -11,11 +11,22 @@ internal sealed class LoopStatusWriter(StatusWriter writer, TimeProvider time, I
 
     /// <param name="status">The status, which is serialized as its runtime type.</param>
     /// <returns>False if the API server did not accept the status.</returns>
-    public async Task<bool> TryWriteAsync(KubeObject live, object status, CancellationToken cancellationToken)
+    public Task<bool> TryWriteAsync(KubeObject live, object status, CancellationToken cancellationToken) =>
+        TryAsync(live, () => writer.WriteAsync(live, status, cancellationToken));
+
+    /// <summary>
+    /// Writes a status unless the resource has changed since it was cached. That is not a failure, because the watch
+    /// event for the newer version starts another pass.
+    /// </summary>
+    /// <inheritdoc cref="TryWriteAsync"/>
+    public Task<bool> TryWriteIfUnchangedAsync(KubeObject live, object status, CancellationToken cancellationToken) =>
+        TryAsync(live, () => writer.WriteIfUnchangedAsync(live, status, cancellationToken));
+
+    private async Task<bool> TryAsync(KubeObject live, Func<Task> write)
     {
         try
         {
-            await writer.WriteAsync(live, status, cancellationToken);
+            await write();
             _failures.Clear(live);
             return true;
         }

@@ -52,7 +52,8 @@ internal sealed class MissingParentLoop(
             async live =>
             {
                 var desired = byType[live.Key.Type].StatusWithoutParent(live, observed, time.GetUtcNow());
-                if (desired is null || await _writer.TryWriteAsync(live, desired, cancellationToken))
+                // The parent may have been created since, and a change may have reported the resource as ready.
+                if (desired is null || await _writer.TryWriteIfUnchangedAsync(live, desired, cancellationToken))
                     return;
 
                 queue.Add(live.Key);

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Controllers.Runner;
 
@@ -7,10 +9,19 @@ internal abstract record Outcome
 {
     private Outcome() { }
 
+    /// <summary>What the canary measured during the change; null if it completed no probe.</summary>
+    public ClientImpactData? Clients { get; init; }
+
     /// <summary>The live state now matches the request.</summary>
     /// <param name="Effects">The steps that this run completed, one line each.</param>
     /// <param name="IsResumed">Whether an earlier, interrupted run applied some or all of the change.</param>
-    public sealed record Applied(ImmutableArray<string> Effects, bool IsResumed) : Outcome;
+    public sealed record Applied(ImmutableArray<string> Effects, bool IsResumed) : Outcome
+    {
+        /// <summary>
+        /// The hold because of which only the Kubernetes resource was applied; null if there is none.
+        /// </summary>
+        public Hold? Hold { get; init; }
+    }
 
     public sealed record Unchanged : Outcome;
 

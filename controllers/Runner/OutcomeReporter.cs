@@ -16,6 +16,7 @@ internal sealed class OutcomeReporter(
     IEventPublisher publisher,
     KubernetesEventRecorder events,
     WorkTracker workTracker,
+    ChangeMetrics metrics,
     TimeProvider time,
     WorkerName workerName,
     ILogger<OutcomeReporter> logger
@@ -82,6 +83,7 @@ internal sealed class OutcomeReporter(
     )
     {
         workTracker.Set(request.Resource, new Work(text));
+        StepTrace.AddProgress(text);
         await publisher.PublishAsync(progress, cancellationToken);
         await events.RecordAsync(live, "Progressing", text, isWarning: false, cancellationToken);
     }
@@ -183,16 +185,9 @@ internal sealed class OutcomeReporter(
         var elapsed = _startTimes.TryRemove(request.ChangeId, out var startedAt)
             ? time.GetElapsedTime(startedAt)
             : TimeSpan.Zero;
+        metrics.Record(request.Resource, outcome, elapsed);
         var failure = outcome as Outcome.Failed;
-        workTracker.Set(
-            request.Resource,
-            failure is null
-                ? null
-                : new Work(failure.Message, new BlockReason(failure.Reason, failure.Message))
-                {
-                    IsRetried = failure.IsRetried,
-                }
-        );
+        workTracker.Set(request.Resource, WorkAfter(outcome));
         logger.ChangeEnded(
             request.Resource,
             outcome.GetType().Name,
@@ -209,6 +204,18 @@ internal sealed class OutcomeReporter(
         );
     }
 
+    /// <summary>Returns what the status must keep reporting after a change, or null if nothing remains.</summary>
+    private static Work? WorkAfter(Outcome outcome) =>
+        outcome switch
+        {
+            Outcome.Failed failure => new Work(failure.Message, new BlockReason(failure.Reason, failure.Message))
+            {
+                IsRetried = failure.IsRetried,
+            },
+            Outcome.Applied { Hold: { } hold } => new Work(hold.Message) { Hold = hold },
+            _ => null,
+        };
+
     private static PlatformEvent ToEvent(PlatformEvent.ChangeRequested request, Outcome outcome, TimeSpan elapsed) =>
         outcome switch
         {
@@ -218,13 +225,19 @@ internal sealed class OutcomeReporter(
                 applied.Effects,
                 (long)elapsed.TotalMilliseconds,
                 applied.IsResumed
-            ),
+            )
+            {
+                Clients = outcome.Clients,
+            },
             Outcome.Unchanged => new PlatformEvent.ChangeUnchanged(request.ChangeId, request.Resource),
             Outcome.Superseded superseded => new PlatformEvent.ChangeSuperseded(
                 request.ChangeId,
                 request.Resource,
                 superseded.NewerSequence
-            ),
+            )
+            {
+                Clients = outcome.Clients,
+            },
             Outcome.Failed failed => new PlatformEvent.ChangeFailed(
                 request.ChangeId,
                 request.Resource,
@@ -232,7 +245,10 @@ internal sealed class OutcomeReporter(
                 failed.Message,
                 failed.IsRetried,
                 1
-            ),
+            )
+            {
+                Clients = outcome.Clients,
+            },
             _ => throw new System.Diagnostics.UnreachableException(),
         };
 

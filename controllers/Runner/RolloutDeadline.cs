@@ -7,7 +7,7 @@ internal sealed record RolloutDeadline(TimeSpan Timeout)
     /// <inheritdoc cref="ProgressDeadline.IsSuspended"/>
     public bool IsSuspended { get; init; }
 
-    /// <summary>Whether a user requested the wait, in which case its time does not count.</summary>
+    /// <summary>Whether a user or an objective requested the wait, in which case its time does not count.</summary>
     public bool IsIntentional { get; init; }
 
     /// <summary>What the failure names as the cause if the deadline expires; null to name the awaited work.</summary>

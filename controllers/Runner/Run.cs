@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Sla;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 
@@ -18,6 +19,8 @@ internal abstract class Run(RunContext context)
 
     /// <summary>The steps that this run has completed, one line each.</summary>
     public List<string> CompletedSteps { get; } = [];
+
+    public ChangeImpact Impact { get; } = new();
 
     /// <summary>Whether the run may end in favor of a newer change of the same resource.</summary>
     public virtual bool CanBeSuperseded => true;

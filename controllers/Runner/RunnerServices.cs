@@ -1,6 +1,8 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Sla;
+using GitOpsKafka.Platform.Sla;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
@@ -21,8 +23,13 @@ internal static class RunnerServices
             .AddSingleton<WorkerAssignment>()
             .AddSingleton<KubernetesEventRecorder>()
             .AddSingleton<EventBudget>()
+            .AddMetrics()
+            .AddSingleton<ChangeMetrics>()
             .AddSingleton<OutcomeReporter>()
             .AddSingleton<MoveReporter>()
+            .AddSingleton<ProbeRecorder>()
+            .AddSingleton<IProbeSink>(provider => provider.GetRequiredService<ProbeRecorder>())
+            .AddSingleton<ImpactMeter>()
             .AddSingleton<LeaderFence>()
             .AddSingleton<BlockReporter>()
             .AddSingleton<UncachedObserver>()
@@ -30,6 +37,7 @@ internal static class RunnerServices
             .AddSingleton<ObjectWriter>()
             .AddSingleton<StatusWriter>()
             .AddSingleton<ResourceApplier>()
+            .AddSingleton<HoldGuard>()
             .AddSingleton<DependentDeleter>()
             .AddSingleton<KindControllers>()
             .AddSingleton<ChangeRunner>()

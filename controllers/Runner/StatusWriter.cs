@@ -49,6 +49,23 @@ internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time)
     public async Task<bool> WriteAsync<T>(KubeObject live, T status, CancellationToken cancellationToken) =>
         !ReferenceEquals(await WriteIfChangedAsync(live, status, isConditional: false, cancellationToken), live);
 
+    /// <summary>Writes a status that was computed from a cached resource, unless that resource has changed.</summary>
+    /// <returns>False if the live status was already equal, or if the resource was changed or deleted.</returns>
+    public async Task<bool> WriteIfUnchangedAsync<T>(KubeObject live, T status, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return !ReferenceEquals(
+                await WriteIfChangedAsync(live, status, isConditional: true, cancellationToken),
+                live
+            );
+        }
+        catch (KubernetesApiException outdated) when (outdated.IsConflict || outdated.Status == HttpStatusCode.NotFound)
+        {
+            return false;
+        }
+    }
+
     /// <summary>
     /// Writes the condition that reports a blocked change. The condition has its own field manager, so the writers of
     /// the remaining status can ignore it.

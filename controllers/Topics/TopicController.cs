@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Controllers.Backups;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Topics;
@@ -16,6 +17,7 @@ internal sealed class TopicController(
     ResourceApplier resources,
     CachedReader cache,
     DependentDeleter deleter,
+    FinalCheckpoints checkpoints,
     IKafkaAdminProvider kafka,
     TopicWriter topics,
     TopicReplicator replicator,
@@ -26,8 +28,9 @@ internal sealed class TopicController(
 
     public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaTopic)desired.Value).ClusterKey;
 
-    public override Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
-        deleter.DeleteFromParentAsync(
+    public override async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
+        await checkpoints.AwaitForTopicAsync(run, cancellationToken)
+        ?? await deleter.DeleteFromParentAsync(
             run,
             (cluster, effect) => topics.WriteAsync(cluster, effect, cancellationToken),
             cancellationToken

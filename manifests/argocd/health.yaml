@@ -33,4 +33,6 @@ data:
   resource.customizations.health.gitopskafka.io_KafkaConnect: *health
   resource.customizations.health.gitopskafka.io_KafkaConnector: *health
   resource.customizations.health.gitopskafka.io_RestProxy: *health
+  resource.customizations.health.gitopskafka.io_KafkaBackup: *health
+  resource.customizations.health.gitopskafka.io_KafkaRestore: *health
   # END generated

@@ -63,6 +63,47 @@ spec:
                 type: string
                 minLength: 1
                 maxLength: 250
+              commitStatus:
+                description: Reports the result of each commit as a commit status on GitHub, GitLab, Gitea or Forgejo.
+                type: object
+                properties:
+                  apiUrl:
+                    description: Base URL of the API, such as https://git.example.com/api/v4. By default, it is derived from spec.url.
+                    type: string
+                    maxLength: 2048
+                    pattern: ^https://[A-Za-z0-9._-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~-]+)*/?$
+                  context:
+                    description: Name of the status. Defaults to gitopskafka/NAMESPACE/NAME.
+                    type: string
+                    maxLength: 255
+                    pattern: ^[A-Za-z0-9]([A-Za-z0-9 ._:/-]*[A-Za-z0-9])?$
+                  provider:
+                    description: The software of the Git server. Use gitea for Forgejo.
+                    type: string
+                    enum:
+                    - github
+                    - gitlab
+                    - gitea
+                  secretRef:
+                    description: Secret with the API token in the key token, and optionally the CA certificates of the API in ca.crt.
+                    type: object
+                    properties:
+                      name:
+                        description: Name of the object, in the same namespace.
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    required:
+                    - name
+                  targetUrl:
+                    description: Link of the status. It can contain {commit}, {branch}, {namespace} and {source}.
+                    type: string
+                    maxLength: 255
+                    pattern: ^https?://([A-Za-z0-9._~:/?#!$&()*+,;=%-]|[{](commit|branch|namespace|source)[}])+$
+                required:
+                - provider
+                - secretRef
               credentials:
                 description: "Secret with the Git credentials: username and password, or token, for HTTPS; ssh-privatekey and known_hosts for SSH. Omit it for a public HTTPS repository."
                 type: object
@@ -119,6 +160,31 @@ spec:
                 format: int32
                 minimum: 0
                 maximum: 100000
+              notifications:
+                description: Sends rejected commits, failures, blocked changes and drift to a webhook.
+                type: object
+                properties:
+                  format:
+                    description: "Format of the request: slack for a Slack-compatible incoming webhook, or json."
+                    type: string
+                    enum:
+                    - slack
+                    - json
+                  secretRef:
+                    description: Secret with the HTTPS URL of the webhook in the key url, and optionally its CA certificates in ca.crt.
+                    type: object
+                    properties:
+                      name:
+                        description: Name of the object, in the same namespace.
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    required:
+                    - name
+                required:
+                - format
+                - secretRef
               path:
                 description: Directory that contains the manifests. Defaults to the repository root.
                 type: string
@@ -230,7 +296,7 @@ spec:
                       - "False"
                       - Unknown
                     type:
-                      description: "Condition type: Ready, Reconciling, Stalled, Blocked (a change is not allowed) or RetryPending (a failed change is waiting to be retried). A KafkaCluster also reports PartitionsHealthy, QuorumHealthy, DiskHealthy and CertificatesHealthy."
+                      description: "Condition type: Ready, Reconciling, Stalled, Blocked (a change is not allowed) or RetryPending (a failed change is waiting to be retried). A KafkaCluster also reports PartitionsHealthy, QuorumHealthy, DiskHealthy, CertificatesHealthy and SlaHealthy."
                       type: string
                   required:
                   - message

@@ -264,7 +264,7 @@ spec:
     message: "spec.topicName: Invalid value: must match [a-zA-Z0-9._-]{1,249} [KT-01]"
   - expression: "(!has(object.spec.topicName) || !(object.spec.topicName in ['.', '..'])) || request.operation == 'UPDATE' && !(!has(oldObject.spec.topicName) || !(oldObject.spec.topicName in ['.', '..']))"
     message: "spec.topicName: Invalid value: must not be \".\" or \"..\" [KT-01]"
-  - expression: "(!has(object.spec.topicName) || !(object.spec.topicName in ['__consumer_offsets', '__transaction_state', '__share_group_state', '__cluster_metadata', '__remote_log_metadata'])) || request.operation == 'UPDATE' && !(!has(oldObject.spec.topicName) || !(oldObject.spec.topicName in ['__consumer_offsets', '__transaction_state', '__share_group_state', '__cluster_metadata', '__remote_log_metadata']))"
+  - expression: "(!has(object.spec.topicName) || !(object.spec.topicName in ['__consumer_offsets', '__transaction_state', '__share_group_state', '__cluster_metadata', '__remote_log_metadata', '__gitopskafka_canary'])) || request.operation == 'UPDATE' && !(!has(oldObject.spec.topicName) || !(oldObject.spec.topicName in ['__consumer_offsets', '__transaction_state', '__share_group_state', '__cluster_metadata', '__remote_log_metadata', '__gitopskafka_canary']))"
     message: "spec.topicName: Forbidden: is an internal Kafka topic, which cannot be managed [KT-04]"
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -755,5 +755,112 @@ metadata:
   name: restproxies-delete.gitopskafka.io
 spec:
   policyName: restproxies-delete.gitopskafka.io
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: kafkabackups-state.gitopskafka.io
+spec:
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - gitopskafka.io
+      apiVersions:
+      - v1alpha1
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - kafkabackups
+  matchConditions:
+  - name: not-being-deleted
+    expression: request.operation == 'CREATE' || !has(oldObject.metadata.deletionTimestamp)
+  - name: not-with-its-namespace
+    expression: request.operation != 'DELETE' || !(request.userInfo.username in ['system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager'])
+  - name: not-restored
+    expression: "!(request.operation == 'UPDATE' && has(request.options.fieldManager) && request.options.fieldManager == 'gitopskafka' && object.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('') == oldObject.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('none'))"
+  validations:
+  - expression: "(object.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')) || request.operation == 'UPDATE' && !(oldObject.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$'))"
+    message: "metadata.name: Invalid value: must be a DNS-1035 label of at most 40 characters [GEN-01]"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: kafkabackups-state.gitopskafka.io
+spec:
+  policyName: kafkabackups-state.gitopskafka.io
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: kafkabackups-delete.gitopskafka.io
+spec:
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - gitopskafka.io
+      apiVersions:
+      - v1alpha1
+      operations:
+      - DELETE
+      resources:
+      - kafkabackups
+  matchConditions:
+  - name: not-being-deleted
+    expression: request.operation == 'CREATE' || !has(oldObject.metadata.deletionTimestamp)
+  - name: not-with-its-namespace
+    expression: request.operation != 'DELETE' || !(request.userInfo.username in ['system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager'])
+  - name: not-restored
+    expression: "!(request.operation == 'UPDATE' && has(request.options.fieldManager) && request.options.fieldManager == 'gitopskafka' && object.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('') == oldObject.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('none'))"
+  validations:
+  - expression: "!has(oldObject.spec.deletionProtection) || !oldObject.spec.deletionProtection"
+    message: "spec.deletionProtection: Forbidden: set it to false before deleting [GEN-07]"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: kafkabackups-delete.gitopskafka.io
+spec:
+  policyName: kafkabackups-delete.gitopskafka.io
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: kafkarestores-state.gitopskafka.io
+spec:
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - gitopskafka.io
+      apiVersions:
+      - v1alpha1
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - kafkarestores
+  matchConditions:
+  - name: not-being-deleted
+    expression: request.operation == 'CREATE' || !has(oldObject.metadata.deletionTimestamp)
+  - name: not-with-its-namespace
+    expression: request.operation != 'DELETE' || !(request.userInfo.username in ['system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager'])
+  - name: not-restored
+    expression: "!(request.operation == 'UPDATE' && has(request.options.fieldManager) && request.options.fieldManager == 'gitopskafka' && object.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('') == oldObject.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('none'))"
+  validations:
+  - expression: "(object.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')) || request.operation == 'UPDATE' && !(oldObject.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$'))"
+    message: "metadata.name: Invalid value: must be a DNS-1035 label of at most 40 characters [GEN-01]"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: kafkarestores-state.gitopskafka.io
+spec:
+  policyName: kafkarestores-state.gitopskafka.io
   validationActions:
   - Deny

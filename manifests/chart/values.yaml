@@ -92,6 +92,16 @@ proxy:
   # The domains, addresses and CIDR ranges that the reconciler connects to directly.
   noProxy: []
 
+tracing:
+  # The URL of an OTLP collector, such as `http://collector.monitoring:4318`. If it is empty, no traces are exported.
+  endpoint: ""
+  # The protocol of the collector: `http/protobuf` or `grpc`.
+  protocol: http/protobuf
+  # The Secret whose key `headers` has the headers of each request, in the form `NAME=VALUE,NAME=VALUE`.
+  headersSecretName: ""
+  # The share of traces to export, from 0 to 1.
+  samplingRatio: 1
+
 # Additional labels for all objects and pods.
 commonLabels: {}
 # The node selector of all pods.
@@ -214,6 +224,77 @@ webhook:
   # Additional volume mounts.
   extraVolumeMounts: []
 
+console:
+  # Whether to run the console in the cluster. It requires `url`, `oidc.issuerUrl`, `oidc.clientId` and its Secret.
+  enabled: false
+  # The URL at which users open the console, such as `https://kafka.example.com`. Commit statuses link to it.
+  url: ""
+  # The number of replicas. They need no sticky sessions.
+  replicas: 1
+  # Your Secret with `session-key`, which is at least 32 random characters, and `client-secret`.
+  secretName: gitopskafka-console
+  oidc:
+    # The `https://` URL of the OIDC provider, exactly as in the `iss` claim of its tokens.
+    issuerUrl: ""
+    # The client id of the console.
+    clientId: ""
+    # Whether the client has no secret. The console uses PKCE in either case.
+    publicClient: false
+    # The scopes to request. If the list is empty, `openid`, `email` and `profile` are requested.
+    scopes: []
+    # The claim with the user name. If it is empty, `sub` is used.
+    usernameClaim: ""
+    # The prefix of user names, or `-` for none. If it is empty, it is `ISSUER_URL#`, unless the claim is `email`.
+    usernamePrefix: ""
+    # The claim with the groups. If it is empty, users have no groups.
+    groupsClaim: ""
+    # The prefix of groups.
+    groupsPrefix: ""
+    # A regular expression that selects the groups to keep in the session. If it is empty, all groups are kept.
+    groupsPattern: ""
+    # The claims that a token must have, with their values, such as `{hd: example.com}`.
+    requiredClaims: {}
+    # The PEM-encoded CA of the provider. If it is empty, the public CAs are trusted.
+    caCertificate: ""
+  ingress:
+    # Whether to create an Ingress for the host of `url`.
+    enabled: false
+    # The IngressClass. If it is empty, the default class is used.
+    className: ""
+    # The annotations of the Ingress.
+    annotations: {}
+    # The Secret with the certificate of the host. If it is empty, the ingress controller's default is used.
+    tlsSecretName: ""
+  # The Secret with read-only credentials for an external event topic. If it is empty, `events.secretName` is used.
+  eventsSecretName: ""
+  # The KafkaClusters with `internalTls` whose super user certificate the console can read, by namespace, such as
+  # `{streaming: [orders]}`. Without the certificate, the console shows no partitions, ACLs or consumer groups for them.
+  tlsClusters: {}
+  # The size limit of the `emptyDir` volume for the index of the audit log.
+  scratchSize: 1Gi
+  # The CPU and memory of the container.
+  resources: {requests: {cpu: 50m, memory: 192Mi}, limits: {memory: 1Gi}}
+  # The node selector. It replaces the top-level `nodeSelector`.
+  nodeSelector: {}
+  # The tolerations. They replace the top-level `tolerations`.
+  tolerations: []
+  # The affinity. If it is empty, several replicas prefer different nodes.
+  affinity: {}
+  # The topology spread constraints.
+  topologySpreadConstraints: []
+  # Additional labels for the pods.
+  podLabels: {}
+  # Additional annotations for the pods.
+  podAnnotations: {}
+  # Additional annotations for the service account.
+  serviceAccountAnnotations: {}
+  # Additional environment variables, in the format of a container's `env`.
+  extraEnv: []
+  # Additional volumes.
+  extraVolumes: []
+  # Additional volume mounts.
+  extraVolumeMounts: []
+
 podDisruptionBudget:
   # Whether each component with more than one replica gets a PodDisruptionBudget.
   enabled: true
@@ -227,18 +308,22 @@ networkPolicy:
   metricsFrom: []
   # The peers that can send push webhooks to the reconciler, such as your ingress controller.
   hooksFrom: []
+  # The peers that can connect to the console, such as your ingress controller.
+  consoleFrom: []
   # The peers that can call the admission webhook. If the list is empty, all peers can.
   apiServerFrom: []
-  # The egress rules. The default allows all traffic. The pods need DNS, the API server, Git, the event topic and the
-  # managed clusters.
+  # The egress rules. The default allows all traffic. The pods need DNS, the API server, Git, the event topic, the
+  # managed clusters and the console's OIDC provider.
   egress: [{}]
 
 monitoring:
   # Additional labels for the PodMonitor and the PrometheusRule, by which your Prometheus selects them.
   labels: {}
   podMonitor:
-    # Whether to create a PodMonitor for the Prometheus Operator.
+    # Whether to create PodMonitors for GitOpsKafka and for the pods of backups and restores.
     enabled: false
+    # Whether to also create a PodMonitor for the JMX exporters of Kafka nodes, which the broker dashboard needs.
+    kafka: false
     # The scrape interval. If it is empty, the default of Prometheus is used.
     interval: ""
   alerts:
@@ -246,3 +331,12 @@ monitoring:
     enabled: false
     # The names of the alerts to omit.
     disabled: []
+  dashboards:
+    # Whether to create a ConfigMap for each Grafana dashboard.
+    enabled: false
+    # The namespace of the ConfigMaps. If it is empty, the namespace of the release is used.
+    namespace: ""
+    # The labels by which the dashboard sidecar of your Grafana selects ConfigMaps.
+    labels: {grafana_dashboard: "1"}
+    # Annotations for the ConfigMaps, such as the one from which the sidecar reads the folder.
+    annotations: {}

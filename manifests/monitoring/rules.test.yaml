@@ -166,3 +166,159 @@ tests:
       - {expr: 'ALERTS{alertname="GitOpsKafkaReconcilerGone"}', eval_time: 25m, exp_samples: []}
       # The alert has resolved, because the loop has not failed again.
       - {expr: 'ALERTS{alertname="GitOpsKafkaLoopFails"}', eval_time: 40m, exp_samples: []}
+  - name: One backup that stops, one that restarts with old gaps, one without a checkpoint yet, and a failed restore
+    interval: 1m
+    input_series:
+      - {series: 'gitopskafka_backup_last_recoverable_timestamp_seconds{namespace="streaming",pod="orders-backup-0"}', values: '60x120'}
+      - {series: 'gitopskafka_backup_last_recoverable_timestamp_seconds{namespace="streaming",pod="payments-backup-0"}', values: '0+60x120'}
+      - {series: 'gitopskafka_backup_last_recoverable_timestamp_seconds{namespace="streaming",pod="new-backup-0"}', values: '0x120'}
+      - {series: 'gitopskafka_backup_interval_seconds{namespace="streaming",pod="orders-backup-0"}', values: '60x120'}
+      - {series: 'gitopskafka_backup_interval_seconds{namespace="streaming",pod="payments-backup-0"}', values: '60x120'}
+      - {series: 'gitopskafka_backup_interval_seconds{namespace="streaming",pod="new-backup-0"}', values: '60x120'}
+      - {series: 'gitopskafka_backup_failing{namespace="streaming",pod="orders-backup-0"}', values: '1x120'}
+      - {series: 'gitopskafka_backup_failing{namespace="streaming",pod="payments-backup-0"}', values: '0x120'}
+      - {series: 'gitopskafka_backup_stalled_partitions{namespace="streaming",pod="orders-backup-0"}', values: '2x120'}
+      - {series: 'gitopskafka_backup_unavailable_partitions{namespace="streaming",pod="orders-backup-0"}', values: '1x120'}
+      - {series: 'gitopskafka_backup_gaps{namespace="streaming",pod="orders-backup-0"}', values: '0x9 2x110'}
+      - {series: 'gitopskafka_backup_gaps{namespace="streaming",pod="payments-backup-0"}', values: '0 5x119'}
+      - {series: 'gitopskafka_backup_drill_succeeded{namespace="streaming",pod="orders-backup-0"}', values: '1x9 0x110'}
+      - {series: 'gitopskafka_backup_drill_succeeded{namespace="streaming",pod="payments-backup-0"}', values: '1x120'}
+      - {series: 'gitopskafka_restore_failing{namespace="streaming",pod="undo-restore-0"}', values: '1x120'}
+    alert_rule_test:
+      - {eval_time: 13m, alertname: KafkaBackupOverdue, exp_alerts: []}
+      - eval_time: 14m
+        alertname: KafkaBackupOverdue
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: streaming, pod: orders-backup-0}
+            exp_annotations:
+              summary: The backup in pod streaming/orders-backup-0 has no recent checkpoint
+              description: Records since the last checkpoint cannot be restored. The conditions of the KafkaBackup show the cause and the remedy.
+      - {eval_time: 14m, alertname: KafkaBackupFailing, exp_alerts: []}
+      - eval_time: 15m
+        alertname: KafkaBackupFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: streaming, pod: orders-backup-0}
+            exp_annotations:
+              summary: The backup in pod streaming/orders-backup-0 keeps failing
+              description: The Ready condition of the KafkaBackup shows the cause and the remedy.
+      - {eval_time: 29m, alertname: KafkaBackupPartitionsBehind, exp_alerts: []}
+      - eval_time: 30m
+        alertname: KafkaBackupPartitionsBehind
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: streaming, pod: orders-backup-0}
+            exp_annotations:
+              summary: The backup in pod streaming/orders-backup-0 does not advance in 3 partitions
+              description: These partitions have an open transaction or no leader. The RecoveryPointHealthy condition of the KafkaBackup names one of them.
+      - {eval_time: 9m, alertname: KafkaBackupGaps, exp_alerts: []}
+      - eval_time: 10m
+        alertname: KafkaBackupGaps
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: streaming, pod: orders-backup-0}
+            exp_annotations:
+              summary: The backup in pod streaming/orders-backup-0 has new gaps
+              description: Kafka deleted records before they were copied. The field status.gaps of the KafkaBackup lists them. Raise the retention of those topics, shorten the interval or add shards.
+      - {eval_time: 9m, alertname: KafkaBackupDrillFailed, exp_alerts: []}
+      - eval_time: 10m
+        alertname: KafkaBackupDrillFailed
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: streaming, pod: orders-backup-0}
+            exp_annotations:
+              summary: The last drill of the backup in pod streaming/orders-backup-0 failed
+              description: The backup may not be restorable. The DrillHealthy condition of the KafkaBackup shows the cause.
+      - {eval_time: 4m, alertname: KafkaRestoreFailing, exp_alerts: []}
+      - eval_time: 5m
+        alertname: KafkaRestoreFailing
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: streaming, pod: undo-restore-0}
+            exp_annotations:
+              summary: The restore in pod streaming/undo-restore-0 does not proceed
+              description: Clients may be unable to use its topics. The Ready condition of the KafkaRestore shows the cause and the remedy.
+      - {eval_time: 75m, alertname: KafkaBackupGaps, exp_alerts: []}
+
+  - name: An outage pages across a handover and ends with the short window, and a brief spike does not page
+    interval: 1m
+    input_series:
+      - {series: 'gitopskafka_sla_burn_rate{namespace="streaming",cluster="orders",instance="worker-0",window="5m",objective="availability"}', values: '0x9 200x1 stale'}
+      - {series: 'gitopskafka_sla_burn_rate{namespace="streaming",cluster="orders",instance="worker-0",window="1h",objective="availability"}', values: '0x9 20x1 stale'}
+      - {series: 'gitopskafka_sla_burn_rate{namespace="streaming",cluster="orders",instance="worker-1",window="5m",objective="availability"}', values: '_x12 200x7 0x20'}
+      - {series: 'gitopskafka_sla_burn_rate{namespace="streaming",cluster="orders",instance="worker-1",window="1h",objective="availability"}', values: '_x12 20x28'}
+      - {series: 'gitopskafka_sla_burn_rate{namespace="streaming",cluster="payments",window="5m",objective="availability"}', values: '50x40'}
+      - {series: 'gitopskafka_sla_burn_rate{namespace="streaming",cluster="payments",window="1h",objective="availability"}', values: '4x40'}
+      - {series: 'gitopskafka_sla_burn_rate{namespace="streaming",cluster="payments",window="1h",objective="latency"}', values: '20x40'}
+    alert_rule_test:
+      - {eval_time: 11m, alertname: KafkaErrorBudgetBurn, exp_alerts: []}
+      - eval_time: 12m
+        alertname: KafkaErrorBudgetBurn
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: streaming, cluster: orders, objective: availability}
+            exp_annotations:
+              summary: KafkaCluster streaming/orders burns its availability error budget too fast
+              description: Canary probes fail or are slow, so clients are probably affected too. Check the health conditions of the cluster and its last change.
+      - {eval_time: 20m, alertname: KafkaErrorBudgetBurn, exp_alerts: []}
+
+  - name: Slow probes page after hours, warn after days and use up the budget
+    interval: 1m
+    input_series:
+      - {series: 'gitopskafka_sla_burn_rate{namespace="streaming",cluster="orders",window="30m",objective="latency"}', values: '7x90'}
+      - {series: 'gitopskafka_sla_burn_rate{namespace="streaming",cluster="orders",window="6h",objective="latency"}', values: '5x9 7x80'}
+      - {series: 'gitopskafka_sla_burn_rate{namespace="streaming",cluster="orders",window="3d",objective="latency"}', values: '0.9x19 1.1x70'}
+      - {series: 'gitopskafka_sla_burn_rate{namespace="streaming",cluster="payments",window="3d",objective="latency"}', values: '2x90'}
+      - {series: 'gitopskafka_sla_burn_rate{namespace="streaming",cluster="payments",window="6h",objective="latency"}', values: '0x90'}
+      - {series: 'gitopskafka_sla_error_budget_remaining_ratio{namespace="streaming",cluster="orders",objective="latency"}', values: '0.01x29 -0.01x60'}
+    alert_rule_test:
+      - {eval_time: 11m, alertname: KafkaErrorBudgetBurn, exp_alerts: []}
+      - eval_time: 12m
+        alertname: KafkaErrorBudgetBurn
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: streaming, cluster: orders, objective: latency}
+            exp_annotations:
+              summary: KafkaCluster streaming/orders burns its latency error budget too fast
+              description: Canary probes fail or are slow, so clients are probably affected too. Check the health conditions of the cluster and its last change.
+      - {eval_time: 79m, alertname: KafkaErrorBudgetSlowBurn, exp_alerts: []}
+      - eval_time: 80m
+        alertname: KafkaErrorBudgetSlowBurn
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: streaming, cluster: orders, objective: latency}
+            exp_annotations:
+              summary: KafkaCluster streaming/orders will miss its latency objective at the current rate
+              description: Canary probes have failed or been slow too often for days. Look for an overloaded broker, a slow disk or repeated restarts.
+      - {eval_time: 34m, alertname: KafkaErrorBudgetExhausted, exp_alerts: []}
+      - eval_time: 35m
+        alertname: KafkaErrorBudgetExhausted
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: streaming, cluster: orders, objective: latency}
+            exp_annotations:
+              summary: KafkaCluster streaming/orders has used up its latency error budget
+              description: The objective is missed for its window. Postpone risky changes until the budget has recovered.
+
+  - name: The canary loses records and then stops, and a change stays paused
+    interval: 1m
+    input_series:
+      - {series: 'gitopskafka_sla_recent_lost_records{namespace="streaming",cluster="orders"}', values: '0x4 3x30'}
+      - {series: 'gitopskafka_sla_recent_probes{namespace="streaming",cluster="orders"}', values: '900x9 0x25'}
+      - {series: 'gitopskafka_sla_change_paused{namespace="streaming",cluster="orders"}', values: '1x1 0x2 1x30'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: KafkaCanaryRecordsLost, exp_alerts: []}
+      - eval_time: 5m
+        alertname: KafkaCanaryRecordsLost
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: streaming, cluster: orders}
+            exp_annotations:
+              summary: KafkaCluster streaming/orders lost 3 acknowledged canary records in the last hour
+              description: Other topics may have lost records too. Check for unclean leader elections and lost volumes.
+      - {eval_time: 24m, alertname: KafkaCanaryNoData, exp_alerts: []}
+      - eval_time: 25m
+        alertname: KafkaCanaryNoData
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: streaming, cluster: orders}
+            exp_annotations:
+              summary: The canary of KafkaCluster streaming/orders completes no probes
+              description: The service level is unknown, so no burn-rate alert can fire and no change pauses. Check the Ready condition and the worker log.
+      - {eval_time: 19m, alertname: KafkaChangePaused, exp_alerts: []}
+      - eval_time: 20m
+        alertname: KafkaChangePaused
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: streaming, cluster: orders}
+            exp_annotations:
+              summary: A rolling restart or rebalance of KafkaCluster streaming/orders is paused
+              description: An error budget burns too fast, and the Reconciling condition shows which. Fix the cause, revert the commit, or set spec.monitoring.objectives.pauseChanges to false.

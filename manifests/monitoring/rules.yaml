@@ -1,7 +1,7 @@
 # Prometheus alerting rules for the metrics of the worker, the reconciler and the webhook. To load them, see
 # docs/guides/monitoring.md. Critical alerts should page the on-call engineer. Warnings can wait until working hours.
-# Every worker exports metrics for every cluster, so the expressions aggregate by cluster.
-# To test a change, run: promtool test rules rules.test.yaml
+# Every worker exports the health of every cluster, so the expressions aggregate by cluster.
+# To test a change, run: promtool test rules *.test.yaml
 groups:
   - name: gitopskafka-clusters
     rules:
@@ -67,6 +67,145 @@ groups:
         annotations:
           summary: '{{ $labels.condition }} of KafkaCluster {{ $labels.namespace }}/{{ $labels.cluster }} is False'
           description: Follow the message of the condition to prevent an outage.
+
+  # The worker computes the burn rates from the stored results of the canary. The long window shows that a burn is
+  # significant, and the short window ends the alert soon after the fault. See docs/guides/sla.md.
+  - name: gitopskafka-service-levels
+    rules:
+      - alert: KafkaErrorBudgetBurn
+        expr: |
+          (
+            max by (namespace, cluster, objective) (gitopskafka_sla_burn_rate{window="1h"}) > 14.4
+            and max by (namespace, cluster, objective) (gitopskafka_sla_burn_rate{window="5m"}) > 14.4
+          ) or (
+            max by (namespace, cluster, objective) (gitopskafka_sla_burn_rate{window="6h"}) > 6
+            and max by (namespace, cluster, objective) (gitopskafka_sla_burn_rate{window="30m"}) > 6
+          )
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: KafkaCluster {{ $labels.namespace }}/{{ $labels.cluster }} burns its {{ $labels.objective }} error budget too fast
+          description: Canary probes fail or are slow, so clients are probably affected too. Check the health conditions of the cluster and its last change.
+      - alert: KafkaErrorBudgetSlowBurn
+        expr: |
+          max by (namespace, cluster, objective) (gitopskafka_sla_burn_rate{window="3d"}) > 1
+          and max by (namespace, cluster, objective) (gitopskafka_sla_burn_rate{window="6h"}) > 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: KafkaCluster {{ $labels.namespace }}/{{ $labels.cluster }} will miss its {{ $labels.objective }} objective at the current rate
+          description: Canary probes have failed or been slow too often for days. Look for an overloaded broker, a slow disk or repeated restarts.
+      - alert: KafkaErrorBudgetExhausted
+        expr: min by (namespace, cluster, objective) (gitopskafka_sla_error_budget_remaining_ratio) <= 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: KafkaCluster {{ $labels.namespace }}/{{ $labels.cluster }} has used up its {{ $labels.objective }} error budget
+          description: The objective is missed for its window. Postpone risky changes until the budget has recovered.
+      - alert: KafkaCanaryRecordsLost
+        expr: max by (namespace, cluster) (gitopskafka_sla_recent_lost_records) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: KafkaCluster {{ $labels.namespace }}/{{ $labels.cluster }} lost {{ $value }} acknowledged canary records in the last hour
+          description: Other topics may have lost records too. Check for unclean leader elections and lost volumes.
+      - alert: KafkaCanaryNoData
+        expr: max by (namespace, cluster) (gitopskafka_sla_recent_probes) == 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The canary of KafkaCluster {{ $labels.namespace }}/{{ $labels.cluster }} completes no probes
+          description: The service level is unknown, so no burn-rate alert can fire and no change pauses. Check the Ready condition and the worker log.
+      - alert: KafkaChangePaused
+        expr: max by (namespace, cluster) (gitopskafka_sla_change_paused) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: A rolling restart or rebalance of KafkaCluster {{ $labels.namespace }}/{{ $labels.cluster }} is paused
+          description: An error budget burns too fast, and the Reconciling condition shows which. Fix the cause, revert the commit, or set spec.monitoring.objectives.pauseChanges to false.
+
+  # These alerts use the totals of each group and topic, which the series limit drops last.
+  - name: gitopskafka-consumer-lag
+    rules:
+      # A group without members that is more than a day behind is probably abandoned.
+      # The workers commit only the offset before their oldest unfinished change, so a long change looks like lag.
+      - alert: KafkaConsumerLagHigh
+        expr: |
+          max by (namespace, cluster, consumergroup, topic) (kafka_consumergroup_lag_max_seconds{consumergroup!="gitopskafka-worker"}) > 900
+          unless on (namespace, cluster, consumergroup, topic) (
+            kafka_consumergroup_lag_max_seconds > 86400 and on (namespace, cluster, consumergroup) kafka_consumergroup_members == 0
+          )
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Group {{ $labels.consumergroup }} of KafkaCluster {{ $labels.namespace }}/{{ $labels.cluster }} is {{ $value | humanizeDuration }} behind in topic {{ $labels.topic }}
+          description: Check that the consumers are running. If all partitions lag, add consumers. If one partition lags, check for a hot key or a record that keeps failing.
+      # The margin and the lag add up to the retention. A group without members stops firing when it has been overtaken.
+      - alert: KafkaConsumerNearRetention
+        expr: |
+          min by (namespace, cluster, consumergroup, topic) (kafka_consumergroup_retention_margin_seconds)
+            < max by (namespace, cluster, consumergroup, topic) (kafka_consumergroup_lag_max_seconds) / 4
+          unless on (namespace, cluster, consumergroup, topic) (
+            kafka_consumergroup_retention_margin_seconds == 0 and on (namespace, cluster, consumergroup) kafka_consumergroup_members == 0
+          )
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Retention deletes unread records of group {{ $labels.consumergroup }} in topic {{ $labels.topic }} of KafkaCluster {{ $labels.namespace }}/{{ $labels.cluster }} in {{ $value | humanizeDuration }}
+          description: Raise retention.ms of the topic until the group has caught up. If the group is no longer used, delete it.
+      - alert: KafkaConsumerLagIncomplete
+        expr: |
+          max by (namespace, cluster) (gitopskafka_lag_up) == 0
+          or max by (namespace, cluster) (gitopskafka_lag_groups{state=~"unknown|dropped"}) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: The lag of some consumer groups of KafkaCluster {{ $labels.namespace }}/{{ $labels.cluster }} is not exported
+          description: Lag alerts cannot fire for these groups. If gitopskafka_lag_groups counts dropped groups, raise spec.monitoring.consumerLag.maxSeries. Otherwise, check the PartitionsHealthy condition and the worker log.
+
+  # A backup whose pods do not run has no metrics. GitOpsKafkaResourcesNotReady reports it.
+  - name: gitopskafka-backups
+    rules:
+      - alert: KafkaBackupOverdue
+        expr: max by (namespace, pod) ((time() - (gitopskafka_backup_last_recoverable_timestamp_seconds > 0)) > (2 * gitopskafka_backup_interval_seconds + 300))
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: The backup in pod {{ $labels.namespace }}/{{ $labels.pod }} has no recent checkpoint
+          description: Records since the last checkpoint cannot be restored. The conditions of the KafkaBackup show the cause and the remedy.
+      - alert: KafkaBackupFailing
+        expr: max by (namespace, pod) (gitopskafka_backup_failing) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The backup in pod {{ $labels.namespace }}/{{ $labels.pod }} keeps failing
+          description: The Ready condition of the KafkaBackup shows the cause and the remedy.
+      - alert: KafkaBackupPartitionsBehind
+        expr: max by (namespace, pod) (gitopskafka_backup_stalled_partitions + gitopskafka_backup_unavailable_partitions) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: The backup in pod {{ $labels.namespace }}/{{ $labels.pod }} does not advance in {{ $value }} partitions
+          description: These partitions have an open transaction or no leader. The RecoveryPointHealthy condition of the KafkaBackup names one of them.
+      # A pod reports no gaps until it has read the store, so those samples must not count as the earlier value.
+      - alert: KafkaBackupGaps
+        expr: max by (namespace, pod) (gitopskafka_backup_gaps) > max by (namespace, pod) (min_over_time((gitopskafka_backup_gaps and gitopskafka_backup_last_recoverable_timestamp_seconds > 0)[1h:1m]))
+        labels: {severity: warning}
+        annotations:
+          summary: The backup in pod {{ $labels.namespace }}/{{ $labels.pod }} has new gaps
+          description: Kafka deleted records before they were copied. The field status.gaps of the KafkaBackup lists them. Raise the retention of those topics, shorten the interval or add shards.
+      - alert: KafkaBackupDrillFailed
+        expr: max by (namespace, pod) (gitopskafka_backup_drill_succeeded) == 0
+        labels: {severity: warning}
+        annotations:
+          summary: The last drill of the backup in pod {{ $labels.namespace }}/{{ $labels.pod }} failed
+          description: The backup may not be restorable. The DrillHealthy condition of the KafkaBackup shows the cause.
+      - alert: KafkaRestoreFailing
+        expr: max by (namespace, pod) (gitopskafka_restore_failing) == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: The restore in pod {{ $labels.namespace }}/{{ $labels.pod }} does not proceed
+          description: Clients may be unable to use its topics. The Ready condition of the KafkaRestore shows the cause and the remedy.
 
   - name: gitopskafka
     rules:

@@ -27,6 +27,10 @@ spec:
       requests: {cpu: "1", memory: 4Gi}
       limits: {memory: 4Gi}
     jvm: {heap: 2Gi}
+  # A canary probes every broker. Rolling restarts and rebalances pause while they put these objectives at risk.
+  monitoring:
+    canary: {enabled: true}
+    objectives: {availability: 99.9, latencyP99: 500ms}
   config:
     auto.create.topics.enable: false
     default.replication.factor: 3

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Canary;
 
 namespace GitOpsKafka.Platform.Balancing;
 
@@ -30,11 +31,12 @@ public static class Balancer
     /// Plans the moves for a request. The hard goals come first: no replica stays on a drained broker, the replicas of
     /// a partition are on different brokers and in as many racks as possible, and no disk exceeds its capacity. The
     /// soft goals follow as far as the hard goals allow. Planning again after all moves are complete returns an empty
-    /// plan.
+    /// plan. The canary topic counts toward no goal, and it moves only off drained brokers.
     /// </summary>
     public static MovePlan Plan(Placement placement, BalanceRequest request, BalanceTolerance tolerance)
     {
-        var draft = new MoveDraft(placement, request, tolerance);
+        var balanced = placement.Partitions.RemoveAll(partition => partition.Topic == CanaryTopic.Name);
+        var draft = new MoveDraft(placement with { Partitions = balanced }, request, tolerance);
         if (DistinctByTopic(HardGoals.CheckReplicationFactors(draft)) is { IsEmpty: false } overReplicated)
             return new MovePlan([], overReplicated);
         if (DistinctByTopic(HardGoals.Drain(draft)) is { IsEmpty: false } undrainable)
@@ -43,7 +45,12 @@ public static class Balancer
         ImproveUntilStable(draft, ReplicaGoals);
         draft.RestoreOriginalLeaders();
         ImproveUntilStable(draft, LeaderGoals);
-        return new MovePlan([.. draft.Moves()], blocked);
+        var moves = draft
+            .Moves()
+            .Concat(CanaryPlacement.Drain(placement, request.Drain))
+            .OrderBy(move => move.Topic, StringComparer.Ordinal)
+            .ThenBy(move => move.Partition);
+        return new MovePlan([.. moves], blocked);
     }
 
     /// <summary>

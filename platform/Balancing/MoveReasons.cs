@@ -6,7 +6,9 @@ namespace GitOpsKafka.Platform.Balancing;
 /// </summary>
 internal static class MoveReasons
 {
-    public static string Drained(MoveDraft draft, int broker) => $"broker {draft.Index.BrokerIds[broker]} is drained";
+    public static string Drained(MoveDraft draft, int broker) => Drained(draft.Index.BrokerIds[broker]);
+
+    public static string Drained(int brokerId) => $"broker {brokerId} is drained";
 
     public static string NewRack(MoveDraft draft, int broker) =>
         draft.Index.Racks[draft.Index.Rack[broker]] is { } rack

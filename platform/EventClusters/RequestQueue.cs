@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
@@ -14,6 +15,9 @@ namespace GitOpsKafka.Platform.EventClusters;
 /// <param name="Text">The value in the ConfigMap.</param>
 public sealed record QueuedRequest(string Key, string Text, PlatformEvent Data)
 {
+    /// <summary>The W3C Trace Context of the span that published the event; null if it has none.</summary>
+    public string? TraceParent { get; init; }
+
     /// <summary>The entries of one lane are handled in order. Reports of blocks do not wait for changes.</summary>
     public (ResourceKey Resource, bool IsChange) Lane => (Data.About, Data is PlatformEvent.ChangeRequested);
 }
@@ -51,8 +55,8 @@ public sealed class RequestQueue
             foreach (var entry in data.EnumerateObject())
             {
                 var text = entry.Value.ToString();
-                if (IsKey(entry.Name) && Decode(text) is { } decoded && IsAcceptable(decoded, cluster))
-                    entries.Add(new QueuedRequest(entry.Name, text, decoded));
+                if (IsKey(entry.Name) && Decode(entry.Name, text) is { } request && IsAcceptable(request.Data, cluster))
+                    entries.Add(request);
             }
         }
 
@@ -66,11 +70,16 @@ public sealed class RequestQueue
     /// Appends an event, unless it repeats the last entry of its lane and that entry has not started. If the queue is
     /// full, the oldest entries are dropped. The reconciler requests them again if they are still needed.
     /// </summary>
-    public RequestQueue Add(PlatformEvent data)
+    public RequestQueue Add(PlatformEvent data, string? traceParent = null)
     {
         var number = Entries.IsEmpty ? 1 : long.Parse(Entries[^1].Key, CultureInfo.InvariantCulture) + 1;
-        var added = new QueuedRequest(number.ToString("D12", CultureInfo.InvariantCulture), Encode(data), data);
-        if (Entries.FindAll(entry => entry.Lane == added.Lane) is [_, .., var last] && last.Text == added.Text)
+        var key = number.ToString("D12", CultureInfo.InvariantCulture);
+        var added = new QueuedRequest(key, Encode(data, traceParent), data) { TraceParent = traceParent };
+        // A repetition belongs to another trace.
+        if (
+            Entries.FindAll(entry => entry.Lane == added.Lane) is [_, .., var last]
+            && last.Text == Encode(data, last.TraceParent)
+        )
             return this;
         var entries = Entries.Add(added);
         while (entries.Count > 1 && entries.Sum(entry => Encoding.UTF8.GetByteCount(entry.Text)) > MaxBytes)
@@ -149,19 +158,24 @@ public sealed class RequestQueue
             ["metadata"] = new JsonObject { ["name"] = key.Name, ["namespace"] = key.Namespace },
         };
 
-    private static string Encode(PlatformEvent data) =>
+    private static string Encode(PlatformEvent data, string? traceParent) =>
         JsonSerializer.Serialize(
-            new StoredEvent(data.EventType, JsonSerializer.SerializeToElement(data, data.GetType(), EventJson.Options)),
+            new StoredEvent(data.EventType, JsonSerializer.SerializeToElement(data, data.GetType(), EventJson.Options))
+            {
+                TraceParent = traceParent,
+            },
             EventJson.Options
         );
 
-    private static PlatformEvent? Decode(string text)
+    private static QueuedRequest? Decode(string key, string text)
     {
         try
         {
             var stored = JsonSerializer.Deserialize<StoredEvent>(text, EventJson.Options);
-            return stored is not null && EventTypes.ByName.TryGetValue(stored.Type, out var type)
-                ? stored.Data.Deserialize(type, EventJson.Options) as PlatformEvent
+            if (stored is null || !EventTypes.ByName.TryGetValue(stored.Type, out var type))
+                return null;
+            return stored.Data.Deserialize(type, EventJson.Options) is PlatformEvent data
+                ? new QueuedRequest(key, text, data) { TraceParent = stored.TraceParent }
                 : null;
         }
         catch (Exception exception) when (EventCodec.IsMalformed(exception))
@@ -170,5 +184,9 @@ public sealed class RequestQueue
         }
     }
 
-    private sealed record StoredEvent(string Type, JsonElement Data);
+    private sealed record StoredEvent(string Type, JsonElement Data)
+    {
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? TraceParent { get; init; }
+    }
 }

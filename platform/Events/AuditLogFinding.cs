@@ -121,4 +121,10 @@ public abstract record AuditLogFinding
         public override string Describe() =>
             $"rewritten: {Position} does not match the recorded chain head ({Recorded.Chain[..12]}…)";
     }
+
+    /// <summary>The audit checkpoint cannot be trusted, so its heads were not compared with the log.</summary>
+    public sealed record InvalidCheckpoint(string Reason) : AuditLogFinding
+    {
+        public override string Describe() => $"invalid audit checkpoint: {Reason}";
+    }
 }

@@ -35,7 +35,13 @@ internal sealed class ChainTracker
             segment.ExtendTo(next.Last, next.Chain);
         }
 
-        _byLast[segment.Last.Sequence] = segment;
+        // A run of duplicates ends where the original run ends. The longer run continues, so that it contains the other.
+        var isRepetition =
+            _byLast.TryGetValue(segment.Last.Sequence, out var other)
+            && other.Chain == segment.Chain
+            && other.FirstSequence < segment.FirstSequence;
+        if (!isRepetition)
+            _byLast[segment.Last.Sequence] = segment;
     }
 
     /// <summary>Keeps the link in memory, together with all other events that claim the same sequence number.</summary>

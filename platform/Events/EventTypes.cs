@@ -23,6 +23,10 @@ internal static class EventTypes
             [PlatformEvent.ChangeUnchanged.TypeName] = typeof(PlatformEvent.ChangeUnchanged),
             [PlatformEvent.DriftDetected.TypeName] = typeof(PlatformEvent.DriftDetected),
             [PlatformEvent.TopicRecreated.TypeName] = typeof(PlatformEvent.TopicRecreated),
+            [PlatformEvent.CheckpointStored.TypeName] = typeof(PlatformEvent.CheckpointStored),
+            [PlatformEvent.DrillFinished.TypeName] = typeof(PlatformEvent.DrillFinished),
+            [PlatformEvent.RestoreStarted.TypeName] = typeof(PlatformEvent.RestoreStarted),
+            [PlatformEvent.RestoreFinished.TypeName] = typeof(PlatformEvent.RestoreFinished),
             [PlatformEvent.AdmissionReviewed.AllowedTypeName] = typeof(PlatformEvent.AdmissionReviewed),
             [PlatformEvent.AdmissionReviewed.DeniedTypeName] = typeof(PlatformEvent.AdmissionReviewed),
         }.ToFrozenDictionary();

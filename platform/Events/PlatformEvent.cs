@@ -77,6 +77,13 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public LeaderTerm? Leader { get; init; }
 
+        /// <summary>
+        /// The restore that the resource waits for. The worker then applies only the Kubernetes resource. Absent if
+        /// the change is applied completely.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Hold? Hold { get; init; }
+
         public override string EventType => TypeName;
 
         public override ResourceKey About => Resource;
@@ -200,6 +207,10 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public CopyProgressData? Copying { get; init; }
 
+        /// <summary>The pause that began or ended. Null in all other events.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public PauseData? Pause { get; init; }
+
         public override string EventType => TypeName;
 
         public override ResourceKey About => Resource;
@@ -214,6 +225,8 @@ public abstract record PlatformEvent
                 ({ Length: > 0 } moves, _) =>
                     $"{ChangeId}/progressed/{Done}/{moves[0].Topic}-{moves[0].Partition}:{string.Join(',', moves[0].To)}",
                 (_, { } copying) => $"{ChangeId}/progressed/{Done}/{copying.BytesLeft}",
+                _ when Pause is { } pause =>
+                    $"{ChangeId}/{(pause.Until is null ? "paused" : "resumed")}/{pause.Since.ToUnixTimeMilliseconds()}",
                 _ => $"{ChangeId}/progressed/{Done}",
             };
 
@@ -237,6 +250,10 @@ public abstract record PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.applied.v1";
 
+        /// <summary>What the canary measured during the change. Absent if it completed no probe in that time.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ClientImpactData? Clients { get; init; }
+
         public override string EventType => TypeName;
 
         public override ResourceKey About => Resource;
@@ -259,6 +276,10 @@ public abstract record PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.failed.v1";
 
+        /// <summary>What the canary measured during the change. Absent if it completed no probe in that time.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ClientImpactData? Clients { get; init; }
+
         public override string EventType => TypeName;
 
         public override ResourceKey About => Resource;
@@ -271,6 +292,10 @@ public abstract record PlatformEvent
     public sealed record ChangeSuperseded(string ChangeId, ResourceKey Resource, long By) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.superseded.v1";
+
+        /// <summary>What the canary measured during the change. Absent if it completed no probe in that time.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ClientImpactData? Clients { get; init; }
 
         /// <summary>
         /// The term of the request, if it was discarded because its reconciler is no longer the leader. The new leader
@@ -333,6 +358,98 @@ public abstract record PlatformEvent
         public override ResourceKey About => Resource;
 
         public override string EventId => $"{PreviousTopicId}/{TopicId}/recreated";
+    }
+
+    /// <summary>A backup stored a complete checkpoint, to which a restore can return.</summary>
+    /// <param name="Checkpoint">The sequence number of the checkpoint in its storage location.</param>
+    /// <param name="Time">The checkpoint covers the records that were committed before this time.</param>
+    /// <param name="Hash">The SHA-256 hash of the stored checkpoint, in hexadecimal.</param>
+    /// <param name="Commit">The SHA of the commit that was active at that time. Null if it is unknown.</param>
+    public sealed record CheckpointStored(
+        ResourceKey Resource,
+        long Checkpoint,
+        DateTimeOffset Time,
+        string Hash,
+        string? Commit
+    ) : PlatformEvent
+    {
+        public const string TypeName = "io.gitopskafka.checkpoint.stored.v1";
+        public override string EventType => TypeName;
+        public override ResourceKey About => Resource;
+        public override string EventId => $"{Hash}/checkpoint";
+    }
+
+    /// <summary>A backup ended a drill, which is a trial restore into scratch topics.</summary>
+    /// <param name="FinishedAt">The time at which the drill ended.</param>
+    /// <param name="Checkpoint">The sequence number of the restored checkpoint. Null if none was selected.</param>
+    /// <param name="Records">The number of restored records.</param>
+    /// <param name="DurationMs">The measured recovery time, including the verification.</param>
+    /// <param name="Reason">Why the drill failed, as one word in CamelCase. Null if it succeeded.</param>
+    /// <param name="Message">What is wrong, and the remedy. Null if the drill succeeded.</param>
+    public sealed record DrillFinished(
+        ResourceKey Resource,
+        DateTimeOffset FinishedAt,
+        long? Checkpoint,
+        long Records,
+        long DurationMs,
+        string? Reason,
+        string? Message
+    ) : PlatformEvent
+    {
+        public const string TypeName = "io.gitopskafka.drill.finished.v1";
+        public override string EventType => TypeName;
+        public override ResourceKey About => Resource;
+        public override string EventId => $"{Resource}/{FinishedAt:yyyyMMddTHHmmssZ}/drill";
+    }
+
+    /// <summary>A restore selected its checkpoint and topics.</summary>
+    /// <param name="Uid">The UID of the resource.</param>
+    /// <param name="Checkpoint">The sequence number of the newest checkpoint that the restore reads.</param>
+    /// <param name="Hash">The SHA-256 hash of that checkpoint, in hexadecimal.</param>
+    /// <param name="Topics">The number of topics to restore.</param>
+    /// <param name="Records">The number of records to restore.</param>
+    public sealed record RestoreStarted(
+        ResourceKey Resource,
+        string Uid,
+        long Checkpoint,
+        string Hash,
+        int Topics,
+        long Records
+    ) : PlatformEvent
+    {
+        public const string TypeName = "io.gitopskafka.restore.started.v1";
+        public override string EventType => TypeName;
+        public override ResourceKey About => Resource;
+        public override string EventId => $"{Uid}/restore/started";
+    }
+
+    /// <summary>A restore completed, failed or was canceled.</summary>
+    /// <param name="Uid">The UID of the resource.</param>
+    /// <param name="Topics">The number of selected topics.</param>
+    /// <param name="Records">The number of restored records.</param>
+    /// <param name="Groups">The number of consumer groups whose offsets were set.</param>
+    /// <param name="DurationMs">The time from the start of the restore to its end; 0 if it is unknown.</param>
+    /// <param name="WasAlreadyCompleted">
+    /// Whether an earlier resource with the same name and spec had completed the restore, so that nothing was written.
+    /// </param>
+    /// <param name="Reason">Why the restore failed, as one word in CamelCase. Null if it completed.</param>
+    /// <param name="Message">What is wrong, and the remedy. Null if the restore completed.</param>
+    public sealed record RestoreFinished(
+        ResourceKey Resource,
+        string Uid,
+        int Topics,
+        long Records,
+        int Groups,
+        long DurationMs,
+        bool WasAlreadyCompleted,
+        string? Reason,
+        string? Message
+    ) : PlatformEvent
+    {
+        public const string TypeName = "io.gitopskafka.restore.finished.v1";
+        public override string EventType => TypeName;
+        public override ResourceKey About => Resource;
+        public override string EventId => $"{Uid}/restore/{Reason ?? "completed"}";
     }
 
     /// <summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
@@ -26,5 +27,7 @@ internal static class BuiltInKinds
         ConnectKind.Instance,
         ConnectorKind.Instance,
         RestProxyKind.Instance,
+        BackupKind.Instance,
+        RestoreKind.Instance,
     ];
 }

@@ -115,6 +115,17 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     internal virtual Change CheckInFullPlan(Change change, ObservedState observed) => change;
 
     /// <summary>
+    /// Blocks a change that must follow a deletion of the same plan, because changes have no order. By default, no
+    /// change is blocked.
+    /// </summary>
+    /// <param name="deletions">The changes that prune resources, including the blocked ones.</param>
+    internal virtual Change CheckAgainstDeletions(
+        Change change,
+        IReadOnlyList<Change> deletions,
+        ObservedState observed
+    ) => change;
+
+    /// <summary>
     /// Replaces references to files in a manifest with their content. By default, the manifest is unchanged.
     /// </summary>
     /// <returns>Null after reporting that a file cannot be used.</returns>

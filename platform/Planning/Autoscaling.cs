@@ -18,8 +18,11 @@ public static class Autoscaling
     {
         if (desired.IsUnmanaged || live is null || ResourceKinds.Of(desired.Value) is not IWorkloadKind workload)
             return desired;
+        if (!workload.IsExternallyScalable(desired.Value))
+            return desired;
+
         var path = ReplicasPathOf(desired.Value);
-        if (!workload.IsExternallyScalable(desired.Value) || desired.Manifest.At(path.Split('.')) is not null)
+        if (desired.Manifest.At(path.Split('.')) is not null)
             return desired;
         if (ExternalReplicas(live, path) is not { } replicas)
             return desired;

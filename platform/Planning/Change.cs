@@ -48,6 +48,9 @@ public sealed record Change(
     /// <summary>The result of <see cref="Dependencies.Of"/>. Set only in plans that include work in progress.</summary>
     public ResourceKey? Dependency { get; init; }
 
+    /// <summary>What the rest of the change waits for; null if it is applied completely.</summary>
+    public Hold? Hold { get; init; }
+
     /// <summary>Whether the resource is not managed by Git.</summary>
     public bool IsUnmanaged => Desired?.IsUnmanaged ?? Cause is Cause.FromKubectl;
 

@@ -50,6 +50,14 @@ public abstract record Effect
         public override RiskClass Risk => RiskClass.Safe;
     }
 
+    /// <summary>Reports in the status that the resource is under a <see cref="Hold"/>.</summary>
+    public sealed record WaitFor(ResourceKey Holder) : Effect
+    {
+        public override string Describe() => $"wait for {Holder} to complete";
+
+        public override RiskClass Risk => RiskClass.Safe;
+    }
+
     public sealed record DeleteObject(ObjectKey Key, string Uid) : Effect
     {
         public override string Describe() => $"delete {Key}";

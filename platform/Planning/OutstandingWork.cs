@@ -80,6 +80,8 @@ public sealed record OutstandingWork(
             return OutstandingState.Deleting;
         if (FailedAttempt.Of(live) is not null || ReconcileProgress.ClusterMissingSince(live) is not null)
             return OutstandingState.Retrying;
+        if (Hold.ReportedBy(live) is not null)
+            return OutstandingState.Retrying;
         if (ReconcileProgress.IsReconciling(live))
             return OutstandingState.Progressing;
         return live.IsConditionTrue("Stalled") ? OutstandingState.Stalled : null;

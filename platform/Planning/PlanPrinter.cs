@@ -16,9 +16,12 @@ public static class PlanPrinter
     /// <summary>
     /// Returns the blocks, separated by empty lines and without a summary. An empty plan has no lines.
     /// </summary>
-    public static IEnumerable<string> Print(Plan plan) =>
+    /// <param name="describe">Returns further remarks about a change, without indentation.</param>
+    public static IEnumerable<string> Print(Plan plan, Func<Change, IEnumerable<string>>? describe = null) =>
         plan
-            .Changes.Select(Print)
+            .Changes.Select(change =>
+                Print(change).Concat((describe?.Invoke(change) ?? []).Select(remark => "  " + remark))
+            )
             .Concat(plan.Outstanding.Select(Print))
             .SelectMany((block, index) => index == 0 ? block : block.Prepend(""));
 
@@ -116,7 +119,8 @@ public static class PlanPrinter
             yield return $"blocked: {blocked.Explanation} [{blocked.Code}]";
     }
 
-    private static string Print(JsonElement? value) =>
+    /// <summary>Formats one value of a field, which the caller must have redacted.</summary>
+    public static string Print(JsonElement? value) =>
         value switch
         {
             null => "absent",

@@ -43,6 +43,7 @@ public static class Planner
         ResourcePlanner planResource
     )
     {
+        planResource = HoldPlanning.Wrap(planResource, revision, observed);
         var ownedElsewhere = SourceOwnership.Plan(revision, observed);
         var available = observed.Others.IsEmpty
             ? revision.Resources.Values
@@ -53,11 +54,13 @@ public static class Planner
             .OfType<Change>()
             .OrderBy(change => ResourceKinds.Rank(change.Key.Kind));
         var sourceBlock = Suspension.CheckSource(revision.Commit.Source, observed);
+        var deletions = Pruning.Plan(inventory, revision, observed, policy).ToList();
         var changes = desiredChanges
             .Concat(ownedElsewhere)
             .Concat(UnmanagedPlanning.Plan(inventory, revision.Commit, observed, policy, planResource))
             .Concat(SystemDefaults.Plan(inventory, revision, observed, policy, planResource))
-            .Concat(Pruning.Plan(inventory, revision, observed, policy))
+            .Concat(deletions)
+            .Select(change => ResourceKinds.Get(change.Key.Kind).CheckAgainstDeletions(change, deletions, observed))
             .Select(change => ResourceKinds.Get(change.Key.Kind).CheckInFullPlan(change, observed))
             .Select(change => Suspension.Apply(change, sourceBlock, observed))
             .Select(change => PolicyGate.Apply(change, policy))
@@ -113,10 +116,16 @@ public static class Planner
     {
         var scaled = Autoscaling.AdoptLiveReplicas(desired, observed.Find(desired.Manifest.Key));
         var difference = ResourceDifference.Of(scaled, commit, observed);
+        if (Hold.ReportedBy(difference.Live) is not null)
+            return PlanRelease(difference, observed);
         if (!difference.IsInProgress)
             return PlanOne(difference, observed);
         return includeInProgress ? PlanInProgress(difference, observed) : null;
     }
+
+    /// <summary>This is a separate method, so that its closure is not allocated for every resource.</summary>
+    private static Change? PlanRelease(ResourceDifference difference, ObservedState observed) =>
+        HoldPlanning.PlanRelease(difference, observed, release => PlanOne(release, observed));
 
     /// <summary>
     /// Plans a resource whose status reports work in progress. An object in a server has a change even if its

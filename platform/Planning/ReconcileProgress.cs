@@ -32,6 +32,12 @@ internal static class ReconcileProgress
     public const string NotMadeYet = "NotMadeYet";
 
     /// <summary>
+    /// The reason of Reconciling while no worker is active because the resource's own pods do the remaining work, such
+    /// as a restore.
+    /// </summary>
+    public const string JobRunning = "JobRunning";
+
+    /// <summary>
     /// The reason of Stalled for a change that missed its progress deadline. The worker clears it if everything becomes
     /// ready later.
     /// </summary>
@@ -83,5 +89,12 @@ internal static class ReconcileProgress
     private static bool IsWorkerActive(KubeObject live) =>
         FindTrueCondition(live, Reconciling) is { } condition
         && condition.GetProperty("reason").GetString()
-            is not (NodesNotReady or TasksNotReady or ClusterNotFound or NotMadeYet);
+            is not (
+                NodesNotReady
+                or TasksNotReady
+                or ClusterNotFound
+                or NotMadeYet
+                or JobRunning
+                or Hold.WaitingForRestore
+            );
 }

@@ -1,6 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -17,6 +18,13 @@ public static class Redaction
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
+    /// <summary>The annotations that repeat the whole spec as one string.</summary>
+    private static readonly string[] SpecAnnotations =
+    [
+        MetadataKeys.AppliedSpec,
+        "kubectl.kubernetes.io/last-applied-configuration",
+    ];
+
     public static FieldDelta Of(FieldDelta delta) =>
         IsSecretPath(delta.Path)
             ? delta with
@@ -29,6 +37,52 @@ public static class Redaction
                 Before = Of(delta.Before),
                 After = Of(delta.After),
             };
+
+    /// <summary>
+    /// Redacts a whole resource, or a part of it such as its configuration. Booleans, the names of Secrets and
+    /// references such as <c>${secrets:db:password}</c> stay, because they reveal nothing.
+    /// </summary>
+    public static JsonElement OfManifest(JsonElement manifest) =>
+        JsonSerializer.SerializeToElement(RedactField("", manifest, isFreeForm: false), RelaxedEscaping);
+
+    /// <param name="name">The name that decides whether the value may be a secret.</param>
+    /// <param name="isFreeForm">Whether the field is a part of Helm values, which have no schema.</param>
+    private static JsonNode? RedactField(string name, JsonElement value, bool isFreeForm) =>
+        value.ValueKind switch
+        {
+            JsonValueKind.Object => RedactObject(name, value, isFreeForm),
+            JsonValueKind.Array => new JsonArray([
+                .. value.EnumerateArray().Select(item => RedactField(name, item, isFreeForm)),
+            ]),
+            JsonValueKind.String or JsonValueKind.Number when MayBeSecret(name, value.ToString()) => Placeholder,
+            _ => JsonValue.Create(Of(value)),
+        };
+
+    private static JsonObject RedactObject(string name, JsonElement value, bool isFreeForm)
+    {
+        // In a schema, an object with a name such as "password" is a reference to a Secret.
+        var isSecret = isFreeForm && SecretSettings.IsSecret(name);
+        var redacted = new JsonObject();
+        foreach (var field in value.EnumerateObject())
+        {
+            var fieldName = field.Name;
+            if (isSecret)
+                fieldName = name;
+            else if (fieldName == "value" && value.TryGetProperty("name", out var variable))
+                fieldName = variable.ToString();
+            redacted[field.Name] = RedactField(fieldName, field.Value, isFreeForm || field.Name == "values");
+        }
+
+        return redacted;
+    }
+
+    private static bool MayBeSecret(string name, string text)
+    {
+        if (SpecAnnotations.Contains(name, StringComparer.Ordinal) || LiteralSecrets.IsEmbeddedIn(text))
+            return true;
+        var namesSecret = name.EndsWith("secretName", StringComparison.OrdinalIgnoreCase);
+        return !namesSecret && SecretSettings.IsSecret(name) && LiteralSecrets.HasLiteralPart(text);
+    }
 
     /// <summary>
     /// Returns whether the path is a secret setting or a field of a Secret. The deletion of a Secret is not redacted.

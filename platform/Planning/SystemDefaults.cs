@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -52,6 +53,24 @@ internal static class SystemDefaults
                     IsReleased = true,
                 }
                 : defaults;
+    }
+
+    /// <summary>
+    /// Names the worker's field manager as the author if the resource has exactly its defaults. A user who only removes
+    /// a field owns no field either, so the lack of other field managers is not enough.
+    /// </summary>
+    public static Change AttributeToWorker(Change change, ObservedState observed, PlanPolicy policy)
+    {
+        if (
+            change.Cause is not Cause.FromKubectl { Managers.IsEmpty: true } cause
+            || policy.SystemResources?.FindDefault(change.Key) is not { } defaults
+            || observed.Find(defaults.Manifest.Key) is not { } live
+        )
+            return change;
+        var differs = ObjectDiff
+            .Between(defaults.Manifest, live, MetadataKeys.FieldManager)
+            .Any(delta => PathText.IsWithin(delta.Path, "spec"));
+        return differs ? change : change with { Cause = cause with { Managers = [MetadataKeys.FieldManager] } };
     }
 
     /// <summary>

@@ -26,6 +26,7 @@ internal static class UnmanagedPlanning
         var byReadability = active.ToLookup(live => UnmanagedResources.DesiredOf(live) is not null);
         return byReadability[true]
             .SelectMany(live => PlanOne(live, commit, observed, planResource))
+            .Select(change => SystemDefaults.AttributeToWorker(change, observed, policy))
             .Concat(byReadability[false].Select(live => BlockUnreadable(live, commit)))
             .Concat(
                 terminating

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 
@@ -244,6 +245,37 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             "set-quota",
             "",
             admin => admin.SetQuotaAsync(entity, limits, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task<ConsumerGroupsView> DescribeGroupsAsync(
+        NameSelection groups,
+        CancellationToken cancellationToken
+    ) => ReadAsync("describe-groups", admin => admin.DescribeGroupsAsync(groups, cancellationToken), cancellationToken);
+
+    public virtual Task<IReadOnlyDictionary<PartitionId, Observed<OffsetRange>>> ListOffsetsAsync(
+        IReadOnlyCollection<PartitionId> partitions,
+        CancellationToken cancellationToken
+    ) => ReadAsync("list-offsets", admin => admin.ListOffsetsAsync(partitions, cancellationToken), cancellationToken);
+
+    public virtual Task<IReadOnlyDictionary<PartitionId, Observed<TimedOffset?>>> FindOffsetsAsync(
+        IReadOnlyCollection<PartitionId> partitions,
+        DateTimeOffset time,
+        CancellationToken cancellationToken
+    ) =>
+        ReadAsync(
+            "find-offsets",
+            admin => admin.FindOffsetsAsync(partitions, time, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
+        IReadOnlyCollection<string> topics,
+        CancellationToken cancellationToken
+    ) =>
+        ReadAsync(
+            "describe-retention",
+            admin => admin.DescribeRetentionAsync(topics, cancellationToken),
             cancellationToken
         );
 

@@ -7,7 +7,13 @@ namespace GitOpsKafka.Platform.Ports;
 /// An admin client for one Kafka cluster. Failures throw <see cref="KafkaAdminException"/>. Implementations are
 /// thread-safe. Decorators derive from <see cref="DelegatingKafkaAdmin"/>.
 /// </summary>
-public interface IKafkaAdmin : IKafkaPlacement, IKafkaMembership, IKafkaFeatures, IKafkaUsers, IKafkaQuotas
+public interface IKafkaAdmin
+    : IKafkaPlacement,
+        IKafkaMembership,
+        IKafkaFeatures,
+        IKafkaUsers,
+        IKafkaQuotas,
+        IKafkaGroups
 {
     Task<KafkaView> DescribeClusterAsync(CancellationToken cancellationToken);
 
@@ -27,8 +33,9 @@ public interface IKafkaAdmin : IKafkaPlacement, IKafkaMembership, IKafkaFeatures
     Task<KafkaPlacementView> DescribePlacementAsync(CancellationToken cancellationToken);
 
     /// <summary>
-    /// Describes the named topics, or all non-internal topics if <paramref name="names"/> is null. A topic that is
-    /// missing from the result does not exist. If its existence is uncertain, the call fails.
+    /// Describes the named topics, or all non-internal topics if <paramref name="names"/> is null. The canary
+    /// topic counts as internal. A topic that is missing from the result does not exist. If its existence is uncertain,
+    /// the call fails.
     /// </summary>
     Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
         IReadOnlyCollection<string>? names,

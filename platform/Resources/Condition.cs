@@ -14,7 +14,8 @@ public sealed record Condition
     [Description(
         "Condition type: Ready, Reconciling, Stalled, Blocked (a change is not allowed) or RetryPending (a "
             + "failed change is waiting to be retried). "
-            + "A KafkaCluster also reports PartitionsHealthy, QuorumHealthy, DiskHealthy and CertificatesHealthy."
+            + "A KafkaCluster also reports PartitionsHealthy, QuorumHealthy, DiskHealthy, CertificatesHealthy and "
+            + "SlaHealthy."
     )]
     public required string Type { get; init; }
 

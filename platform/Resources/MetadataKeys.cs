@@ -173,7 +173,8 @@ public static class MetadataKeys
     /// <summary>
     /// The label on generated objects that names their owner. For a KafkaCluster, the value is its name. For a
     /// KafkaConnect, SchemaRegistry or RestProxy, the name has the prefix <c>connect.</c>, <c>registry.</c> or
-    /// <c>proxy.</c>, which no cluster name can have. One watch therefore finds all generated objects.
+    /// <c>proxy.</c>, which no cluster name can have. Backups and restores have <c>backup.</c> and <c>restore.</c>. One
+    /// watch therefore finds all generated objects.
     /// </summary>
     public const string Cluster = Prefix + "cluster";
 

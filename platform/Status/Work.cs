@@ -17,5 +17,8 @@ public sealed record Work(string Step, BlockReason? Failure = null)
     /// </summary>
     public string? WaitingFor { get; init; }
 
+    /// <summary>The hold under which the last change ended; null if there was none.</summary>
+    public Hold? Hold { get; init; }
+
     public string Describe() => WaitingFor is null ? Step : $"{Step}; waiting for {WaitingFor}";
 }

@@ -8,9 +8,17 @@ public static class AuditLogVerification
     /// <summary>Verifies a snapshot of the log. A duplicate event makes it read the log more than once.</summary>
     /// <param name="savedHeads">The heads of an earlier report, which the chains must still contain.</param>
     /// <exception cref="AuditLogException">The log cannot be read.</exception>
-    public static async Task<AuditLogReport> VerifyAsync(
+    public static Task<AuditLogReport> VerifyAsync(
         IAuditLogSource auditLog,
         IReadOnlyCollection<ChainHead> savedHeads,
+        CancellationToken cancellationToken
+    ) => VerifyAsync(auditLog, savedHeads, observe: null, cancellationToken);
+
+    /// <param name="observe">Receives each record of each read.</param>
+    internal static async Task<AuditLogReport> VerifyAsync(
+        IAuditLogSource auditLog,
+        IReadOnlyCollection<ChainHead> savedHeads,
+        Action<AuditLogRecord>? observe,
         CancellationToken cancellationToken
     )
     {
@@ -18,7 +26,11 @@ public static class AuditLogVerification
         while (true)
         {
             await foreach (var record in auditLog.ReadSnapshotAsync(cancellationToken))
+            {
                 verifier.Add(record);
+                observe?.Invoke(record);
+            }
+
             if (verifier.CreateReport() is { } report)
                 return report;
             verifier = verifier.ForNextPass();

@@ -33,6 +33,10 @@ public sealed record ChangeSummary(ChangeHistory History)
 
     public ImmutableArray<EffectData> Effects => Request?.Effects ?? Block?.Effects ?? [];
 
+    /// <summary>What the canary measured during the last attempt; null if that is unknown.</summary>
+    public ClientImpactData? Clients =>
+        EventText.ClientsOf(History.Outcome?.Data) ?? EventText.ClientsOf(History.LastFailure?.Data);
+
     public bool IsOpen => History.IsOpen;
 
     /// <summary>One of applied, failed, superseded, unchanged, blocked, retrying and open.</summary>

@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Queries.Audit;
@@ -12,8 +13,10 @@ public static class EventText
     /// <summary>
     /// Returns the event type without the common prefix and the version, such as <c>change.applied</c>.
     /// </summary>
-    public static string ShortType(PlatformEvent data) =>
-        data.EventType[TypePrefix.Length..data.EventType.LastIndexOf('.')];
+    public static string ShortType(PlatformEvent data) => ShortType(data.EventType);
+
+    /// <param name="type">One of <see cref="EventCodec.KnownTypes"/>.</param>
+    public static string ShortType(string type) => type[TypePrefix.Length..type.LastIndexOf('.')];
 
     public static string ShortId(string changeId) => changeId.Length > 8 ? changeId[..8] : changeId;
 
@@ -29,7 +32,22 @@ public static class EventText
             _ => null,
         };
 
+    /// <summary>
+    /// Returns what the canary measured during a change, if the event is an outcome that has the figures.
+    /// </summary>
+    public static ClientImpactData? ClientsOf(PlatformEvent? data) =>
+        data switch
+        {
+            PlatformEvent.ChangeApplied change => change.Clients,
+            PlatformEvent.ChangeFailed change => change.Clients,
+            PlatformEvent.ChangeSuperseded change => change.Clients,
+            _ => null,
+        };
+
     public static string Describe(PlatformEvent data) =>
+        ClientsOf(data) is { } clients ? $"{DescribeData(data)}; clients: {clients}" : DescribeData(data);
+
+    private static string DescribeData(PlatformEvent data) =>
         data switch
         {
             PlatformEvent.RevisionObserved revision =>
@@ -63,9 +81,27 @@ public static class EventText
             PlatformEvent.ChangeSuperseded change => $"by commit number {change.By}",
             PlatformEvent.ChangeUnchanged => "the live state already matched",
             PlatformEvent.DriftDetected drift =>
-                $"changed by {Managers(drift.Managers)}: {string.Join("; ", DriftedFields(drift))}",
+                $"changed by {Managers(drift.Managers)}: {string.Join("; ", DriftedDeltas(drift).Select(PlanPrinter.Print))}",
             PlatformEvent.TopicRecreated topic =>
                 $"the event topic {topic.TopicId} replaced {topic.PreviousTopicId}, whose events are lost",
+            PlatformEvent.CheckpointStored stored =>
+                $"checkpoint {stored.Checkpoint} at {Durations.FormatTime(stored.Time)}"
+                    + (stored.Commit is { } sha ? $", commit {ShortId(sha)}" : "")
+                    + $", hash {stored.Hash}",
+            PlatformEvent.DrillFinished { Reason: { } reason } drill => $"{drill.Message} [{reason}]",
+            PlatformEvent.DrillFinished drill =>
+                $"restored and verified {drill.Records} records of checkpoint {drill.Checkpoint} in "
+                    + Durations.Format(TimeSpan.FromMilliseconds(drill.DurationMs)),
+            PlatformEvent.RestoreStarted restore =>
+                $"{restore.Records} records of {Print.Count(restore.Topics, "topic")} from checkpoint "
+                    + $"{restore.Checkpoint}, hash {restore.Hash}",
+            PlatformEvent.RestoreFinished { Reason: { } reason } restore => $"{restore.Message} [{reason}]",
+            PlatformEvent.RestoreFinished { WasAlreadyCompleted: true } =>
+                "the restore had already completed, so nothing was written",
+            PlatformEvent.RestoreFinished restore =>
+                $"restored {restore.Records} records of {Print.Count(restore.Topics, "topic")} and the offsets of "
+                    + $"{Print.Count(restore.Groups, "consumer group")} in "
+                    + Durations.Format(TimeSpan.FromMilliseconds(restore.DurationMs)),
             PlatformEvent.AdmissionReviewed admission => $"{admission.Operation} by "
                 + $"{admission.User}{(admission.IsDryRun ? " (dry run)" : "")}{(admission.RuleIds.IsEmpty ? "" : $": {string.Join(", ", admission.RuleIds)}")}",
             _ => "",
@@ -82,34 +118,41 @@ public static class EventText
     public static StatusLevel LevelOf(PlatformEvent data) =>
         data switch
         {
-            PlatformEvent.ChangeApplied => StatusLevel.Success,
+            PlatformEvent.ChangeApplied
+            or PlatformEvent.DrillFinished { Reason: null }
+            or PlatformEvent.RestoreFinished { Reason: null } => StatusLevel.Success,
             PlatformEvent.ChangeFailed
             or PlatformEvent.ChangeBlocked
             or PlatformEvent.RevisionRejected
             or PlatformEvent.TopicRecreated
+            or PlatformEvent.DrillFinished
+            or PlatformEvent.RestoreFinished
             or PlatformEvent.AdmissionReviewed { IsAllowed: false } => StatusLevel.Error,
             PlatformEvent.DriftDetected or PlatformEvent.ChangeProgressed => StatusLevel.Warning,
             _ => StatusLevel.Neutral,
         };
+
+    /// <summary>Returns whether the worker applied the defaults of the event cluster, so there is no author.</summary>
+    public static bool IsFromDefaults(CauseData cause) =>
+        cause is { Kind: "kubectl", Managers: [MetadataKeys.FieldManager] };
 
     /// <summary>Returns text such as <c>commit 69f74e14 by Ada</c> or <c>drift by kubectl-edit</c>.</summary>
     public static string DescribeCause(CauseData cause) =>
         cause.Kind switch
         {
             "drift" => $"drift by {Managers(cause.Managers)}",
+            _ when IsFromDefaults(cause) => "the configured defaults",
             "kubectl" => $"a manual change by {Managers(cause.Managers)}",
             _ => $"commit {cause.Commit.ShortSha} by {Author(cause.Commit)}",
         };
 
     /// <summary>
-    /// Describes each field in the direction in which it drifted. The event stores the correction, from the live value
+    /// Returns each field in the direction in which it drifted. The event stores the correction, from the live value
     /// to the desired value, so the values are swapped. The event for a generated Secret has no commit and no values;
     /// it only records what the worker did, and is not swapped.
     /// </summary>
-    private static IEnumerable<string> DriftedFields(PlatformEvent.DriftDetected drift) =>
-        drift
-            .Deltas.Select(delta =>
-                drift.Commit is null ? delta : new FieldDelta(delta.Path, delta.After, delta.Before)
-            )
-            .Select(PlanPrinter.Print);
+    internal static IEnumerable<FieldDelta> DriftedDeltas(PlatformEvent.DriftDetected drift) =>
+        drift.Deltas.Select(delta =>
+            drift.Commit is null ? delta : new FieldDelta(delta.Path, delta.After, delta.Before)
+        );
 }

@@ -12,6 +12,8 @@ internal sealed class SequenceGaps
 
     public bool IsMissing(long sequence) => IndexOf(sequence) >= 0;
 
+    public bool Contains(long sequence) => sequence <= _highest && !IsMissing(sequence);
+
     public void Add(long sequence)
     {
         if (sequence > _highest)

@@ -1,8 +1,10 @@
 using System.Net;
+using System.Text.Json;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Sla;
 using GitOpsKafka.Queries.Resources;
 using GitOpsKafka.Queries.Sources;
 
@@ -35,7 +37,10 @@ public sealed class ResourceDiagnoser(IKubernetesApi api)
             ResourceKinds.Get(key.Kind).Category == KindCategory.Source
                 ? live.At("status", "commit")?.GetString()
                 : live.Annotation(MetadataKeys.Commit);
-        return new ResourceDiagnosis(key, ResourceState.Of(live).Name, source, commit, [.. findings]);
+        return new ResourceDiagnosis(key, ResourceState.Of(live).Name, source, commit, [.. findings])
+        {
+            Sla = live.At("status", "sla")?.Deserialize<SlaStatus>(ResourceJson.Options),
+        };
     }
 
     /// <summary>Returns the findings about all resources in a namespace and the sources that may manage them.</summary>
@@ -95,7 +100,7 @@ public sealed class ResourceDiagnoser(IKubernetesApi api)
         }
     }
 
-    private static StatusFinding DescribeMissingReference(ResourceKey key, KubeObject referrer) =>
+    internal static StatusFinding DescribeMissingReference(ResourceKey key, KubeObject referrer) =>
         new(key, StatusLevel.Error, "NotFound", $"{referrer.Key.Type.Kind} {referrer.Key.Name} refers to this resource")
         {
             Remedy = "Commit the resource, or correct the reference.",

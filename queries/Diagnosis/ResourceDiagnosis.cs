@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Sla;
 
 namespace GitOpsKafka.Queries.Diagnosis;
 
@@ -14,4 +16,9 @@ public sealed record ResourceDiagnosis(
     ResourceKey? Source,
     string? Commit,
     ImmutableArray<StatusFinding> Findings
-);
+)
+{
+    /// <summary>The service levels of a cluster that has a canary. Absent for all other resources.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SlaStatus? Sla { get; init; }
+}

@@ -33,9 +33,15 @@ public sealed class ResourceLocator(IKubernetesApi api)
     public async Task<LiveResource?> FindOwnRepositoryAsync(string @namespace, CancellationToken cancellationToken)
     {
         var configMap = await api.GetAsync(RepositoryConfigMap.KeyIn(@namespace), cancellationToken);
-        if (configMap is null || RepositoryConfigMap.SourceNameOf(configMap) is not { } name)
+        return configMap is null ? null : ToOwnRepository(configMap);
+    }
+
+    /// <returns>Null if no reconciler has written a valid source name to the ConfigMap.</returns>
+    public static LiveResource? ToOwnRepository(KubeObject configMap)
+    {
+        if (RepositoryConfigMap.SourceNameOf(configMap) is not { } name)
             return null;
-        var isValidName = ResourceKey.TryOf(GitSource.KindName, @namespace, name) is not null;
+        var isValidName = ResourceKey.TryOf(GitSource.KindName, configMap.Key.Namespace, name) is not null;
         return isValidName ? new LiveResource(OwnRepository.ToSource(configMap, name), configMap) : null;
     }
 

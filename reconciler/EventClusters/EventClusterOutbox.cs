@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.EventClusters;
@@ -24,7 +25,7 @@ internal sealed partial class EventClusterOutbox(
     private static readonly TimeSpan ReserveRepeatInterval = TimeSpan.FromMinutes(5);
 
     private readonly Lock _sync = new();
-    private readonly List<PlatformEvent> _unsent = [];
+    private readonly List<(PlatformEvent Data, string? TraceParent)> _unsent = [];
     private readonly Dictionary<(string EventId, LeaderTerm? Term), long> _publishedInReserve = [];
     private readonly ChangeSignal _added = new();
     private string? _lastProblem;
@@ -78,7 +79,7 @@ internal sealed partial class EventClusterOutbox(
     /// <returns>Why the events were not sent; null if they were.</returns>
     private async Task<string?> SendAsync(CancellationToken cancellationToken)
     {
-        PlatformEvent[] events;
+        (PlatformEvent Data, string? TraceParent)[] events;
         lock (_sync)
             events = [.. _unsent];
         if (events.Length == 0)
@@ -86,7 +87,7 @@ internal sealed partial class EventClusterOutbox(
         try
         {
             var exists = await store.UpdateAsync(
-                queue => events.Aggregate(queue, (result, data) => result.Add(data)),
+                queue => events.Aggregate(queue, (result, next) => result.Add(next.Data, next.TraceParent)),
                 cancellationToken
             );
             if (!exists)
@@ -108,7 +109,7 @@ internal sealed partial class EventClusterOutbox(
         if (carried.Count == 0)
             return;
         lock (_sync)
-            _unsent.AddRange(carried);
+            _unsent.AddRange(carried.Select(data => (data, Activity.Current?.Id)));
         _added.Raise();
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -138,7 +139,7 @@ internal sealed class CommitReader<TFile>(
         var started = Stopwatch.GetTimestamp();
         var folder = CommitEntry.Folder(repository, commit, options.Path);
         var isTrusted = Signers?.Verify(repository, commit) != false;
-        var content = _files.Read([folder], isTrusted, ClosingToken);
+        var content = Render(folder, isTrusted, commit.Sha);
         _isRetryable |= content.IsRetryable;
         List<ManifestError> errors = [.. content.Errors];
         if (!isTrusted)
@@ -154,12 +155,18 @@ internal sealed class CommitReader<TFile>(
                 )
             );
         var commitInfo = Describe(repository, commit, branch);
+        using var span = Spans.StartChild("validate");
         var revision = AddProblems(
             LocateErrors(reading.Assemble(commitInfo, content.Files), content.Renders),
             errors,
             content.Warnings
         );
-        if (revision.IsValid)
+        span?.SetTag(SpanTags.Commit, commit.Sha)
+            .SetTag("gitopskafka.resources", revision.Resources.Count)
+            .SetTag("gitopskafka.errors", revision.Errors.Length);
+        if (!revision.IsValid)
+            span?.Fail(revision.Errors[0].RuleId);
+        else
             revision = revision with { Ignored = _ignored.Scan(content.Ignored) };
         logger.CommitRead(
             repositoryUrl,
@@ -173,6 +180,16 @@ internal sealed class CommitReader<TFile>(
         if (revision.Skipped > 0)
             logger.DocumentsSkipped(repositoryUrl, revision.Skipped, commitInfo.Sha);
         return revision;
+    }
+
+    private SourceContent<TFile> Render(RepositoryEntry folder, bool isTrusted, string sha)
+    {
+        using var span = Spans.StartChild("render");
+        var content = _files.Read([folder], isTrusted, ClosingToken);
+        span?.SetTag(SpanTags.Commit, sha).SetTag("gitopskafka.files", content.Files.Count);
+        if (content.Errors is [var first, ..])
+            span?.Fail(first.RuleId);
+        return content;
     }
 
     private FollowedCommit Describe(Repository repository, Commit commit, string branch) =>

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -226,6 +227,7 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
     /// </summary>
     private string Fetch(LocalCopy copy, BranchTip tip, BranchFetch fetch)
     {
+        using var span = Spans.StartChild("fetch");
         long MaxBytes() => Math.Min(_options.MaxFetchBytes, copy.MaxFetchBytes);
 
         // Older packs can be what fills the disk, so a second attempt also helps at depth 1.

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 
 namespace GitOpsKafka.Reconciler.Git;
 
@@ -29,7 +30,8 @@ internal sealed class GitThread : IDisposable
     public Task<T> RunAsync<T>(Func<T> work, CancellationToken cancellationToken)
     {
         var completion = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        _work.Add(() => Complete(completion, work, cancellationToken), cancellationToken);
+        var span = Activity.Current;
+        _work.Add(() => Complete(completion, work, span, cancellationToken), cancellationToken);
         return completion.Task.WaitAsync(cancellationToken);
     }
 
@@ -49,12 +51,14 @@ internal sealed class GitThread : IDisposable
     private static void Complete<T>(
         TaskCompletionSource<T> completion,
         Func<T> work,
+        Activity? span,
         CancellationToken cancellationToken
     )
     {
         try
         {
             cancellationToken.ThrowIfCancellationRequested();
+            Activity.Current = span;
             completion.TrySetResult(work());
         }
         catch (OperationCanceledException canceled)

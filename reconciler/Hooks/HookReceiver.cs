@@ -1,3 +1,5 @@
+using System.Diagnostics;
+using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Loop;
 using Microsoft.Extensions.Options;
@@ -62,7 +64,7 @@ internal sealed class HookReceiver(
                 when hasToken || credentials.SignatureMatches(read.Bytes.Span, secret, time.GetUtcNow()) =>
                 await AcceptAsync(headers, read.Bytes),
             HookBody.Read => Reject(context, StatusCodes.Status401Unauthorized, WrongSecret),
-            _ => throw new System.Diagnostics.UnreachableException(),
+            _ => throw new UnreachableException(),
         };
     }
 
@@ -89,19 +91,24 @@ internal sealed class HookReceiver(
         var deliveryId = identity?.Id;
         if (identity is not null && !_deliveries.Add(identity.Key))
             return Ignore(StatusCodes.Status200OK, "already seen", deliveryId);
+        // Only a verified push gets a span, so a sender without the secret cannot fill the collector.
+        using var span = Spans.Start("push", ActivityKind.Server);
         if (leadership is { IsStandby: true } && relay is not null)
-            return await RelayAsync(relay, push, identity);
+            return await RelayAsync(relay, push with { TraceParent = span?.Id }, identity);
         var trackers = sources.All.ToList();
-        // If no source is tracked yet, the signal is kept for the first poll.
-        List<WakeUpSignal> triggers =
-            trackers.Count == 0
-                ? [wakeUp]
-                : PushTargets
-                    .Find(trackers, source => source.Current?.Commit, push)
-                    .ConvertAll(source => source.Trigger);
-        if (triggers.Count == 0)
+        var targets = PushTargets.Find(trackers, source => source.Current?.Commit, push);
+        if (trackers.Count == 0)
+        {
+            // No source is tracked yet, so the signal is kept for the first poll.
+            wakeUp.Signal();
+        }
+        else if (targets.Count == 0)
+        {
+            span?.DiscardIfIdle();
             return Ignore(StatusCodes.Status202Accepted, "ignored: another branch", deliveryId);
-        triggers.ForEach(trigger => trigger.Signal());
+        }
+
+        targets.ForEach(source => source.NotifyPush(span?.Context ?? default));
         logger.HookAccepted(deliveryId ?? "(no id)");
         return Results.Text("accepted\n", statusCode: StatusCodes.Status202Accepted);
     }
@@ -117,6 +124,7 @@ internal sealed class HookReceiver(
         {
             if (delivery is not null)
                 _deliveries.Remove(delivery.Key);
+            Activity.Current?.Fail(nameof(KubernetesApiException));
             logger.HookRelayFailed(failure.Message);
             return Results.Text(
                 "this replica is a standby and cannot notify the leader; send the request again\n",

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Reconciler.Hooks;
@@ -37,6 +38,10 @@ internal sealed record PushEvent(IReadOnlyList<string> Refs, IReadOnlyList<strin
 
     /// <summary>A push without details, which may concern any source.</summary>
     public static PushEvent Unknown { get; } = new([], [], null);
+
+    /// <summary>The W3C Trace Context of the span in which a standby received the push; null if it has none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? TraceParent { get; init; }
 
     /// <summary>Reads the payload of any supported Git host. Any other body yields an event without details.</summary>
     public static PushEvent Read(ReadOnlyMemory<byte> body)

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Leases;
+using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Loop;
@@ -42,7 +43,7 @@ internal sealed class PushRelay(
         var id = Guid.NewGuid().ToString();
         var text = JsonSerializer.Serialize(push with { Id = id });
         if (text.Length > MaxLength)
-            text = JsonSerializer.Serialize(PushEvent.Unknown with { Id = id });
+            text = JsonSerializer.Serialize(PushEvent.Unknown with { Id = id, TraceParent = push.TraceParent });
         var json = Lease.CreateManifest(Key);
         json["metadata"]!["annotations"] = new JsonObject { [Annotation] = text };
         var lease = KubeObject.Of(ResourceType.Leases, json);
@@ -112,6 +113,6 @@ internal sealed class PushRelay(
             return;
         _seenVersion = lease.ResourceVersion;
         foreach (var source in PushTargets.Find(sources.All, source => source.Current?.Commit, push))
-            source.Trigger.Signal();
+            source.NotifyPush(Spans.ParseContext(push.TraceParent));
     }
 }

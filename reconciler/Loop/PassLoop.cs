@@ -1,4 +1,6 @@
+using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Reconciler.Loop;
@@ -11,10 +13,24 @@ internal sealed class PassLoop(
     RevisionTracker tracker,
     CachedObserver observer,
     Reconciler reconciler,
-    LoopSupervisor supervisor
+    LoopSupervisor supervisor,
+    IMeterFactory meters,
+    TimeProvider time
 )
 {
+    private readonly Histogram<double> _duration = meters
+        .Create("GitOpsKafka.Reconciler")
+        .CreateHistogram(
+            "gitopskafka.reconcile.duration",
+            "s",
+            "Time to plan a source and to request its changes",
+            advice: new InstrumentAdvice<double>
+            {
+                HistogramBucketBoundaries = [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 15, 60],
+            }
+        );
     private volatile PlannedRevision? _lastPlanned;
+    private volatile FailedPass? _lastFailure;
     private long _completedVersion;
 
     /// <summary>The version of <see cref="RevisionTracker.Changed"/> that the last pass has covered.</summary>
@@ -22,6 +38,12 @@ internal sealed class PassLoop(
 
     /// <summary>The most recently planned revision; null until a valid revision has been planned.</summary>
     public PlannedRevision? LastPlanned => _lastPlanned;
+
+    /// <summary>The failure of the last pass of a valid revision; null if that pass succeeded.</summary>
+    public FailedPass? LastFailure => _lastFailure;
+
+    /// <summary>Receives the changes that each pass published. It must be fast and not keep the list.</summary>
+    public Action<IReadOnlyList<Change>>? RequestObserver { get; set; }
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -40,20 +62,36 @@ internal sealed class PassLoop(
 
     private async Task PassAsync(Revision revision, CancellationToken cancellationToken)
     {
+        using var span = tracker.Traces.StartPass(revision);
+        span?.SetTag(SpanTags.Source, tracker.Key.ToString()).SetTag(SpanTags.Commit, revision.Commit.Sha);
+        var startedAt = time.GetTimestamp();
         try
         {
             if (await reconciler.PassAsync(revision, observer.Observe(), cancellationToken) is { } plan)
+            {
                 _lastPlanned = new PlannedRevision(revision, plan);
+                _lastFailure = null;
+            }
         }
         catch (Exception exception) when (exception is not OperationCanceledException)
         {
             // The next pass requests whatever this one did not, so the loop can continue.
             supervisor.ReportFailure(nameof(PassLoop), exception);
+            span?.Fail(exception.GetType().Name);
+            if (revision.IsValid)
+                _lastFailure = new FailedPass(revision, exception.GetType().Name);
         }
 
+        span?.DiscardIfIdle();
+        _duration.Record(time.GetElapsedTime(startedAt).TotalSeconds);
         observer.Invalidate(reconciler.Requested);
+        RequestObserver?.Invoke(reconciler.Requested);
     }
 }
 
 /// <summary>A revision and its plan. Immutable.</summary>
 internal sealed record PlannedRevision(Revision Revision, Plan Plan);
+
+/// <summary>A revision whose pass threw an exception. Immutable.</summary>
+/// <param name="ErrorType">The type of the exception. Its message may contain anything, so only the log has it.</param>
+internal sealed record FailedPass(Revision Revision, string ErrorType);

@@ -1,4 +1,6 @@
+using System.Diagnostics;
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -65,6 +67,8 @@ internal sealed class Reconciler(
         requests.Update(plan);
         var due = plan.Changes.Where(requests.IsDue).ToList();
         var endedBlocks = plan.ResolvedBlocks.Where(requests.IsDue).ToList();
+        if (due.Count + endedBlocks.Count > 0 || revision.Commit.Sequence > _lastPublished.Sequence)
+            TracePlan(plan, due.Count);
         // The first batch also reports the revision and the ended blocks, so it is needed even without changes.
         foreach (var batch in due.Chunk(MaxBatchChanges).DefaultIfEmpty([]))
         {
@@ -74,6 +78,15 @@ internal sealed class Reconciler(
 
         logger.PassEnded(plan.Changes.Length, due.Count, time.GetElapsedTime(started).TotalMilliseconds);
         return plan;
+    }
+
+    /// <summary>Adds the span of a plan after it is complete, because most plans are idle and get none.</summary>
+    private static void TracePlan(Plan plan, int due)
+    {
+        if (Activity.Current is not { } pass)
+            return;
+        using var span = Spans.StartChild("plan", new DateTimeOffset(pass.StartTimeUtc, TimeSpan.Zero));
+        span?.SetTag("gitopskafka.changes", plan.Changes.Length).SetTag("gitopskafka.changes.due", due);
     }
 
     /// <summary>Publishes and records one batch, so that it is not repeated if a later batch fails.</summary>
@@ -141,6 +154,9 @@ internal sealed class Reconciler(
     /// </summary>
     private async Task PublishAsync(PlatformEvent[] batch, CancellationToken cancellationToken)
     {
+        // The events carry this span as their traceparent.
+        using var span = Spans.StartChild("publish", kind: ActivityKind.Producer);
+        span?.SetTag("messaging.batch.message_count", batch.Length);
         try
         {
             await SendAsync(batch, cancellationToken);

@@ -53,6 +53,9 @@ internal static class ReconcilerEvents
                 deltas,
                 [.. effects],
                 change.Manifest
-            );
+            )
+            {
+                Hold = change.Hold,
+            };
     }
 }

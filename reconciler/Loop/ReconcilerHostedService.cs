@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Hooks;
 using GitOpsKafka.Reconciler.Sources;
 
@@ -16,6 +17,7 @@ internal sealed class ReconcilerHostedService(
     ReconcileLoop loop,
     StoredSources gitSources,
     OwnRepositoryReporter ownRepository,
+    OwnRepositoryFeedback feedback,
     SuspensionRecorder suspensions,
     TrackedSources sources,
     PlanPolicy policy,
@@ -34,6 +36,8 @@ internal sealed class ReconcilerHostedService(
     private Task RunLoopsAsync(CancellationToken cancellationToken)
     {
         List<Task> loops = [supervisor.RunAsync(nameof(ReconcileLoop), loop.RunAsync, cancellationToken)];
+        if (feedback.IsEnabled)
+            loops.Add(supervisor.RunAsync(nameof(FeedbackLoop), feedback.RunAsync, cancellationToken));
         if (policy.ReconcileUnmanaged)
         {
             loops.Add(supervisor.RunAsync(nameof(StoredSources), gitSources.RunAsync, cancellationToken));

@@ -34,7 +34,8 @@ internal sealed class RetrySchedule(TimeProvider time, TimeSpan repeatAfter, Dep
     /// <summary>Updates the schedule from the plan of a pass.</summary>
     public void Update(Plan plan)
     {
-        var changes = plan.Changes.Where(change => change.Blocked is null).ToList();
+        // A held change needs no server, and it must replace an earlier request that is still waiting for one.
+        var changes = plan.Changes.Where(change => change is { Blocked: null, Hold: null }).ToList();
         DropFinished(changes);
         foreach (var change in changes)
             Track(change);

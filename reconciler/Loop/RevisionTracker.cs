@@ -1,4 +1,6 @@
+using System.Diagnostics;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -66,6 +68,16 @@ internal sealed class RevisionTracker(
     /// <summary>Triggers a poll before the interval ends.</summary>
     public WakeUpSignal Trigger => trigger;
 
+    public SourceTraces Traces { get; } = new();
+
+    /// <summary>Triggers a poll that continues the trace of a push.</summary>
+    /// <param name="span">The span of the push; the default value if it has none.</param>
+    public void NotifyPush(ActivityContext span)
+    {
+        Traces.AddPush(span);
+        trigger.Signal();
+    }
+
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         sources.Add(this);
@@ -84,23 +96,41 @@ internal sealed class RevisionTracker(
 
     private async Task PollAsync(CancellationToken cancellationToken)
     {
+        using var span = Traces.StartPoll();
+        span?.SetTag(SpanTags.Source, Key.ToString());
         try
         {
             var revision = await source.ReadAsync(cancellationToken);
+            span?.SetTag(SpanTags.Commit, revision.Commit.Sha).SetTag(SpanTags.Branch, revision.Commit.Branch);
             _lastError = null;
             Interlocked.Increment(ref _successfulPolls);
             if (ReferenceEquals(revision, _current))
                 return;
+            if (span is not null)
+            {
+                span.Keep();
+                Traces.AddRevision(revision, span.Context);
+            }
+
             _current = revision;
             _active = revision.IsValid ? revision : revision.LastValid;
             Changed.Raise();
         }
         catch (DesiredSourceException exception)
         {
+            span?.Fail(exception.Reason);
             if (_lastError?.Message != exception.Message)
+            {
                 logger.SourceReadFailed(exception.Reason, exception.Message);
+                span?.Keep();
+            }
+
             _lastError = exception;
             Interlocked.Increment(ref _failedPolls);
+        }
+        finally
+        {
+            span?.DiscardIfIdle();
         }
     }
 

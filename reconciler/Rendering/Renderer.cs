@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Text.RegularExpressions;
+using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Reconciler.Rendering;
@@ -91,6 +92,7 @@ internal sealed partial class Renderer(GitSourceOptions options)
             using var folder = new RenderDirectory();
             if (folder.Fill(job, new ValuesSchemaGuard(options.MaxTotalBytes)) is { } problem)
                 return Failed(job, GitRule.RenderForbidden, Clean(problem, job, folder));
+            using var span = Spans.StartChild(job.Tool);
             var exit = new ToolProcess(options).Run(program, arguments, folder.Path, cancellationToken);
             return ResultOf(job, exit, folder);
         }

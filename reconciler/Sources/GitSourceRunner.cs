@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Loop;
 using Microsoft.Extensions.Options;
@@ -82,11 +83,18 @@ internal sealed class GitSourceRunner(
         };
         var reconciler = Create<Loop.Reconciler>(policy, requests);
         var passes = Create<PassLoop>(tracker, Create<CachedObserver>(tracker), reconciler);
+        List<Func<CancellationToken, Task>> loops =
+        [
+            tracker.RunAsync,
+            passes.RunAsync,
+            token => reporter.RunAsync(tracker, passes, Create<ReconcileRequests>(tracker, passes), token),
+        ];
+        // The feedback starts first, so that it observes the first pass.
+        if (source.Spec.CommitStatus is not null || source.Spec.Notifications is not null)
+            loops.Insert(0, token => RunFeedbackAsync(source, tracker, passes, token));
         try
         {
-            await Loops.RunAsync(cancellationToken, tracker.RunAsync, passes.RunAsync, token =>
-                reporter.RunAsync(tracker, passes, Create<ReconcileRequests>(tracker, passes), token)
-            );
+            await Loops.RunAsync(cancellationToken, loops);
         }
         finally
         {
@@ -96,6 +104,29 @@ internal sealed class GitSourceRunner(
     }
 
     public void Dispose() => _readSlots.Dispose();
+
+    /// <summary>Runs the feedback under its own supervisor, so that its failure does not stop the source.</summary>
+    private Task RunFeedbackAsync(
+        GitSource source,
+        RevisionTracker tracker,
+        PassLoop passes,
+        CancellationToken cancellationToken
+    )
+    {
+        var feedback = services.GetRequiredService<FeedbackLoop>();
+        var receivers = FeedbackReceivers.Of(
+            source,
+            new SourceAccess(source, kubernetes),
+            feedback.Http,
+            feedback.Links
+        );
+        var supervisor = services.GetRequiredService<LoopSupervisor>();
+        return supervisor.RunAsync(
+            nameof(FeedbackLoop),
+            token => feedback.RunAsync(receivers, tracker, passes, source.Status?.Commit, token),
+            cancellationToken
+        );
+    }
 
     /// <summary>Returns a problem that only a change of the spec or the name can fix; null if there is none.</summary>
     private BlockReason? Validate(GitSource source) =>

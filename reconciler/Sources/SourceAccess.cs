@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Git.Signing;
 using GitOpsKafka.Reconciler.Git.Ssh;
@@ -24,9 +25,7 @@ internal sealed class SourceAccess(GitSource source, IKubernetesApi kubernetes)
         var secret = source.Spec.Credentials is { } credentials
             ? await GetSecretAsync(credentials.Name, cancellationToken)
             : null;
-        var trust = source.Spec.TrustedCertificates is { } caReference
-            ? ServerTrust.Parse(await ReadValueAsync(caReference, cancellationToken), LocationOf(caReference))
-            : null;
+        var trust = await ReadTrustAsync(cancellationToken);
         return new GitAccess(url, secret is null || url.IsSsh ? null : ReadCredentials(secret), trust)
         {
             Ssh =
@@ -42,6 +41,28 @@ internal sealed class SourceAccess(GitSource source, IKubernetesApi kubernetes)
                 : null,
         };
     }
+
+    /// <summary>Reads the API token or the webhook URL of the source's feedback, and the CAs of its server.</summary>
+    /// <param name="isOnGitHost">Whether the CAs of the repository apply if the Secret has none.</param>
+    /// <inheritdoc cref="ReadAsync"/>
+    public async Task<FeedbackSecret> ReadFeedbackAsync(
+        ObjectRef reference,
+        string key,
+        bool isOnGitHost,
+        CancellationToken cancellationToken
+    )
+    {
+        var secret = await GetSecretAsync(reference.Name, cancellationToken);
+        var value = GetRequiredText(secret, key);
+        if (GetText(secret, "ca.crt") is { } pem)
+            return new FeedbackSecret(value, ServerTrust.Parse(pem, $"{reference.Name}/ca.crt"));
+        return new FeedbackSecret(value, isOnGitHost ? await ReadTrustAsync(cancellationToken) : null);
+    }
+
+    private async Task<ServerTrust?> ReadTrustAsync(CancellationToken cancellationToken) =>
+        source.Spec.TrustedCertificates is { } caReference
+            ? ServerTrust.Parse(await ReadValueAsync(caReference, cancellationToken), LocationOf(caReference))
+            : null;
 
     private static string LocationOf(SecretValue value) => $"{value.SecretKeyRef.Name}/{value.SecretKeyRef.Key}";
 

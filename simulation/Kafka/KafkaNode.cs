@@ -6,4 +6,8 @@ namespace GitOpsKafka.Simulation.Kafka;
 /// For a controller, whether it was formatted as an initial voter. Other controllers are observers until they are
 /// added.
 /// </param>
-internal sealed record KafkaNode(int Id, string Role, string Host, string? Version, bool IsInitialVoter = true);
+internal sealed record KafkaNode(int Id, string Role, string Host, string? Version, bool IsInitialVoter = true)
+{
+    /// <summary>The rack in the annotation of the pod; null if it has none.</summary>
+    public string? Rack { get; init; }
+}

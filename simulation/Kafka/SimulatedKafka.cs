@@ -1,5 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
@@ -16,7 +17,7 @@ namespace GitOpsKafka.Simulation.Kafka;
 /// while its pod is Ready. Pods are identified by the labels in <see cref="MetadataKeys"/>, and a node id is computed
 /// as in the start script. Thread-safe.
 /// </summary>
-public sealed class SimulatedKafka : IKafkaAdminProvider
+public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
 {
     private readonly Lock _lock = new();
     private readonly SortedDictionary<ResourceKey, SimulatedKafkaCluster> _clusters = [];
@@ -52,6 +53,9 @@ public sealed class SimulatedKafka : IKafkaAdminProvider
     public int UnavailableWrites => Clusters().Sum(cluster => cluster.UnavailableWrites.Count);
 
     public IKafkaAdmin For(ResourceKey cluster) => new SimulatedKafkaAdmin(Cluster(cluster));
+
+    ICanaryClient ICanaryClientFactory.Create(ResourceKey cluster) =>
+        new SimulatedCanaryClient(Cluster(cluster), _clock);
 
     public ISchemaRegistry ForRegistry(ResourceKey registry) => RegistryOf(registry);
 
@@ -140,7 +144,10 @@ public sealed class SimulatedKafka : IKafkaAdminProvider
             pod.Annotation(NodeAnnotations.Version),
             EnvironmentVariable(pod, "FORMAT_ARGUMENTS") is not { } arguments
                 || arguments.Split(' ', ',').Any(voter => voter.StartsWith($"{id}@", StringComparison.Ordinal))
-        );
+        )
+        {
+            Rack = pod.Annotation(NodeRuntimeAnnotations.Rack),
+        };
     }
 
     /// <summary>Returns an environment variable of the pod's containers, or null if it is not set.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -235,6 +236,35 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
     public Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken) =>
         cluster.RespondAsync(isWrite: true, () => cluster.Quotas.Set(entity, limits), cancellationToken);
 
+    public Task<ConsumerGroupsView> DescribeGroupsAsync(NameSelection groups, CancellationToken cancellationToken) =>
+        cluster.RespondAsync(isWrite: false, () => cluster.Groups.Describe(groups, cluster.Now), cancellationToken);
+
+    public Task<IReadOnlyDictionary<PartitionId, Observed<OffsetRange>>> ListOffsetsAsync(
+        IReadOnlyCollection<PartitionId> partitions,
+        CancellationToken cancellationToken
+    ) =>
+        cluster.RespondAsync(
+            isWrite: false,
+            () => cluster.Groups.ListOffsets(partitions, cluster.Now),
+            cancellationToken
+        );
+
+    public Task<IReadOnlyDictionary<PartitionId, Observed<TimedOffset?>>> FindOffsetsAsync(
+        IReadOnlyCollection<PartitionId> partitions,
+        DateTimeOffset time,
+        CancellationToken cancellationToken
+    ) =>
+        cluster.RespondAsync(
+            isWrite: false,
+            () => cluster.Groups.FindOffsets(partitions, time, cluster.Now),
+            cancellationToken
+        );
+
+    public Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
+        IReadOnlyCollection<string> topics,
+        CancellationToken cancellationToken
+    ) => cluster.RespondAsync(isWrite: false, () => cluster.Groups.DescribeRetention(topics), cancellationToken);
+
     private Observed<QuorumView> ObserveQuorum() => cluster.Quorum.Describe(cluster.Brokers.Live, cluster.Now);
 
     private KafkaView ClusterView()
@@ -243,7 +273,7 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         return new KafkaView(
             cluster.Id,
             cluster.Quorum.IsLost ? null : live[0].Id,
-            [.. live.Select(broker => new BrokerView(broker.Id, broker.Host, 9092, null))]
+            [.. live.Select(broker => new BrokerView(broker.Id, broker.Host, 9092, broker.Rack))]
         );
     }
 }

@@ -10,8 +10,9 @@ using GitOpsKafka.Simulation.Time;
 namespace GitOpsKafka.Simulation.Kafka;
 
 /// <summary>
-/// An in-memory Kafka cluster without records. Topics outlive the nodes until the KafkaCluster is deleted. Clients
-/// access it through <see cref="SimulatedKafka.For"/>. Thread-safe, because its lock guards all its components.
+/// An in-memory Kafka cluster that stores only the canary's records. Topics outlive the nodes until the KafkaCluster
+/// is deleted. Clients access it through <see cref="SimulatedKafka.For"/>. Thread-safe, because its lock guards all its
+/// components.
 /// </summary>
 public sealed class SimulatedKafkaCluster
 {
@@ -31,6 +32,7 @@ public sealed class SimulatedKafkaCluster
         (Brokers, Quorum) = (new BrokerSet(catchUpTime), new SimulatedQuorum(catchUpTime));
         Users = new SimulatedUsers(Quotas);
         Topics = new SimulatedTopics(Brokers);
+        Groups = new SimulatedGroups(Topics, Brokers);
         Placement = new SimulatedPlacement(
             Topics,
             Brokers,
@@ -68,6 +70,8 @@ public sealed class SimulatedKafkaCluster
 
     internal SimulatedTopics Topics { get; }
 
+    internal SimulatedGroups Groups { get; }
+
     internal SimulatedPlacement Placement { get; }
 
     /// <summary>Returns the registered brokers, including those that are down.</summary>
@@ -79,6 +83,41 @@ public sealed class SimulatedKafkaCluster
 
     /// <summary>Returns whether a client can authenticate with this user name and password.</summary>
     public bool Accepts(string user, string password) => Read(() => Users.Accepts(user, password));
+
+    /// <summary>Simulates producers that write to a topic at a constant rate, whenever that topic exists.</summary>
+    /// <param name="recordsPerSecond">The rate of the least busy partition.</param>
+    /// <param name="since">When the producers started, which may be before the topic was created.</param>
+    public void SetTraffic(string topic, double recordsPerSecond, DateTimeOffset since)
+    {
+        lock (_lock)
+            Groups.SetTraffic(topic, recordsPerSecond, since);
+    }
+
+    /// <summary>Adds a consumer group, or replaces the group that has the same id.</summary>
+    public void SetGroup(SimulatedGroup group)
+    {
+        lock (_lock)
+            Groups.Set(group);
+    }
+
+    /// <summary>Deletes a consumer group, if it exists.</summary>
+    public void DeleteGroup(string id)
+    {
+        lock (_lock)
+            Groups.Delete(id);
+    }
+
+    /// <summary>Removes the newest records of a partition, as an unclean leader election does.</summary>
+    /// <exception cref="ArgumentException">The topic does not exist.</exception>
+    public void LoseRecords(PartitionId partition, int records)
+    {
+        lock (_lock)
+        {
+            var topic = Topics.Find(partition.Topic)
+                ?? throw new ArgumentException($"{partition} does not exist.", nameof(partition));
+            topic.Partitions[partition.Number].LoseRecords(records);
+        }
+    }
 
     /// <summary>Applies a change of the KafkaCluster.</summary>
     /// <param name="cluster">The resource; null if it was deleted, which discards the cluster's data.</param>

@@ -20,6 +20,11 @@ internal sealed class SimulatedPartition
 
     public int Id { get; }
 
+    /// <summary>Increases with each election.</summary>
+    public int LeaderEpoch { get; private set; }
+
+    public SimulatedLog Log => field ??= new SimulatedLog();
+
     public PartitionView View => new(Id, _leader, _replicas, _inSync);
 
     /// <summary>Returns the reassignment in progress, or null if there is none.</summary>
@@ -171,8 +176,17 @@ internal sealed class SimulatedPartition
     {
         if (!_inSync.Contains(_replicas[0]) || !isUp(_replicas[0]))
             return false;
+        if (_leader != _replicas[0])
+            LeaderEpoch++;
         _leader = _replicas[0];
         return true;
+    }
+
+    /// <summary>Simulates an unclean election of a leader that lacks the newest records.</summary>
+    public void LoseRecords(int records)
+    {
+        Log.Truncate(records);
+        LeaderEpoch++;
     }
 
     private void SetReplicas(ImmutableArray<int> replicas, ImmutableArray<int> inSync, Func<int, bool> isUp)
@@ -184,6 +198,7 @@ internal sealed class SimulatedPartition
 
     private void ElectLeader(Func<int, bool> isUp)
     {
+        LeaderEpoch++;
         var candidates = _inSync.IsEmpty ? _eligible : _inSync;
         _leader = _replicas
             .Where(replica => candidates.Contains(replica) && isUp(replica))

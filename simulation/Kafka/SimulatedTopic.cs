@@ -14,6 +14,9 @@ internal sealed class SimulatedTopic(
 
     public string Name => name;
 
+    /// <summary>The topic id, which differs from that of an earlier topic with the same name.</summary>
+    public Guid Id { get; init; }
+
     public ImmutableArray<SimulatedPartition> Partitions { get; set; } = partitions;
 
     public ImmutableSortedDictionary<string, string> Config { get; private set; } = config;

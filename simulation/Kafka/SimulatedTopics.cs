@@ -11,6 +11,7 @@ internal sealed class SimulatedTopics(BrokerSet brokers)
 {
     private readonly SortedDictionary<string, SimulatedTopic> _topics = new(StringComparer.Ordinal);
     private int _nextStartIndex;
+    private int _createdTopics;
 
     /// <summary>The <c>min.insync.replicas</c> of topics that do not override it.</summary>
     public int DefaultMinimumInSync { get; set; } = 1;
@@ -62,7 +63,10 @@ internal sealed class SimulatedTopics(BrokerSet brokers)
             name,
             AssignReplicas(0, partitions, replicationFactor),
             config.ToImmutableSortedDictionary(StringComparer.Ordinal)
-        );
+        )
+        {
+            Id = new Guid(++_createdTopics, 0, 0, new byte[8]),
+        };
     }
 
     public SimulatedTopic AlterConfig(string name, IReadOnlyDictionary<string, string?> changes)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -12,10 +13,11 @@ namespace GitOpsKafka.Simulation.Kafka;
 internal static partial class TopicRules
 {
     /// <summary>
-    /// Kafka marks only these topics as internal. Other names that start with two underscores are ordinary.
+    /// The topics that Kafka marks as internal, and the canary topic. Other names that start with two underscores are
+    /// ordinary.
     /// </summary>
     public static bool IsInternal(string name) =>
-        name is "__consumer_offsets" or "__transaction_state" or "__share_group_state";
+        name is "__consumer_offsets" or "__transaction_state" or "__share_group_state" or CanaryTopic.Name;
 
     public static void CheckName(string name)
     {

@@ -21,6 +21,8 @@ public sealed partial class ModuleTests
         "worker",
         "webhook",
         "queries",
+        "ui",
+        "backup",
         "cli",
         "simulation",
     ];
@@ -35,6 +37,7 @@ public sealed partial class ModuleTests
         // The clients of the servers that one kind runs. They find a server's address and credentials in its resource.
         ("adapters/Kafka/KafkaEndpointResolver.cs", ["Clusters"]),
         ("adapters/Kafka/OperatorCredentials.cs", ["Clusters"]),
+        ("adapters/Backups/", ["Backups"]),
         ("adapters/Connect/", ["Connect", "Connectors"]),
         ("adapters/Registries/", ["Karapace", "Registries", "Schemas"]),
         ("platform/Ports/ISchemaRegistry.cs", ["Schemas"]),
@@ -42,6 +45,7 @@ public sealed partial class ModuleTests
         ("platform/Observation/AclBinding.cs", ["Users"]),
         ("adapters/Kafka/Protocol/AclFields.cs", ["Users"]),
         // The reconciler is the controller of GitSources.
+        ("reconciler/Feedback/", ["Sources"]),
         ("reconciler/Git/", ["Sources"]),
         ("reconciler/Rendering/", ["Sources"]),
         ("reconciler/Sources/", ["Sources"]),
@@ -54,9 +58,25 @@ public sealed partial class ModuleTests
         // The command and the flag that are about Kafka clusters.
         ("cli/Rebalance/", ["Clusters"]),
         ("cli/ServerAddressOption.cs", ["Clusters"]),
+        // The coverage of deleted topics and the preview of restores in a plan.
+        ("cli/Backups/", ["Backups"]),
         // The commands that create and check the GitSource of an installation.
         ("cli/Install/", ["Sources"]),
         ("cli/Check/", ["Sources"]),
+        // The queries behind the console's page for each kind.
+        ("queries/Backups/", ["Backups"]),
+        ("queries/Clusters/", ["Clusters"]),
+        ("queries/Connectors/", ["Connectors"]),
+        ("queries/Groups/", ["Clusters", "Topics"]),
+        ("queries/KafkaState/", ["Clusters"]),
+        ("queries/Schemas/", ["Schemas"]),
+        ("queries/Sla/", ["Clusters"]),
+        ("queries/Topics/", ["Backups", "Clusters", "Topics", "Users"]),
+        ("queries/Users/", ["Clusters", "Users"]),
+        // The overview of the console shows clusters with their topics, and sources.
+        ("queries/Overview/", ["Clusters", "Sources", "Topics"]),
+        // The console has a page for each kind.
+        ("ui/", [AnyModule]),
         // The demo and its simulated servers.
         ("cli/Demo/", [AnyModule]),
         ("simulation/", [AnyModule]),

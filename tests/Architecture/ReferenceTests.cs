@@ -34,6 +34,8 @@ public sealed class ReferenceTests
             { "GitOpsKafka.Worker", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters", "GitOpsKafka.Controllers"] },
             { "GitOpsKafka.Webhook", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Queries", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
+            { "GitOpsKafka.Ui", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters", "GitOpsKafka.Queries"] },
+            { "GitOpsKafka.Backup", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Simulation", ["GitOpsKafka.Platform"] },
         };
 

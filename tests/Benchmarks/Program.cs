@@ -1,5 +1,7 @@
 using GitOpsKafka.Benchmarks.Admission;
+using GitOpsKafka.Benchmarks.Backups;
 using GitOpsKafka.Benchmarks.Commits;
+using GitOpsKafka.Benchmarks.Consoles;
 
 namespace GitOpsKafka.Benchmarks;
 
@@ -14,6 +16,8 @@ internal static class Program
         new BalanceBenchmark(),
         new RollingRestartBenchmark(),
         new AdmissionBenchmark(),
+        new BackupBenchmark(),
+        new ConsoleBenchmark(),
     ];
 
     internal static async Task<int> Main(string[] args)

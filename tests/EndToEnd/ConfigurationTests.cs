@@ -47,12 +47,46 @@ public sealed class ConfigurationTests(RealPlatform platform, ITestOutputHelper 
         await commit.AssertPreviewWasAccurateAsync(output);
     }
 
+    /// <summary>
+    /// The first broker restarts undisturbed, which must not pause the change. On local nodes, that broker is then
+    /// frozen, which must.
+    /// </summary>
     [SkippableFact]
-    public async Task Static_setting_restarts_each_broker_once_and_loses_no_records()
+    public async Task Static_setting_restarts_each_broker_once_pauses_for_a_frozen_broker_and_loses_no_records()
     {
         var before = await WaitForReadyPodsAsync();
+        await platform.PushAsync("orders.yaml", ClusterManifest() + FrozenBroker.Monitoring);
+        try
+        {
+            await RestartWithCanaryAsync(before);
+        }
+        finally
+        {
+            // The objectives would pause the changes of the other tests that share the cluster.
+            await platform.PushAsync("orders.yaml", ClusterManifest());
+            await Eventually.TrueAsync(
+                async () =>
+                    !(await RollingRestartMonitor.GetOrdersClusterAsync(platform))
+                        .GetProperty("spec")
+                        .TryGetProperty("monitoring", out _),
+                "the canary to be disabled"
+            );
+        }
+
+        await platform.WaitForConditionAsync("kafkacluster/orders", "True");
+    }
+
+    private async Task RestartWithCanaryAsync(IReadOnlyDictionary<string, string> before)
+    {
         var records = await TrackedRecords.ProduceAsync(platform, "restarted.v1");
-        var commit = await PreviewAsync("queued.max.requests: 600");
+        await platform.WaitForConditionAsync(
+            "kafkacluster/orders",
+            "True",
+            TimeSpan.FromMinutes(2),
+            type: "SlaHealthy"
+        );
+        await platform.WaitForConditionAsync("kafkacluster/orders", "True");
+        var commit = await PreviewAsync("queued.max.requests: 600", FrozenBroker.Monitoring);
         var generation = await GetGenerationAsync();
         var monitor = new RollingRestartMonitor(platform, before, generation);
         using var stop = new CancellationTokenSource();
@@ -66,6 +100,8 @@ public sealed class ConfigurationTests(RealPlatform platform, ITestOutputHelper 
                 async () => await GetGenerationAsync() > generation,
                 "the commit to be applied to the KafkaCluster"
             );
+            if (platform.Cluster.IsLocal)
+                await new FrozenBroker(platform, before).FreezeDuringRestartAsync();
             (
                 await platform.Cluster.Kubectl.RunAsync(
                     None,
@@ -101,18 +137,27 @@ public sealed class ConfigurationTests(RealPlatform platform, ITestOutputHelper 
         );
         await records.AssertAllPresentAsync();
         await commit.AssertPreviewWasAccurateAsync(output);
+        if (!platform.Cluster.IsLocal)
+            return;
+        await FrozenBroker.AssertRestartWasPausedAsync(commit.AuditLog, monitor.StatusMessages, output);
+        await FrozenBroker.AssertFailuresWereStoredAsync(platform);
     }
 
-    private Task<PreviewedCommit> PreviewAsync(string setting)
+    private Task<PreviewedCommit> PreviewAsync(string setting, string monitoring = "")
     {
         AppliedSettings.Add(setting);
         return PreviewedCommit.PlanAsync(
             platform,
             "KafkaCluster/streaming/orders",
             "orders.yaml",
-            OrdersManifests.ClusterWith(string.Join(", ", AppliedSettings))
+            ClusterManifest() + monitoring
         );
     }
+
+    private static string ClusterManifest() =>
+        AppliedSettings.Count == 0
+            ? OrdersManifests.Cluster
+            : OrdersManifests.ClusterWith(string.Join(", ", AppliedSettings));
 
     /// <summary>Waits until the cluster and its six pods are ready, and returns the pod UIDs by name.</summary>
     private async Task<IReadOnlyDictionary<string, string>> WaitForReadyPodsAsync()

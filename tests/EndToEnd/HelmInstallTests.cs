@@ -69,7 +69,10 @@ public sealed class HelmInstallTests(ITestOutputHelper output)
             Assert.DoesNotContain(cluster.Nodes.AuditLog.Read(), entry => entry.Code == 403);
             await AssertUninstallKeepsKafkaRunningAsync(cluster);
             // The events of the first change had to wait in the spools.
-            Assert.Matches($"KafkaCluster/{HelmRelease.Namespace}/gitopskafka-events +create .* applied", changes);
+            Assert.Matches(
+                $"KafkaCluster/{HelmRelease.Namespace}/gitopskafka-events +create .* configured defaults +applied",
+                changes
+            );
             Assert.Matches($"KafkaCluster/{Namespace}/shop +create .* applied", changes);
             Assert.InRange(elapsed, TimeSpan.Zero, FirstTopicDeadline);
         });

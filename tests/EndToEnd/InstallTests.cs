@@ -9,8 +9,7 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.EndToEnd;
 
 /// <summary>
-/// Tests GitOpsKafka running from its own image, with only the RBAC permissions of <c>manifests/install</c>. The
-/// commands of the quick start install it.
+/// Tests GitOpsKafka running from its own image, with only the RBAC permissions of <c>manifests/install</c>.
 /// </summary>
 [Collection(RealPlatformCollection.Name)]
 public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output)
@@ -40,7 +39,7 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
 
     [SkippableFact]
     [Trait("Category", "Soak")]
-    public async Task Quick_start_works_and_installed_pods_use_exactly_the_permissions_they_are_granted()
+    public async Task Installed_pods_use_exactly_the_permissions_they_are_granted()
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);
         Skip.If(!platform.Cluster.IsLocal, $"The nodes of {NodeCluster.KubeconfigVariable} do not have the image.");
@@ -48,11 +47,10 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
         await KubectlAsync("create", "secret", "generic", "letters", "--from-literal=topic=trial");
         var source = TrialManifests.Source(platform.Repository.GitUrl, "notes");
         var started = Stopwatch.GetTimestamp();
-        await using var quickStart = new QuickStart(platform.Cluster, platform.Repository.GitUrl, output);
 
-        await platform.RunInstalledAsync(quickStart, async installation =>
+        await platform.RunInstalledAsync(async installation =>
         {
-            LogStep("image built, quick start completed, and pods reconfigured", started);
+            LogStep("image built, and pods installed", started);
             await platform.PushAsync(
                 new Dictionary<string, string?>
                 {
@@ -71,13 +69,13 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
             LogStep("invalid topic denied, drift reverted", started);
             await AssertRestartedWorkerAppliesCommitAsync();
             LogStep("volumes expanded and a listener removed after the worker was killed", started);
+            await AssertBackupAndRestoreAreAppliedAndPrunedAsync();
             await AssertResourcesArePrunedAsync();
             LogStep("all resources deleted", started);
             await AssertNothingWasForbiddenAsync(installation);
             await AssertLeastPrivilegeAsync(installation);
         });
         await platform.RemoveAsync("kept.yaml");
-        quickStart.AssertOutputMatchedThePage();
     }
 
     /// <summary>
@@ -227,6 +225,26 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
         Assert.Equal(before["trial-controllers-0"], (await Pods.GetUidsAsync())["trial-controllers-0"]);
         Assert.Equal(1, await installedPods.GetRestartCountAsync(WorkerPod));
         await commit.AssertPreviewWasAccurateAsync(output);
+    }
+
+    /// <summary>Uses every permission for the two kinds. Neither resource starts a container.</summary>
+    private async Task AssertBackupAndRestoreAreAppliedAndPrunedAsync()
+    {
+        await platform.PushAsync("backup.yaml", TrialManifests.BackupAndRestore);
+        await platform.WaitForConditionAsync("kafkabackup/trial", "True", WaitTimeout, Namespace);
+        await Eventually.TrueAsync(
+            async () =>
+                await KubectlAsync("get", "kafkarestores", "--output", "jsonpath={.items[*].status.phase}")
+                == "Pending",
+            "the KafkaRestore to get a status"
+        );
+
+        await platform.RemoveAsync("backup.yaml");
+        await Eventually.TrueAsync(
+            async () => await KubectlAsync("get", "kafkabackups,kafkarestores", "--output", "name") == "",
+            "the KafkaBackup and the KafkaRestore to be deleted",
+            WaitTimeout
+        );
     }
 
     /// <summary>

@@ -6,8 +6,12 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 
-/// <summary>Tests a cluster whose nodes authenticate each other and GitOpsKafka only with certificates.</summary>
+/// <summary>
+/// Tests a cluster whose nodes authenticate each other and GitOpsKafka only with certificates. In the default run,
+/// the event cluster of <see cref="HelmInstallTests"/> covers internal TLS on real pods.
+/// </summary>
 [Collection(RealPlatformCollection.Name)]
+[Trait("Category", "Soak")]
 public sealed class InternalTlsTests(RealPlatform platform, ITestOutputHelper output)
 {
     private const string Namespace = "shops";

@@ -203,7 +203,7 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
                 "verify",
                 "-o",
                 "json",
-                "--bootstrap-servers",
+                "--bootstrap",
                 events,
             ],
             None

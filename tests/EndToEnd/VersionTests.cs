@@ -4,6 +4,7 @@ using System.Text.Json;
 using Confluent.Kafka;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using GitOpsKafka.Tests.Integration.Crashes;
 using k8s;
 using k8s.Models;
 using Xunit.Abstractions;
@@ -62,67 +63,73 @@ public sealed class VersionTests(RealPlatform platform, ITestOutputHelper output
         RunOnClusterAsync("4.2.1", "controllers", name => AssertServesAsync(name, name), useKubectl: true);
 
     [SkippableFact]
-    public Task ZooKeeper_cluster_serves_clients_and_restarts_one_server_at_a_time() =>
+    public Task ZooKeeper_cluster_becomes_ready_and_serves_clients() =>
         RunOnClusterAsync("3.9.2", "zookeeper", async name =>
         {
             await AssertServesAsync(name, name);
-            var before = await Pods.GetUidsAsync();
-
-            // The same commit also changes a dynamic broker setting.
-            var commit = await PreviewedCommit.PlanAsync(
-                platform,
-                $"KafkaCluster/{Namespace}/{name}",
-                ManifestFile,
-                SmallManifests
-                    .All(name, "3.9.2", "zookeeper", Download)
-                    .Replace(
-                        "    replicas: 3\n",
-                        "    replicas: 3\n    config: {tickTime: 3000}\n",
-                        StringComparison.Ordinal
-                    )
-                    .Replace("  config: {offsets", "  config: {num.io.threads: 12, offsets", StringComparison.Ordinal)
-            );
-            await commit.PushAsync();
-            var minStarted = 3;
-            var startedAt = Stopwatch.GetTimestamp();
-            await Eventually.TrueAsync(
-                async () =>
-                {
-                    var started = await GetStartedPodUidsAsync($"{name}-zookeeper-");
-                    minStarted = Math.Min(minStarted, started.Count);
-                    return started.Count == 3 && started.All(pod => pod.Value != before[pod.Key]);
-                },
-                "all three ZooKeeper pods to be recreated",
-                TimeSpan.FromMinutes(4)
-            );
-            output.WriteLine(
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"three ZooKeeper servers restarted one after another in "
-                        + $"{Stopwatch.GetElapsedTime(startedAt).TotalSeconds:0.0} s"
-                )
-            );
-
-            Assert.Equal(2, minStarted);
-            Assert.Equal(before[$"{name}-brokers-0"], (await Pods.GetUidsAsync())[$"{name}-brokers-0"]);
-            await platform.WaitForConditionAsync($"kafkacluster/{name}", "True", TimeSpan.FromMinutes(4), Namespace);
-            await commit.AssertPreviewWasAccurateAsync(output);
-            await AssertServesAsync(name, "after");
-            var settings = await Pods.RunKafkaToolAsync(
-                $"{name}-brokers-0",
-                null,
-                "kafka-configs.sh",
-                "--bootstrap-server",
-                $"{name}-bootstrap.{Namespace}.svc:9092",
-                "--describe",
-                "--entity-type",
-                "brokers",
-                "--entity-name",
-                "0",
-                "--all"
-            );
-            Assert.Contains("DYNAMIC_DEFAULT_BROKER_CONFIG:num.io.threads=12", settings);
+            if (Campaign.IsSoak)
+                await AssertZooKeeperRestartsOneServerAtATimeAsync(name);
         });
+
+    private async Task AssertZooKeeperRestartsOneServerAtATimeAsync(string name)
+    {
+        var before = await Pods.GetUidsAsync();
+
+        // The same commit also changes a dynamic broker setting.
+        var commit = await PreviewedCommit.PlanAsync(
+            platform,
+            $"KafkaCluster/{Namespace}/{name}",
+            ManifestFile,
+            SmallManifests
+                .All(name, "3.9.2", "zookeeper", Download)
+                .Replace(
+                    "    replicas: 3\n",
+                    "    replicas: 3\n    config: {tickTime: 3000}\n",
+                    StringComparison.Ordinal
+                )
+                .Replace("  config: {offsets", "  config: {num.io.threads: 12, offsets", StringComparison.Ordinal)
+        );
+        await commit.PushAsync();
+        var minStarted = 3;
+        var startedAt = Stopwatch.GetTimestamp();
+        await Eventually.TrueAsync(
+            async () =>
+            {
+                var started = await GetStartedPodUidsAsync($"{name}-zookeeper-");
+                minStarted = Math.Min(minStarted, started.Count);
+                return started.Count == 3 && started.All(pod => pod.Value != before[pod.Key]);
+            },
+            "all three ZooKeeper pods to be recreated",
+            TimeSpan.FromMinutes(4)
+        );
+        output.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"three ZooKeeper servers restarted one after another in "
+                    + $"{Stopwatch.GetElapsedTime(startedAt).TotalSeconds:0.0} s"
+            )
+        );
+
+        Assert.Equal(2, minStarted);
+        Assert.Equal(before[$"{name}-brokers-0"], (await Pods.GetUidsAsync())[$"{name}-brokers-0"]);
+        await platform.WaitForConditionAsync($"kafkacluster/{name}", "True", TimeSpan.FromMinutes(4), Namespace);
+        await commit.AssertPreviewWasAccurateAsync(output);
+        await AssertServesAsync(name, "after");
+        var settings = await Pods.RunKafkaToolAsync(
+            $"{name}-brokers-0",
+            null,
+            "kafka-configs.sh",
+            "--bootstrap-server",
+            $"{name}-bootstrap.{Namespace}.svc:9092",
+            "--describe",
+            "--entity-type",
+            "brokers",
+            "--entity-name",
+            "0",
+            "--all"
+        );
+        Assert.Contains("DYNAMIC_DEFAULT_BROKER_CONFIG:num.io.threads=12", settings);
+    }
 
     private async Task RunOnClusterAsync(
         string version,

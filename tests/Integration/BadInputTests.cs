@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Integration.Crashes;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 
@@ -36,7 +37,7 @@ public abstract class BadInputTests(LivePlatform platform, ITestOutputHelper out
             await WaitForReadyAsync("KafkaCluster", "reports");
 
             var mismatches = new List<string>();
-            foreach (var (description, expected, write) in Cases)
+            foreach (var (description, expected, write) in Cases.Where((_, index) => Campaign.IsSoak || index % 4 == 0))
             {
                 var before = SpecAndGeneration(await GetLiveAsync(KeyOf("KafkaCluster", "reports")));
                 write(source.WorkingCopy.Folder);

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Integration.Crashes;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 
@@ -58,7 +59,7 @@ public abstract class DeletionTests(LivePlatform platform, ITestOutputHelper out
             var name = $"coupons-{cascade}";
             await Platform.PushAsync(Files(($"{name}/cluster.yaml", Cluster(name))), $"Create {name}");
             await WaitForReadyAsync("KafkaCluster", name);
-            for (var round = 1; round <= 2; round++)
+            for (var round = 1; round <= (Campaign.IsSoak ? 2 : 1); round++)
             {
                 var previousUid = (await GetLiveAsync(KeyOf("KafkaCluster", name))).Uid;
                 await Platform.Kubectl.GetAsync(

@@ -1,12 +1,16 @@
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Backup;
+using GitOpsKafka.Backup.Storage;
+using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Unit.Backups.Format;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary>Tests the spool on a disk that other files fill up.</summary>
+/// <summary>Tests the spool and a backup on a disk that other files fill up.</summary>
 public sealed class FullDiskTests
 {
     private const int DiskBytes = 256 * 1024;
@@ -58,6 +62,25 @@ public sealed class FullDiskTests
             Free(disk);
             using var reopened = Open(disk);
             Assert.Equal(head, reopened.Head);
+        });
+
+    [SkippableFact]
+    public Task Backup_reports_a_full_volume_and_resumes_without_loss() =>
+        RunOnSmallDiskAsync(async disk =>
+        {
+            using var store = new VolumeObjectStore(disk, TimeProvider.System);
+            var backup = await SampleBackup.CreateAsync(store);
+            backup.Compress = false;
+            backup.CreateTopic("orders");
+            backup.Produce("orders", 1000);
+            await FillAsync(disk);
+
+            var error = await Assert.ThrowsAsync<BackupException>(() => backup.CommitAsync());
+            Free(disk);
+            await backup.CommitAsync();
+
+            Assert.Equal(BackupReasons.StorageFull, error.Reason);
+            Assert.Equal(1000, (await backup.ReadOffsetsAsync(1, "orders")).Count);
         });
 
     private static async Task RunOnSmallDiskAsync(Func<string, Task> test)

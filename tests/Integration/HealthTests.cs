@@ -86,6 +86,7 @@ public sealed class HealthTests(ITestOutputHelper output)
     }
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Health_of_many_topics_is_read_within_a_second()
     {
         Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Unit.Tracing;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
@@ -56,6 +57,46 @@ public abstract class PathTests(LivePlatform platform, ITestOutputHelper output)
         Assert.True(report.IsIntact, string.Join('\n', report.Findings.Select(finding => finding.Describe())));
         var projection = await platform.AuditLog.ReadProjectionAsync();
         Assert.Empty(projection.Open);
+        if (platform.Collector is { } collector)
+            await AssertPushIsTracedAsync(collector);
+    }
+
+    /// <summary>Pushes another topic, and follows its trace through both processes.</summary>
+    private async Task AssertPushIsTracedAsync(OtlpReceiver collector)
+    {
+        const string Resource = "KafkaTopic/streaming/traced.v1";
+        var files = new Dictionary<string, string?> { ["topics/traced.yaml"] = Manifests.Topic("traced.v1") };
+        var sha = await platform.PushAsync(files, "Add a topic");
+
+        var change = await collector.WaitForAsync(span => span.Attribute("gitopskafka.resource") == Resource);
+        var path = await collector.WaitForPathAsync(change);
+
+        // The periodic poll can find the commit in the moment before the webhook arrives. It then starts the trace.
+        var hookCameFirst = path[0].Name == "push";
+        if (!hookCameFirst)
+        {
+            await collector.WaitForAsync(span =>
+                span is { Name: "poll", ParentId.Length: > 0 } && span.Attribute("vcs.ref.head.revision") == sha
+            );
+        }
+
+        path = path[(hookCameFirst ? 1 : 0)..];
+        Assert.Equal(
+            ["poll", "reconcile", "publish", "handle event", "create KafkaTopic"],
+            path.Select(span => span.Name)
+        );
+        Assert.Equal(("gitopskafka-reconciler", "gitopskafka-worker"), (path[0].Service, change.Service));
+        Assert.Equal(
+            ["fetch", "render", "validate", "reconcile"],
+            collector.ChildrenOf(path[0]).Select(span => span.Name)
+        );
+        Assert.Equal(
+            ("applied", sha),
+            (change.Attribute("gitopskafka.change.outcome"), change.Attribute("vcs.ref.head.revision"))
+        );
+        Assert.Contains(collector.ChildrenOf(change), span => span.Name == "step");
+        var sent = string.Concat(collector.Requests.Select(request => request.Body));
+        Assert.DoesNotContain(platform.Repository.HttpsUrl, sent, StringComparison.Ordinal);
     }
 
     private async Task<bool> IsReadyAsync(string kind, string name)

@@ -22,6 +22,7 @@ public abstract class RestartTests(LivePlatform platform, ITestOutputHelper outp
     private static int WritesPerSecond => Campaign.IsSoak ? 500 : 50;
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Rolling_restart_of_the_webhook_fails_no_request() =>
         RunOnPlatformAsync(async () =>
         {

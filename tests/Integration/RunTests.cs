@@ -1,5 +1,6 @@
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Unit.Tracing;
 
 namespace GitOpsKafka.Tests.Integration;
 
@@ -40,6 +41,7 @@ public sealed class RunTests
             None
         );
         var webhook = new WebhookAddress(folder.Path, controlPlane.Ca);
+        await using var collector = await OtlpReceiver.StartAsync();
 
         await using var run = new ProductProcess(
             "cli",
@@ -62,7 +64,10 @@ public sealed class RunTests
                 "--webhook-listen",
                 webhook.Port.Address,
             ]
-        );
+        )
+        {
+            CollectorUrl = collector.Url,
+        };
         await run.StartAsync(None);
         (
             await controlPlane.Kubectl.ApplyAsync(
@@ -98,6 +103,9 @@ public sealed class RunTests
                 ).Error.Contains("[KT-15]", StringComparison.Ordinal),
             "an invalid topic to be rejected"
         );
+        var step = await collector.WaitForAsync(span => span.Name == "step ApplyObjects");
+        var root = await collector.WaitForAsync(span => span.TraceId == step.TraceId && span.ParentId.Length == 0);
+        Assert.Equal(("poll", "gitopskafka"), (root.Name, root.Service));
         Assert.True(await run.StopAsync(None), run.Log);
         Assert.Equal(0, run.ExitCode);
     }

@@ -16,7 +16,7 @@ public sealed class SshTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        if (TestDependencies.Current.SshSkipReason is null)
+        if (SshServer.SkipReason is null)
             _server = await SshServer.StartAsync(default);
     }
 
@@ -31,7 +31,7 @@ public sealed class SshTests : IAsyncLifetime
     [SkippableFact]
     public async Task Source_tracks_a_repository_over_ssh()
     {
-        Skip.If(TestDependencies.Current.SshSkipReason is not null, TestDependencies.Current.SshSkipReason);
+        Skip.If(SshServer.SkipReason is not null, SshServer.SkipReason);
         // Git negotiates the common commits in batches of twenty.
         foreach (var change in Enumerable.Range(1, 50))
             _origin.Commit("main", ("orders.yaml", $"orders {change}"));
@@ -50,7 +50,7 @@ public sealed class SshTests : IAsyncLifetime
     [SkippableFact]
     public async Task Source_accepts_an_scp_like_url()
     {
-        Skip.If(TestDependencies.Current.SshSkipReason is not null, TestDependencies.Current.SshSkipReason);
+        Skip.If(SshServer.SkipReason is not null, SshServer.SkipReason);
         _origin.Commit("main", ("orders.yaml", "orders"));
         using var follower = new GitSourceFixture($"[{Server.Url("")["ssh://".Length..]}]:{_origin.Path}", options =>
         {
@@ -66,7 +66,7 @@ public sealed class SshTests : IAsyncLifetime
     [SkippableFact]
     public async Task Server_with_an_unknown_host_key_is_rejected()
     {
-        Skip.If(TestDependencies.Current.SshSkipReason is not null, TestDependencies.Current.SshSkipReason);
+        Skip.If(SshServer.SkipReason is not null, SshServer.SkipReason);
         using var follower = CreateFollower(_origin.Path, knownHostsFile: Server.WrongKnownHostsFile);
 
         Assert.Equal("HostKeyUnknown", (await follower.AssertReadFailsAsync()).Reason);
@@ -75,7 +75,7 @@ public sealed class SshTests : IAsyncLifetime
     [SkippableFact]
     public async Task Rejected_key_and_missing_repository_are_reported()
     {
-        Skip.If(TestDependencies.Current.SshSkipReason is not null, TestDependencies.Current.SshSkipReason);
+        Skip.If(SshServer.SkipReason is not null, SshServer.SkipReason);
         using var unauthorized = CreateFollower(_origin.Path, keyFile: Server.UnauthorizedKeyFile);
         using var missingRepository = CreateFollower("/nowhere.git");
 

@@ -90,10 +90,11 @@ public sealed class CertificateAuthority : IDisposable
     }
 
     /// <summary>Creates an HTTP client that trusts only this CA.</summary>
-    public HttpClient CreateHttpClient() =>
+    public HttpClient CreateHttpClient(bool followsRedirects = true) =>
         new(
             new SocketsHttpHandler
             {
+                AllowAutoRedirect = followsRedirects,
                 UseProxy = false,
                 SslOptions =
                 {

@@ -18,7 +18,7 @@ public static class Checkout
     /// Returns the path of one of the product's programs: the published one if there is a published folder, otherwise
     /// the one from the same build configuration as the tests.
     /// </summary>
-    /// <param name="project">The project folder: cli, reconciler, worker or webhook.</param>
+    /// <param name="project">The project folder: cli, reconciler, worker, webhook, backup or ui.</param>
     public static string GetProgramPath(string project)
     {
         var build = new DirectoryInfo(AppContext.BaseDirectory);

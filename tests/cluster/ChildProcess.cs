@@ -12,6 +12,8 @@ public sealed partial class ChildProcess : IAsyncDisposable
 {
     private const int SigTerm = 15;
     private const int SigKill = 9;
+    private const int SigCont = 18;
+    private const int SigStop = 19;
     private static readonly TimeSpan ReapTimeout = TimeSpan.FromSeconds(20);
 
     private readonly Process _process;
@@ -99,6 +101,12 @@ public sealed partial class ChildProcess : IAsyncDisposable
         await KillAsync();
         return exited;
     }
+
+    /// <summary>Sends SIGSTOP to the process. Its connections stay open, but it responds to nothing.</summary>
+    public void Freeze() => _ = Kill(Id, SigStop);
+
+    /// <summary>Sends SIGCONT to the process.</summary>
+    public void Thaw() => _ = Kill(Id, SigCont);
 
     /// <summary>Sends SIGKILL to the whole process group and waits until the process has exited.</summary>
     public async Task KillAsync()

@@ -2,6 +2,7 @@ using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json;
 
 namespace GitOpsKafka.TestCluster;
 
@@ -15,31 +16,42 @@ public sealed class GiteaServer : IAsyncDisposable
     private readonly TempFolder _folder = new("gitea");
     private readonly LoopbackPort _port = LoopbackPort.Reserve();
     private readonly string _password = RandomNumberGenerator.GetHexString(24);
-    private readonly HttpClient _api = new(new SocketsHttpHandler { UseProxy = false });
+    private readonly CertificateAuthority _ca = new("Gitea test CA");
+    private readonly string _scheme;
+    private readonly HttpClient _api;
     private readonly string _program;
     private readonly GitCommand _git;
     private ChildProcess? _process;
 
-    private GiteaServer(TestDependencies dependencies)
+    private GiteaServer(TestDependencies dependencies, bool usesTls)
     {
+        _scheme = usesTls ? "https" : "http";
+        _api = _ca.CreateHttpClient();
         _program = TestDependencies.Require(dependencies.Gitea, dependencies.GiteaSkipReason);
         _git = new GitCommand(
             TestDependencies.Require(dependencies.Git, dependencies.GitSkipReason),
             _folder.CreateFolder("client"),
-            ""
+            _folder.File("ca.crt")
         );
-        _api.BaseAddress = new Uri($"http://{_port.Address}/api/v1/");
+        _api.BaseAddress = new Uri($"{_scheme}://{_port.Address}/api/v1/");
         var login = Convert.ToBase64String(Encoding.ASCII.GetBytes($"{User}:{_password}"));
         _api.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Basic", login);
     }
+
+    /// <summary>The CA of the server's certificate, if it uses TLS.</summary>
+    public string CaCertificatePem => _ca.CertificatePem;
 
     /// <summary>Starts a server without repositories.</summary>
     /// <exception cref="InvalidOperationException">
     /// Gitea is not installed; see <see cref="TestDependencies.GiteaSkipReason"/>.
     /// </exception>
-    public static async Task<GiteaServer> StartAsync(TestDependencies dependencies, CancellationToken cancellationToken)
+    public static async Task<GiteaServer> StartAsync(
+        TestDependencies dependencies,
+        CancellationToken cancellationToken,
+        bool usesTls = false
+    )
     {
-        var server = new GiteaServer(dependencies);
+        var server = new GiteaServer(dependencies, usesTls);
         try
         {
             await server.RunAsync(cancellationToken);
@@ -53,7 +65,7 @@ public sealed class GiteaServer : IAsyncDisposable
     }
 
     /// <summary>Returns the URL from which anyone can clone a repository.</summary>
-    public string CloneUrl(string repository) => $"http://{_port.Address}/{User}/{repository}.git";
+    public string CloneUrl(string repository) => $"{_scheme}://{_port.Address}/{User}/{repository}.git";
 
     /// <summary>Creates a public repository whose branch <c>main</c> has a README, and clones it.</summary>
     public async Task<WorkingCopy> CreateRepositoryAsync(string name, CancellationToken cancellationToken)
@@ -67,7 +79,7 @@ public sealed class GiteaServer : IAsyncDisposable
         };
         await PostAsync("user/repos", repository, cancellationToken);
         var copy = _folder.File($"copy-{name}");
-        var url = $"http://{User}:{_password}@{_port.Address}/{User}/{name}.git";
+        var url = $"{_scheme}://{User}:{_password}@{_port.Address}/{User}/{name}.git";
         await _git.RunAsync(_folder.Path, environment: null, cancellationToken, "clone", "--quiet", url, copy);
         return new WorkingCopy(_git, copy);
     }
@@ -91,6 +103,26 @@ public sealed class GiteaServer : IAsyncDisposable
         return PostAsync($"repos/{User}/{repository}/hooks", hook, cancellationToken);
     }
 
+    /// <summary>Creates an access token that may write to the user's repositories.</summary>
+    public async Task<string> CreateTokenAsync(string name, CancellationToken cancellationToken)
+    {
+        string[] scopes = ["write:repository"];
+        var token = await PostAsync($"users/{User}/tokens", new { name, scopes }, cancellationToken);
+        return JsonElement.Parse(token).GetProperty("sha1").GetString()!;
+    }
+
+    /// <summary>Returns all statuses that were set on a commit, with the oldest first.</summary>
+    public async Task<List<JsonElement>> ListStatusesAsync(
+        string repository,
+        string commit,
+        CancellationToken cancellationToken
+    )
+    {
+        var path = $"repos/{User}/{repository}/statuses/{commit}";
+        var statuses = await _api.GetFromJsonAsync<List<JsonElement>>(path, cancellationToken);
+        return [.. (statuses ?? []).OrderBy(status => status.GetProperty("id").GetInt64())];
+    }
+
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
@@ -100,6 +132,7 @@ public sealed class GiteaServer : IAsyncDisposable
         }
 
         _api.Dispose();
+        _ca.Dispose();
         _port.Dispose();
         _folder.Dispose();
     }
@@ -107,6 +140,8 @@ public sealed class GiteaServer : IAsyncDisposable
     private async Task RunAsync(CancellationToken cancellationToken)
     {
         await File.WriteAllTextAsync(_folder.File("app.ini"), Configuration(), cancellationToken);
+        await File.WriteAllTextAsync(_folder.File("ca.crt"), _ca.CertificatePem, cancellationToken);
+        _ca.WriteServerCertificate(_folder.File("tls.crt"), _folder.File("tls.key"));
         string[] common = ["--config", _folder.File("app.ini"), "--work-path", _folder.Path];
         var environment = new Dictionary<string, string?>(StringComparer.Ordinal)
         {
@@ -131,16 +166,18 @@ public sealed class GiteaServer : IAsyncDisposable
         (await ToolRun.RunAsync(_program, createUser, cancellationToken, environment)).EnsureSuccess();
     }
 
-    private async Task PostAsync<T>(string path, T body, CancellationToken cancellationToken)
+    private async Task<string> PostAsync<T>(string path, T body, CancellationToken cancellationToken)
     {
         using var response = await _api.PostAsJsonAsync(path, body, cancellationToken);
+        var text = await response.Content.ReadAsStringAsync(cancellationToken);
         if (!response.IsSuccessStatusCode)
         {
-            var text = await response.Content.ReadAsStringAsync(cancellationToken);
             throw new ChildProcessException(
                 $"Gitea responded to {path} with {response.StatusCode}: {text}\n{_process!.ReadLogTail()}"
             );
         }
+
+        return text;
     }
 
     // The tests run as root where they start Kubernetes nodes. Source:
@@ -151,10 +188,13 @@ public sealed class GiteaServer : IAsyncDisposable
             RUN_USER = {Environment.UserName}
             I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
             [server]
+            PROTOCOL = {_scheme}
+            CERT_FILE = {_folder.File("tls.crt")}
+            KEY_FILE = {_folder.File("tls.key")}
             HTTP_ADDR = {LoopbackPort.Host}
             HTTP_PORT = {_port}
-            ROOT_URL = http://{_port.Address}/
-            LOCAL_ROOT_URL = http://{_port.Address}/
+            ROOT_URL = {_scheme}://{_port.Address}/
+            LOCAL_ROOT_URL = {_scheme}://{_port.Address}/
             OFFLINE_MODE = true
             DISABLE_SSH = true
             [database]

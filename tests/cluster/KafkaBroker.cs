@@ -160,6 +160,12 @@ public sealed class KafkaBroker : IAsyncDisposable
         }
     }
 
+    /// <inheritdoc cref="ChildProcess.Freeze"/>
+    public void Freeze() => _process?.Freeze();
+
+    /// <inheritdoc cref="ChildProcess.Thaw"/>
+    public void Thaw() => _process?.Thaw();
+
     /// <summary>Sends SIGKILL to the node.</summary>
     public Task KillAsync() => _process?.KillAsync() ?? Task.CompletedTask;
 

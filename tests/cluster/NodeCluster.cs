@@ -119,6 +119,14 @@ public sealed class NodeCluster : IAsyncDisposable
     public Task KillPodAsync(string pod, CancellationToken cancellationToken) =>
         RequiredLocalNodes.RunScriptAsync(cancellationToken, "kill", pod);
 
+    /// <summary>Sends SIGSTOP to the processes of a pod. Its ports stay open, but nothing responds.</summary>
+    public Task FreezePodAsync(string pod, CancellationToken cancellationToken) =>
+        RequiredLocalNodes.RunScriptAsync(cancellationToken, "kill", pod, "SIGSTOP");
+
+    /// <summary>Sends SIGCONT to the processes of a pod.</summary>
+    public Task ThawPodAsync(string pod, CancellationToken cancellationToken) =>
+        RequiredLocalNodes.RunScriptAsync(cancellationToken, "kill", pod, "SIGCONT");
+
     /// <summary>Powers a node off, which immediately kills everything on it. Nodes are numbered from 1.</summary>
     public Task PowerOffNodeAsync(int node, CancellationToken cancellationToken) =>
         RequiredLocalNodes.RunScriptAsync(cancellationToken, "lose", node.ToString(CultureInfo.InvariantCulture));

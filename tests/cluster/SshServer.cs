@@ -14,6 +14,9 @@ public sealed class SshServer : IAsyncDisposable
 
     private SshServer() { }
 
+    /// <summary>Why the tests cannot log in to a server, or null if they can.</summary>
+    public static string? SkipReason => TestDependencies.Current.SshSkipReason ?? DescribeMissingLoginShell();
+
     /// <summary>The only private key that the server accepts.</summary>
     public string KeyFile => _folder.File("client");
 
@@ -63,6 +66,18 @@ public sealed class SshServer : IAsyncDisposable
 
         _port.Dispose();
         _folder.Dispose();
+    }
+
+    /// <summary>sshd rejects service accounts such as <c>nobody</c>, which are locked and have no shell.</summary>
+    private static string? DescribeMissingLoginShell()
+    {
+        var user = Environment.UserName;
+        var entry = File.ReadLines("/etc/passwd")
+            .Select(line => line.Split(':'))
+            .FirstOrDefault(fields => fields[0] == user);
+        return Path.GetFileName(entry?[^1]) is "nologin" or "false"
+            ? $"the account {user} cannot log in with SSH; run this test as a user that has a login shell"
+            : null;
     }
 
     private async Task RunAsync(string program, CancellationToken cancellationToken)

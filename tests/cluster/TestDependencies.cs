@@ -117,11 +117,42 @@ public sealed class TestDependencies
     public string? LintersSkipReason =>
         DescribeMissing("actionlint or ShellCheck", "ACTIONLINT and SHELLCHECK", Actionlint, ShellCheck);
 
+    /// <summary>The path of biome, which lints scripts and stylesheets.</summary>
+    public string? Biome => GetExistingPath("BIOME");
+
+    /// <summary>The path of the script that starts the TypeScript compiler.</summary>
+    public string? Tsc => GetExistingPath("TSC");
+
+    /// <summary>Why Biome or TypeScript cannot run, or null if both can.</summary>
+    public string? WebLintersSkipReason => DescribeMissing("Biome or TypeScript", "BIOME and TSC", Biome, Tsc);
+
+    /// <summary>The path of Chromium, or of another browser that is based on it.</summary>
+    public string? Chromium => GetExistingPath("CHROMIUM");
+
+    /// <summary>Why no browser can start, or null if one can.</summary>
+    public string? ChromiumSkipReason => DescribeMissing("Chromium", "CHROMIUM", Chromium);
+
     /// <summary>The path of gitea.</summary>
     public string? Gitea => GetExistingPath("GITEA");
 
     /// <summary>Why <see cref="GiteaServer"/> cannot start, or null if it can.</summary>
     public string? GiteaSkipReason => GitSkipReason ?? DescribeMissing("Gitea", "GITEA", Gitea);
+
+    /// <summary>The path of weed, the program of SeaweedFS.</summary>
+    public string? Weed => GetExistingPath("WEED");
+
+    /// <summary>Why <see cref="SeaweedServer"/> cannot start, or null if it can.</summary>
+    public string? SeaweedSkipReason => DescribeMissing("SeaweedFS", "WEED", Weed);
+
+    /// <summary>The path of prometheus.</summary>
+    public string? Prometheus => GetExistingPath("PROMETHEUS");
+
+    /// <summary>The path of promtool, which tests alerting rules.</summary>
+    public string? Promtool => GetExistingPath("PROMTOOL");
+
+    /// <summary>Why <see cref="PrometheusServer"/> or promtool cannot run, or null if both can.</summary>
+    public string? PrometheusSkipReason =>
+        DescribeMissing("Prometheus", "PROMETHEUS and PROMTOOL", Prometheus, Promtool);
 
     /// <summary>The path of git-http-backend.</summary>
     public string? GitHttpBackend => GetExistingPath("GIT_HTTP_BACKEND");

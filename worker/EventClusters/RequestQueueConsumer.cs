@@ -1,4 +1,6 @@
+using System.Diagnostics;
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Events;
@@ -94,7 +96,7 @@ internal sealed partial class RequestQueueConsumer(
             try
             {
                 if (!isHandled)
-                    await HandleAsync(request.Data, attempt, supersededToken, stoppingToken);
+                    await HandleAsync(request, attempt, supersededToken, stoppingToken);
                 isHandled = true;
                 await store.UpdateAsync(queue => queue.Remove(request), stoppingToken);
                 return;
@@ -116,15 +118,27 @@ internal sealed partial class RequestQueueConsumer(
         }
     }
 
-    private Task HandleAsync(
-        PlatformEvent data,
+    private async Task HandleAsync(
+        QueuedRequest entry,
         int attempt,
         CancellationToken supersededToken,
         CancellationToken stoppingToken
-    ) =>
-        data is PlatformEvent.ChangeRequested request
-            ? handler.HandleAsync(request, attempt, supersededToken, stoppingToken)
-            : blockReporter.ReportAsync(data, supersededToken, stoppingToken);
+    )
+    {
+        using var span = Spans.Start("handle event", ActivityKind.Consumer, Spans.ParseContext(entry.TraceParent));
+        try
+        {
+            if (entry.Data is PlatformEvent.ChangeRequested request)
+                await handler.HandleAsync(request, attempt, supersededToken, stoppingToken);
+            else
+                await blockReporter.ReportAsync(entry.Data, supersededToken, stoppingToken);
+        }
+        catch (Exception failure) when (!stoppingToken.IsCancellationRequested)
+        {
+            span?.Fail(failure.GetType().Name);
+            throw;
+        }
+    }
 
     private void RemoveCompleted()
     {

@@ -32,8 +32,24 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
     /// </summary>
     private ImmutableArray<string>? _throttledTopics;
 
+    private bool _isIdle;
+
     /// <summary>The rate limit that this instance was created with.</summary>
     public long? BytesPerSecond => bytesPerSecond;
+
+    /// <summary>
+    /// Removes the throttle of the last batch when the next batch does not follow soon. Otherwise the moved replicas
+    /// would catch up after an outage only at the throttled rate.
+    /// </summary>
+    /// <exception cref="KafkaAdminException">A request to Kafka failed.</exception>
+    public async Task IdleAsync(KafkaPlacementView view, CancellationToken cancellationToken)
+    {
+        if (_isIdle)
+            return;
+        _throttledTopics = null;
+        await _throttle.RemoveAsync(TopicNames(view), cancellationToken);
+        _isIdle = true;
+    }
 
     /// <summary>Takes the next step of the plan.</summary>
     /// <param name="view">The current placement, from which <paramref name="plan"/> was computed.</param>
@@ -53,6 +69,7 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
         CancellationToken cancellationToken
     )
     {
+        _isIdle = false;
         var step = MoveStep.Next(view, plan, request, bytesPerSecond, mayCancel);
         switch (step)
         {

@@ -14,6 +14,9 @@ internal sealed class BrokerConnection : IDisposable
 {
     private const int MaxResponseBytes = 1 << 24;
 
+    /// <summary>A Fetch response has at least one whole record batch, whose size only the topic limits.</summary>
+    private const int MaxBufferedResponseBytes = 1 << 30;
+
     private readonly TcpClient _socket = new() { NoDelay = true };
 
     /// <summary>A TLS stream if the connection has credentials, and otherwise the stream of the transport.</summary>
@@ -78,22 +81,62 @@ internal sealed class BrokerConnection : IDisposable
         }
     }
 
+    /// <summary>Connects to a broker without port forwarding.</summary>
+    /// <param name="tls">Null for a plaintext connection.</param>
+    /// <exception cref="SocketException">The broker is unreachable.</exception>
+    /// <exception cref="AuthenticationException">The broker's certificate is not valid.</exception>
+    public static async Task<BrokerConnection> OpenDirectAsync(
+        string host,
+        int port,
+        SslClientAuthenticationOptions? tls,
+        CancellationToken cancellationToken
+    )
+    {
+        var connection = new BrokerConnection();
+        try
+        {
+            connection._stream = await connection.ConnectSocketAsync(host, port, cancellationToken);
+            if (tls is null)
+                return connection;
+            var tlsStream = new SslStream(connection._stream);
+            connection._stream = tlsStream;
+            await tlsStream.AuthenticateAsClientAsync(tls, cancellationToken);
+            return connection;
+        }
+        catch
+        {
+            connection.Dispose();
+            throw;
+        }
+    }
+
     /// <summary>Sends a request and reads its response.</summary>
     /// <param name="request">The request, including its size prefix.</param>
     /// <returns>The response, without its size prefix.</returns>
     /// <exception cref="IOException">There is no response, or it does not follow the Kafka protocol.</exception>
-    public async Task<byte[]> ExchangeAsync(byte[] request, CancellationToken cancellationToken)
+    public Task<byte[]> ExchangeAsync(byte[] request, CancellationToken cancellationToken) =>
+        ExchangeAsync(request, getBuffer: null, cancellationToken);
+
+    /// <summary>Sends a request and reads its response into the caller's buffer.</summary>
+    /// <param name="getBuffer">Returns an array of at least the given length. Null allocates a new array.</param>
+    /// <returns>An array that starts with the response, without its size prefix.</returns>
+    /// <exception cref="IOException">There is no response, or it does not follow the Kafka protocol.</exception>
+    public async Task<byte[]> ExchangeAsync(
+        ReadOnlyMemory<byte> request,
+        Func<int, byte[]>? getBuffer,
+        CancellationToken cancellationToken
+    )
     {
         await _stream.WriteAsync(request, cancellationToken);
         var size = new byte[4];
         await _stream.ReadExactlyAsync(size, cancellationToken);
         var length = BinaryPrimitives.ReadInt32BigEndian(size);
-        if (length is < 0 or > MaxResponseBytes)
+        if (length < 0 || length > (getBuffer is null ? MaxResponseBytes : MaxBufferedResponseBytes))
             throw new IOException(
                 $"invalid response size of {length} bytes; the server does not use the Kafka protocol"
             );
-        var response = new byte[length];
-        await _stream.ReadExactlyAsync(response, cancellationToken);
+        var response = getBuffer?.Invoke(length) ?? new byte[length];
+        await _stream.ReadExactlyAsync(response.AsMemory(0, length), cancellationToken);
         return response;
     }
 

@@ -6,11 +6,11 @@ using GitOpsKafka.Platform.Ports;
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
 /// <summary>
-/// Reuses connections to the brokers of one cluster. A connection carries one request at a time. The credentials of a
-/// pool never change, so new credentials need a new pool. Thread-safe. See decision 0035.
+/// Reuses connections to the brokers of one cluster. A connection carries one request at a time. Thread-safe. See
+/// decision 0035.
 /// </summary>
-/// <param name="credentials">Null for plaintext connections.</param>
-internal sealed class BrokerPool(KafkaCredentials? credentials, TimeProvider time, PortForwarder? forwarder = null)
+/// <param name="open">Opens an authenticated connection to a broker.</param>
+internal sealed class BrokerPool(Func<BrokerView, CancellationToken, Task<BrokerSession>> open, TimeProvider time)
     : IDisposable
 {
     /// <summary>Further requests to the same address wait until a connection is free.</summary>
@@ -38,6 +38,17 @@ internal sealed class BrokerPool(KafkaCredentials? credentials, TimeProvider tim
     private ITimer? _cleanup;
     private bool _isDisposed;
 
+    /// <summary>Creates a pool whose credentials never change, so new credentials need a new pool.</summary>
+    /// <param name="credentials">Null for plaintext connections.</param>
+    public BrokerPool(KafkaCredentials? credentials, TimeProvider time, PortForwarder? forwarder = null)
+        : this((broker, token) => BrokerSession.OpenAsync(broker, credentials, sasl: null, forwarder, token), time) { }
+
+    /// <summary>How long a connection is used. Default <see cref="MaxLifetime"/>.</summary>
+    public TimeSpan Lifetime { get; init; } = MaxLifetime;
+
+    /// <summary>How long an unused connection is kept. Default <see cref="IdleTimeout"/>.</summary>
+    public TimeSpan IdleLifetime { get; init; } = IdleTimeout;
+
     /// <summary>
     /// Sends a request on an idle or a new connection. If a reused connection breaks, a read is repeated on a new one.
     /// A write is never repeated, because the broker may have applied it.
@@ -61,7 +72,7 @@ internal sealed class BrokerPool(KafkaCredentials? credentials, TimeProvider tim
             }
 
             var openedAt = time.GetTimestamp();
-            var session = await BrokerSession.OpenAsync(broker, credentials, sasl: null, forwarder, cancellationToken);
+            var session = await open(broker, cancellationToken);
             return await SendAndReturnAsync(address, new PooledSession(session, openedAt), request, cancellationToken);
         }
         finally
@@ -181,8 +192,8 @@ internal sealed class BrokerPool(KafkaCredentials? credentials, TimeProvider tim
     }
 
     private bool IsUsable(PooledSession pooled) =>
-        time.GetElapsedTime(pooled.OpenedAt) < MaxLifetime
-        && time.GetElapsedTime(pooled.IdleSince) < IdleTimeout
+        time.GetElapsedTime(pooled.OpenedAt) < Lifetime
+        && time.GetElapsedTime(pooled.IdleSince) < IdleLifetime
         && !pooled.Session.IsClosed;
 
     private void CloseExpired()

@@ -16,8 +16,16 @@ internal sealed record BrokerRequest<T>(
     Func<short, byte[], T> Read
 )
 {
-    /// <summary>The API keys of Metadata, ApiVersions, ListPartitionReassignments and the Describe requests.</summary>
-    private static ReadOnlySpan<short> ReadKeys => [3, 18, 29, 32, 35, 46, 48, 50, 55];
+    /// <summary>The API keys of Metadata, ApiVersions, and the Fetch, Find, List and Describe requests.</summary>
+    private static ReadOnlySpan<short> ReadKeys => [1, 2, 3, 9, 10, 15, 16, 18, 29, 32, 35, 46, 48, 50, 55, 69, 89];
+
+    /// <summary>
+    /// Returns an array of at least the given length that receives the response. Null allocates a new array.
+    /// </summary>
+    public Func<int, byte[]>? GetBuffer { get; init; }
+
+    /// <summary>If set, replaces <see cref="Write"/> for a large request that is in a reused buffer.</summary>
+    public Func<short, ReadOnlyMemory<byte>>? WriteBuffered { get; init; }
 
     /// <summary>Whether the request changes nothing, so that it is always safe to repeat.</summary>
     public bool IsRead => ReadKeys.Contains(Versions.Key);

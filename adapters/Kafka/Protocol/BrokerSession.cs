@@ -40,6 +40,17 @@ internal sealed class BrokerSession : IDisposable
             forwarder,
             cancellationToken
         );
+        return await StartAsync(connection, sasl, cancellationToken);
+    }
+
+    /// <summary>Authenticates a new connection and reads its API versions. A failure closes the connection.</summary>
+    /// <param name="sasl">Null if the client authenticates with a certificate or not at all.</param>
+    public static async Task<BrokerSession> StartAsync(
+        BrokerConnection connection,
+        SaslCredentials? sasl,
+        CancellationToken cancellationToken
+    )
+    {
         try
         {
             if (sasl is not null)
@@ -60,7 +71,8 @@ internal sealed class BrokerSession : IDisposable
     public async Task<T> SendAsync<T>(BrokerRequest<T> request, CancellationToken cancellationToken)
     {
         var version = _versions.NegotiateVersion(request.Versions);
-        return request.Read(version, await _connection.ExchangeAsync(request.Write(version), cancellationToken));
+        var bytes = request.WriteBuffered?.Invoke(version) ?? request.Write(version).AsMemory();
+        return request.Read(version, await _connection.ExchangeAsync(bytes, request.GetBuffer, cancellationToken));
     }
 
     /// <summary>Sends a request that has no effect, to check that the broker still responds.</summary>

@@ -9,11 +9,31 @@ internal readonly record struct CallResult<T>(T? Value, KafkaAdminException? Fai
 {
     /// <exception cref="KafkaAdminException">The call failed.</exception>
     public T GetOrThrow() => Failure is null ? Value! : throw Failure;
+
+    /// <summary>Converts the value of a call that succeeded.</summary>
+    public CallResult<TResult> Map<TResult>(Func<T, TResult> convert) =>
+        Failure is null ? new(convert(Value!)) : new(default, Failure);
 }
 
-/// <summary>Creates the results of writes. Pure.</summary>
+/// <summary>Creates the results of calls. Pure.</summary>
 internal static class CallResult
 {
+    /// <summary>Returns the result of one item of a request. An item that the response omits has failed.</summary>
+    public static CallResult<T> OfItem<TKey, T>(
+        TKey item,
+        CallResult<Dictionary<TKey, CallResult<T>>> response,
+        string operation
+    )
+        where TKey : notnull
+    {
+        if (response.Failure is not null)
+            return new CallResult<T>(default, response.Failure);
+        if (response.GetOrThrow().TryGetValue(item, out var result))
+            return result;
+        var failure = new KafkaAdminException(isRejection: false, $"{operation} {item}: the response has no result");
+        return new CallResult<T>(default, failure);
+    }
+
     /// <summary>Converts the error that Kafka reported for one write.</summary>
     /// <param name="error">Null if the response does not mention the write, whose outcome is then unknown.</param>
     /// <param name="notFound">The error that means that the target does not exist. Its result is false.</param>

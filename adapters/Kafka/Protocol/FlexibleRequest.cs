@@ -37,6 +37,13 @@ internal sealed class FlexibleRequest
         return this;
     }
 
+    public FlexibleRequest Int64(long value)
+    {
+        BinaryPrimitives.WriteInt64BigEndian(_body.GetSpan(8), value);
+        _body.Advance(8);
+        return this;
+    }
+
     public FlexibleRequest Float64(double value)
     {
         BinaryPrimitives.WriteDoubleBigEndian(_body.GetSpan(8), value);

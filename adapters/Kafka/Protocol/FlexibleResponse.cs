@@ -46,6 +46,9 @@ internal ref struct FlexibleResponse
     public string? ReadString() =>
         ReadVarInt() is var length && length == 0 ? null : Encoding.UTF8.GetString(Take(length - 1));
 
+    /// <summary>Reads a string that has a 16-bit length, as in data that is not flexible.</summary>
+    public string ReadNonCompactString() => Encoding.UTF8.GetString(Take((ushort)ReadInt16()));
+
     /// <summary>Reads a string without decoding it. A null string is returned as empty.</summary>
     public ReadOnlySpan<byte> ReadUtf8() => Take(Math.Max(ReadVarInt() - 1, 0));
 

@@ -33,6 +33,10 @@ spec:
   listeners:
     - {name: tls, port: 9093, tls: true, authentication: {type: mtls}}
   authorization: {type: simple}
+  # A canary probes every broker. Rolling restarts and rebalances pause while they put these objectives at risk.
+  monitoring:
+    canary: {enabled: true}
+    objectives: {availability: 99.9, latencyP99: 500ms}
   config:
     default.replication.factor: 3
     min.insync.replicas: 2

@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Observation;
@@ -118,7 +119,8 @@ internal sealed class DynamicSettingsStep(
             .ToHashSet();
         return
             known
-                .Value.Partitions.Where(health => LacksInSyncReplica(health.Partition, serving))
+                .Value.WithoutCanary()
+                .Partitions.Where(health => LacksInSyncReplica(health.Partition, serving))
                 .Select(health => $"{health}")
                 .Min(StringComparer.Ordinal)
                 is { } unavailable

@@ -1,5 +1,7 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Clusters.Monitoring;
+using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Objects;
@@ -25,6 +27,7 @@ internal sealed class HealthLoop(
     HealthReporter reporter,
     HealthMetrics metrics,
     EvictionGuard evictions,
+    SlaEvaluator sla,
     IOptions<HealthOptions> options,
     TimeProvider time,
     ILogger<HealthLoop> logger
@@ -45,7 +48,9 @@ internal sealed class HealthLoop(
         var observed = ObservedState.Unknown with { Objects = caches.Observe() };
         metrics.Set(ReadyCount.Of(observed));
         var clusters = ReadableClusters.Of(observed).Where(cluster => !cluster.IsTerminating).ToList();
-        resultCache.RetainOnly(clusters.Select(cluster => cluster.Uid).ToHashSet(StringComparer.Ordinal));
+        var uids = clusters.Select(cluster => cluster.Uid).ToHashSet(StringComparer.Ordinal);
+        resultCache.RetainOnly(uids);
+        sla.RetainOnly(uids);
         metrics.RetainOnly(clusters.Select(cluster => ResourceKinds.ResourceOf(cluster.Key)).ToHashSet());
         await Task.WhenAll(clusters.Select(cluster => CheckAsync(cluster, observed, cancellationToken)));
     }
@@ -65,6 +70,8 @@ internal sealed class HealthLoop(
             options.Value.Limits,
             time.GetUtcNow()
         );
+        if (await sla.EvaluateAsync(live, cluster, cancellationToken) is { } serviceLevel)
+            results = results.Add(serviceLevel);
         metrics.Set(cluster.Key, HealthMeasurements.Of(cluster, nodes, view), results);
         await reporter.ReportAsync(live, results, cancellationToken);
     }
@@ -73,9 +80,10 @@ internal sealed class HealthLoop(
     {
         try
         {
-            return await kafka
+            var health = await kafka
                 .For(cluster.Key)
                 .DescribeHealthAsync(hasQuorum: cluster.Spec.Zookeeper is null, cancellationToken);
+            return health.WithoutCanary();
         }
         catch (KafkaAdminException failure)
         {

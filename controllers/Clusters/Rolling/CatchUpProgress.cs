@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Observation;
@@ -12,7 +13,10 @@ namespace GitOpsKafka.Controllers.Clusters.Rolling;
 /// </summary>
 internal sealed class CatchUpProgress
 {
+    private static readonly TimeSpan MaxCanaryWait = TimeSpan.FromSeconds(30);
+
     private CopyRateMeter _rate = new();
+    private long? _canaryLagsSince;
     private long? _copiedBytes;
     private string _remainingText = "";
 
@@ -20,7 +24,37 @@ internal sealed class CatchUpProgress
     /// Resets the measurement when another node restarts, because the copy rate of the previous node does not apply to
     /// it.
     /// </summary>
-    public void Reset() => (_rate, _copiedBytes, _remainingText) = (new CopyRateMeter(), null, "");
+    public void Reset()
+    {
+        (_rate, _copiedBytes, _remainingText) = (new CopyRateMeter(), null, "");
+        _canaryLagsSince = null;
+    }
+
+    /// <summary>
+    /// Removes the canary topic from the health when its replicas have lagged for too long. A short wait for them keeps
+    /// a restart from failing probes, but the topic has no data that would justify blocking the restart.
+    /// </summary>
+    /// <param name="limit">Shortens the wait, so that it ends before the progress deadline.</param>
+    public Observed<KafkaHealthView> LimitCanaryWait(
+        Observed<KafkaHealthView> health,
+        TimeSpan limit,
+        TimeProvider time
+    )
+    {
+        if (health is not Observed<KafkaHealthView>.Known known)
+            return health;
+        if (!known.Value.Partitions.Any(partition => partition is { Topic: CanaryTopic.Name, IsUnderReplicated: true }))
+        {
+            _canaryLagsSince = null;
+            return health;
+        }
+
+        _canaryLagsSince ??= time.GetTimestamp();
+        var waited = time.GetElapsedTime(_canaryLagsSince.Value);
+        return waited < MaxCanaryWait && waited < limit
+            ? health
+            : new Observed<KafkaHealthView>.Known(known.Value.WithoutCanary());
+    }
 
     /// <summary>
     /// Measures the progress. Call it only when a report is due, because the brokers must list all their replicas.

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
@@ -19,6 +21,7 @@ internal sealed class RollingRestartStep(
     ClusterReader observer,
     OutcomeReporter reporter,
     CatchUpReporter catchUpReporter,
+    PauseGate pauses,
     TimeProvider time
 ) : IClusterStep
 {
@@ -50,10 +53,7 @@ internal sealed class RollingRestartStep(
         switch (step)
         {
             case RollingRestartAction.Restart { Pods: var pods }:
-                await ReportRestartsAsync(run, restart!, pods, snapshot, cancellationToken);
-                await RestartAsync(run, restart!, pods, decidedAt, cancellationToken);
-                run.CatchUp.Reset();
-                return new ClusterStepResult.Replan();
+                return await RestartUnlessPausedAsync(run, restart!, pods, snapshot, decidedAt, cancellationToken);
             case RollingRestartAction.Wait wait:
                 return new ClusterStepResult.Wait(wait.Reason)
                 {
@@ -62,6 +62,48 @@ internal sealed class RollingRestartStep(
                 };
             default:
                 return new ClusterStepResult.Wait("the nodes to be replaced");
+        }
+    }
+
+    private async Task<ClusterStepResult> RestartUnlessPausedAsync(
+        ClusterRun run,
+        ClusterEffect.RestartNodes restart,
+        ImmutableArray<PodView> pods,
+        ClusterSnapshot snapshot,
+        long decidedAt,
+        CancellationToken cancellationToken
+    )
+    {
+        // A node that is down serves no client, so its restart is never paused.
+        if (!pods[0].IsDownOrNeverStarted && snapshot.Observed.Find(run.Desired.Manifest.Key) is { } live)
+        {
+            var since = ChangeStart.OfRestart(live, snapshot.Nodes, restart.Pods, snapshot.Observed, run.ChangeStart);
+            // The restart may renew certificates, and an expired certificate would stop the cluster.
+            if (live.IsCondition("CertificatesHealthy", "False"))
+                since = null;
+            var restarted = CountRestarted(run, restart, snapshot);
+            var step = new PausableStep("rolling restart", since, restarted, run.RestartTotal, TargetBrokerAsync);
+            if (await pauses.CheckAsync(run, snapshot, step, cancellationToken) is { } pause)
+                return pause;
+        }
+
+        await ReportRestartsAsync(run, restart, pods, snapshot, cancellationToken);
+        await RestartAsync(run, restart, pods, decidedAt, cancellationToken);
+        run.CatchUp.Reset();
+        return new ClusterStepResult.Replan();
+
+        async Task<bool> TargetBrokerAsync(int broker)
+        {
+            var name = snapshot.Nodes.Nodes.FirstOrDefault(node => node.IsBroker && node.NodeId == broker)?.Pod.Name;
+            if (name is null || !restart.Pods.Contains(name))
+                return false;
+            var health = await ObserveHealthAsync(run, cancellationToken);
+            var state = BuildState(run, restart, snapshot) with { Order = [name], Health = health };
+            if (RollingRestartDecision.Next(state) is not RollingRestartAction.Restart repair)
+                return false;
+            pods = repair.Pods;
+            decidedAt = time.GetTimestamp();
+            return true;
         }
     }
 
@@ -78,7 +120,7 @@ internal sealed class RollingRestartStep(
         var state = BuildState(run, restart, snapshot);
         if (RollingRestartDecision.Next(state) is var decision and not RollingRestartAction.QueryHealth)
             return decision;
-        var health = await observer.ObserveHealthAsync(run.Cluster, cancellationToken);
+        var health = await ObserveHealthAsync(run, cancellationToken);
         var step = RollingRestartDecision.Next(state with { Health = health });
         return step is RollingRestartAction.Wait wait && health is Observed<KafkaHealthView>.Known known
             ? await catchUpReporter.ReportAsync(
@@ -89,6 +131,15 @@ internal sealed class RollingRestartStep(
                 cancellationToken
             )
             : step;
+    }
+
+    private async Task<Observed<KafkaHealthView>> ObserveHealthAsync(
+        ClusterRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var observed = await observer.ObserveHealthAsync(run.Cluster, cancellationToken);
+        return run.CatchUp.LimitCanaryWait(observed, run.ProgressTimeout / 2, time);
     }
 
     /// <summary>

@@ -1,7 +1,9 @@
 using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rules;
@@ -19,6 +21,7 @@ internal sealed class PartitionReassigner(
     OutcomeReporter reporter,
     MoveReporter moveReporter,
     WorkTracker workTracker,
+    PauseGate pauses,
     TimeProvider time
 )
 {
@@ -48,6 +51,17 @@ internal sealed class PartitionReassigner(
 
         var statistics = RemainingMoves.Of(placement, plan);
         run.Mover ??= new ReplicaMover(kafka.For(run.Cluster.Key), MoveThrottle.RateLimit(run.Cluster.Spec.Rebalance));
+        if (
+            placement.Reassignments.IsEmpty
+            && !plan.IsEmpty
+            && await pauses.CheckAsync(run, snapshot, NextBatch(run, snapshot, moves, statistics), cancellationToken)
+                is { } pause
+        )
+        {
+            await run.Mover.IdleAsync(placement, cancellationToken);
+            return pause;
+        }
+
         var (step, errors) = await run.Mover.TakeStepAsync(
             placement,
             plan,
@@ -58,12 +72,15 @@ internal sealed class PartitionReassigner(
         switch (step)
         {
             case MoveStep.Finish:
+                run.Pausing.MovesBeganAt = null;
+                run.Pausing.IsTakenOver = false;
                 return null;
             case MoveStep.Cancel cancel:
                 run.Moves.HasCanceledMoves = true;
                 run.CompletedSteps.Add($"cancel {Print.Count(cancel.Partitions.Length, "obsolete reassignment")}");
                 return new ClusterStepResult.Replan();
             case MoveStep.Begin begin when errors.Length < begin.Batch.Moves.Length:
+                run.Pausing.MovesBeganAt ??= time.GetUtcNow();
                 // The batch has started, so report it even if the process is stopping. Otherwise the audit log would
                 // lack it.
                 await moveReporter.ReportBatchStartedAsync(
@@ -97,5 +114,26 @@ internal sealed class PartitionReassigner(
                     Progress = $"{statistics.Partitions} {statistics.Bytes}",
                 };
         }
+    }
+
+    private static PausableStep NextBatch(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        ClusterEffect.MovePartitions moves,
+        RemainingMoves remaining
+    )
+    {
+        // Moves that have not begun cannot be the cause of a burn, and they may be its remedy.
+        if (run.Pausing is { MovesBeganAt: null, IsTakenOver: true })
+        {
+            var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
+            var requestedAt = moves.Scaling is null && live is not null ? ChangeStart.OfRebalance(live) : null;
+            run.Pausing.MovesBeganAt = requestedAt ?? run.ChangeStart;
+        }
+
+        var total = Math.Max(run.Moves.Total, remaining.Partitions);
+        return new PausableStep("rebalance", run.Pausing.MovesBeganAt, total - remaining.Partitions, total, broker =>
+            Task.FromResult(moves.Request.Drain.Contains(broker))
+        );
     }
 }

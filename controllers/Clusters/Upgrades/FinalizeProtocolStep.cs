@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Observation;
@@ -51,7 +52,7 @@ internal sealed class FinalizeProtocolStep(ClusterReader observer, MetadataFacts
             Observed<KafkaHealthView>.Known known => FinalizeReadiness.WaitReason(
                 run.Cluster,
                 snapshot.Nodes,
-                known.Value
+                known.Value.WithoutCanary()
             ),
             Observed<KafkaHealthView>.Unknown unknown => $"Kafka to respond ({unknown.Reason})",
             _ => throw new UnreachableException(),

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -75,7 +76,7 @@ internal sealed class FinalizeUpgradeStep(
                 snapshot.Nodes,
                 levels,
                 features,
-                await admin.DescribeHealthAsync(hasQuorum: true, cancellationToken)
+                (await admin.DescribeHealthAsync(hasQuorum: true, cancellationToken)).WithoutCanary()
             ) is
             { } reason
         )

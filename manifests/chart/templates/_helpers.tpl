@@ -45,7 +45,7 @@ true
 
 {{/* The components that run, as a JSON list. */}}
 {{- define "gitopskafka.components" -}}
-["reconciler", "worker"{{ if include "gitopskafka.hasWebhook" . }}, "webhook"{{ end }}]
+["reconciler", "worker"{{ if include "gitopskafka.hasWebhook" . }}, "webhook"{{ end }}{{ if (.Values.console).enabled }}, "console"{{ end }}]
 {{- end }}
 
 {{- define "gitopskafka.image" -}}
@@ -93,6 +93,7 @@ labels: {{- include "gitopskafka.labels" . | nindent 2 }}
 {{- if $events.bootstrapServers }}{{ $_ := set $settings "Bus__BootstrapServers" $events.bootstrapServers }}
 {{- else }}{{ $settings = merge $settings (include "gitopskafka.eventClusterSettings" . | fromYaml) }}{{ end -}}
 {{- with $events.topic }}{{ $_ := set $settings "Bus__Topic" . }}{{ end -}}
+{{- with (.Values.console).url }}{{ $_ := set $settings "Console__Url" . }}{{ end -}}
 {{- range $name, $value := $events.kafka }}{{ $_ := set $settings (print "Bus__Kafka__" $name) $value }}{{ end -}}
 {{- with include "gitopskafka.namespaces" . | fromJsonArray }}{{ $_ := set $settings "Kubernetes__Namespace" (join "," .) }}{{ end -}}
 {{- range $name, $value := .Values.settings }}{{ $_ := set $settings $name $value }}{{ end -}}

@@ -85,6 +85,16 @@ resources: {{- (get .root.Values .component).resources | default dict | toYaml |
 - {name: Bus__SpoolDirectory, value: /var/lib/gitopskafka/spool}
 - {name: EventCluster__Namespace, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
 - {name: SettingsDirectory, value: /etc/gitopskafka/bus}
+{{- $tracing := .root.Values.tracing }}
+{{- if and $tracing.endpoint (has .component (list "reconciler" "worker")) }}
+- {name: OTEL_EXPORTER_OTLP_ENDPOINT, value: {{ quote $tracing.endpoint }}}
+- {name: OTEL_EXPORTER_OTLP_PROTOCOL, value: {{ quote $tracing.protocol }}}
+- {name: OTEL_TRACES_SAMPLER, value: parentbased_traceidratio}
+- {name: OTEL_TRACES_SAMPLER_ARG, value: {{ toJson $tracing.samplingRatio | quote }}}
+{{- with $tracing.headersSecretName }}
+- {name: OTEL_EXPORTER_OTLP_HEADERS, valueFrom: {secretKeyRef: {name: {{ quote . }}, key: headers, optional: true}}}
+{{- end }}
+{{- end }}
 {{- with (get .root.Values .component).extraEnv }}
 {{ toYaml . }}
 {{- end }}

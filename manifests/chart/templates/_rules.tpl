@@ -6,7 +6,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 {{- define "gitopskafka.rules.view" }}
 # BEGIN generated: view-rules
 - apiGroups: [gitopskafka.io]
-  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies]
+  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores]
   verbs: [get, list, watch]
 # END generated
 {{- end }}
@@ -14,7 +14,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 {{- define "gitopskafka.rules.reconciler" }}
 # BEGIN generated: reconciler-rules
 - apiGroups: [gitopskafka.io]
-  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies]
+  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores]
   verbs: [list, watch]
 - apiGroups: [gitopskafka.io]
   resources: [gitsources/status]
@@ -56,10 +56,10 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 {{- define "gitopskafka.rules.worker" }}
 # BEGIN generated: worker-rules
 - apiGroups: [gitopskafka.io]
-  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies]
+  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores]
   verbs: [get, list, watch, create, patch, delete]
 - apiGroups: [gitopskafka.io]
-  resources: [kafkaclusters/status, kafkatopics/status, kafkausers/status, schemaregistries/status, schemas/status, kafkaconnects/status, kafkaconnectors/status, restproxies/status]
+  resources: [kafkaclusters/status, kafkatopics/status, kafkausers/status, schemaregistries/status, schemas/status, kafkaconnects/status, kafkaconnectors/status, restproxies/status, kafkabackups/status, kafkarestores/status]
   verbs: [patch]
 - apiGroups: [""]
   resources: [configmaps, serviceaccounts, services]
@@ -94,7 +94,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 {{- define "gitopskafka.rules.webhook" }}
 # BEGIN generated: webhook-rules
 - apiGroups: [gitopskafka.io]
-  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies]
+  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores]
   verbs: [list, watch]
 # END generated
 - {apiGroups: [apps], resources: [statefulsets], verbs: [list, watch]}
@@ -118,6 +118,43 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 - {apiGroups: [""], resources: [secrets], resourceNames: [gitopskafka-webhook-ca], verbs: [get, patch]}
 {{- end }}
 
+{{- define "gitopskafka.rules.console" }}
+# BEGIN generated: console-rules
+- apiGroups: [gitopskafka.io]
+  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores]
+  verbs: [list, watch]
+- apiGroups: [""]
+  resources: [configmaps, pods]
+  verbs: [list, watch]
+- apiGroups: [apps]
+  resources: [statefulsets]
+  verbs: [list, watch]
+# END generated
+- {apiGroups: [gitopskafka.io], resources: [kafkaclusters], verbs: [get]}
+{{- if .Values.namespaceScoped }}
+- {apiGroups: [authorization.k8s.io], resources: [localsubjectaccessreviews], verbs: [create]}
+{{- end }}
+{{- end }}
+
+{{- define "gitopskafka.clusterRules.console" }}
+- {apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create]}
+{{- end }}
+
+{{- define "gitopskafka.rules.consoleAudit" }}
+- {apiGroups: [""], resources: [configmaps], resourceNames: [gitopskafka-audit-checkpoint], verbs: [get]}
+{{- if not .Values.events.bootstrapServers }}
+- {apiGroups: [""], resources: [secrets], resourceNames: [gitopskafka-events-reader], verbs: [get]}
+{{- end }}
+{{- end }}
+
+{{/* It takes the names of KafkaClusters. The list must not be empty, because the rule would then match every Secret. */}}
+{{- define "gitopskafka.rules.consoleCertificates" }}
+{{- $names := list }}
+{{- range . }}{{ $names = append $names (print . "-operator-certs") }}{{ end }}
+{{- if not $names }}{{ fail "each namespace in console.tlsClusters must list at least one cluster" }}{{ end }}
+- {apiGroups: [""], resources: [secrets], resourceNames: {{ toJson $names }}, verbs: [get]}
+{{- end }}
+
 {{- define "gitopskafka.rules.eventRequests" }}
 - {apiGroups: [""], resources: [configmaps], resourceNames: [gitopskafka-event-requests], verbs: [get, patch]}
 {{- end }}
@@ -136,7 +173,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 # BEGIN generated: validating-rules
 - apiGroups: [gitopskafka.io]
   apiVersions: [v1alpha1]
-  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies]
+  resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores]
   operations: [CREATE, UPDATE, DELETE]
   scope: Namespaced
 - apiGroups: [gitopskafka.io]

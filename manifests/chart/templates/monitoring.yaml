@@ -16,6 +16,45 @@ spec:
       interval: {{ . }}
       {{- end }}
     {{- end }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata: {{- include "gitopskafka.metadata" (merge (dict "name" "gitopskafka-backups") $self) | nindent 2 }}
+spec:
+  {{- with include "gitopskafka.namespaces" $ | fromJsonArray }}
+  namespaceSelector: {matchNames: {{ toJson . }}}
+  {{- else }}
+  namespaceSelector: {any: true}
+  {{- end }}
+  selector:
+    matchExpressions:
+      - {key: app.kubernetes.io/name, operator: In, values: [gitopskafka-backup, gitopskafka-restore]}
+  podMetricsEndpoints:
+    - port: http
+      {{- with $monitoring.podMonitor.interval }}
+      interval: {{ . }}
+      {{- end }}
+{{- if $monitoring.podMonitor.kafka }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata: {{- include "gitopskafka.metadata" (merge (dict "name" "gitopskafka-kafka") $self) | nindent 2 }}
+spec:
+  {{- with include "gitopskafka.namespaces" $ | fromJsonArray }}
+  namespaceSelector: {matchNames: {{ toJson . }}}
+  {{- else }}
+  namespaceSelector: {any: true}
+  {{- end }}
+  selector:
+    matchLabels: {app.kubernetes.io/name: kafka, app.kubernetes.io/managed-by: gitopskafka}
+  podMetricsEndpoints:
+    - port: metrics
+      relabelings:
+        - {sourceLabels: [__meta_kubernetes_pod_label_gitopskafka_io_cluster], targetLabel: cluster}
+      {{- with $monitoring.podMonitor.interval }}
+      interval: {{ . }}
+      {{- end }}
+{{- end }}
 {{- end }}
 
 {{- if $monitoring.alerts.enabled }}

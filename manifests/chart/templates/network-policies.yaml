@@ -5,11 +5,14 @@
 {{- /* A rule without peers admits everything, so a rule whose list of peers is empty is omitted. */}}
 {{- $ingress := list }}
 {{- with $policy.metricsFrom }}
-{{- $port := ternary 8081 8080 (eq $component "webhook") }}
+{{- $port := ternary 8081 8080 (has $component (list "webhook" "console")) }}
 {{- $ingress = append $ingress (dict "from" . "ports" (list (dict "protocol" "TCP" "port" $port))) }}
 {{- end }}
 {{- if and (eq $component "reconciler") $policy.hooksFrom }}
 {{- $ingress = append $ingress (dict "from" $policy.hooksFrom "ports" (list (dict "protocol" "TCP" "port" 8080))) }}
+{{- end }}
+{{- if and (eq $component "console") $policy.consoleFrom }}
+{{- $ingress = append $ingress (dict "from" $policy.consoleFrom "ports" (list (dict "protocol" "TCP" "port" 8080))) }}
 {{- end }}
 {{- if eq $component "webhook" }}
 {{- $rule := dict "ports" (list (dict "protocol" "TCP" "port" (int $.Values.webhook.port))) }}

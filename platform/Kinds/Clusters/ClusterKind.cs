@@ -110,6 +110,7 @@ public sealed class ClusterKind
             .. ZooKeeperRules.All,
             .. RollingRestartRules.All,
             .. UpgradeWaveRules.All,
+            .. MonitoringRules.All,
         ];
 
     /// <summary>False, because a cluster that violates the rules may not be renderable.</summary>

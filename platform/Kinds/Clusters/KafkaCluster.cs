@@ -1,7 +1,9 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Sla;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
@@ -83,6 +85,9 @@ public sealed record KafkaClusterSpec
 
     [Description("Configures Prometheus metrics for the nodes. Disabled by default.")]
     public Metrics? Metrics { get; init; }
+
+    [Description("Configures the canary, service level objectives and consumer lag. A change restarts no node.")]
+    public MonitoringSpec? Monitoring { get; init; }
 
     [Description("Exempts fields of the generated Kubernetes objects from drift detection.")]
     public DriftDetection? DriftDetection { get; init; }
@@ -254,4 +259,10 @@ public sealed record KafkaClusterStatus
         "Status of each node. Controllers or ZooKeeper servers are listed before " + "brokers, in numerical order."
     )]
     public IReadOnlyList<NodeStatus> Nodes { get; init; } = [];
+
+    [Description(
+        "Service levels that the canary measured. Updated every 5 minutes, after a change, "
+            + "and when the condition SlaHealthy changes."
+    )]
+    public SlaStatus? Sla { get; init; }
 }

@@ -12,7 +12,7 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.Kinds.Connect;
 
 /// <summary>The definition of <see cref="KafkaConnect"/>, a group of Kafka Connect workers.</summary>
-public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>
+public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>, IHeldKind
 {
     private ConnectKind()
         : base("kafkaconnects") { }
@@ -37,6 +37,8 @@ public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>
 
     public override ImmutableArray<ResourceType> GeneratedTypes => ConnectRenderer.Types;
 
+    public bool StaysReadyWhileHeld => true;
+
     internal override IEnumerable<Rule> Rules =>
         [
             .. WorkerHeapRules.All,
@@ -48,6 +50,35 @@ public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>
         ];
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Rollout;
+
+    /// <summary>
+    /// Holds the start of the workers, which would create their internal topics and need their registry. Running
+    /// workers are not held.
+    /// </summary>
+    public Hold? FindHold(Resource resource, Holds holds)
+    {
+        var connect = (KafkaConnect)resource;
+        if (!holds.WouldStart(ConnectRenderer.StatefulSetKeyOf(connect.Key), connect.Spec.Replicas))
+            return null;
+        if (FindHoldOnTopics(connect, holds) is { } hold)
+            return hold;
+        return
+            connect.Spec.SchemaRegistryRef is { } reference
+            && ResourceKey.TryOf(SchemaRegistry.KindName, connect.Metadata.Namespace, reference.Name) is { } registry
+            ? holds.OnResource(holds.Find(registry))
+            : null;
+    }
+
+    /// <summary>Returns a hold on one of the internal topics of the workers, or null if there is none.</summary>
+    internal Hold? FindHoldOnTopics(KafkaConnect connect, Holds holds)
+    {
+        if (ParentOf(connect) is not { } cluster)
+            return null;
+        return StorageTopic
+            .Of(connect.Spec, connect.GroupId)
+            .Select(topic => holds.OnTopic(cluster, topic.Name))
+            .FirstOrDefault(hold => hold is not null);
+    }
 
     private protected override Change? Plan(
         ResourceDifference difference,

@@ -71,6 +71,7 @@ public static class ConnectStatus
         Work? work
     ) =>
         work is { Failure: { } failure } ? new Health.Stalled(failure.Code, failure.Explanation)
+        : work is { Hold: { } hold } ? hold.ToHealth()
         : work is not null ? new Health.Progressing("Progressing", work.Describe())
         : ConnectReferences.Of(connect, observed, out var missing) is null
             ? new Health.Retrying(

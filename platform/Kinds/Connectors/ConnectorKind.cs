@@ -10,7 +10,7 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
 /// <summary>The definition of <see cref="KafkaConnector"/>, a connector in Kafka Connect.</summary>
-public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlannedKind
+public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlannedKind, IHeldKind
 {
     private ConnectorKind()
         : base("kafkaconnectors") { }
@@ -53,6 +53,8 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
     /// <summary>Kafka Connect rejects a connector until its workers have the plugin.</summary>
     public override bool IsRetriedAfterParentRollout => true;
 
+    public bool StaysReadyWhileHeld => true;
+
     internal override IEnumerable<Rule> Rules =>
         [
             .. SecretReferenceRules.All,
@@ -68,6 +70,8 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
 
     public object? SelectView(Resource resource, ObservedState observed) =>
         observed.Connectors.GetValueOrDefault(((KafkaConnector)resource).ConnectKey);
+
+    public Hold? FindHold(Resource resource, Holds holds) => ConnectorHolds.Find((KafkaConnector)resource, holds);
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ParentOf(live) is { } parent && observed.Connectors.ContainsKey(parent);

@@ -65,9 +65,12 @@ public static class KarapaceStatus
         statefulSet?.At("status", field) is { ValueKind: JsonValueKind.Number } count ? count.GetInt32() : 0;
 
     private static Health HealthDuringWork(Work work) =>
-        work.Failure is { } failure
-            ? new Health.Stalled(failure.Code, failure.Explanation)
-            : new Health.Progressing("Progressing", work.Describe());
+        work switch
+        {
+            { Failure: { } failure } => new Health.Stalled(failure.Code, failure.Explanation),
+            { Hold: { } hold } => hold.ToHealth(),
+            _ => new Health.Progressing("Progressing", work.Describe()),
+        };
 
     /// <summary>
     /// Returns the health while no worker is known to be applying a change. A generation becomes ready only after all

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace;
+using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.Rules;
 using GitOpsKafka.Platform.Kinds.Registries.Rules;
 using GitOpsKafka.Platform.Kinds.Users;
@@ -13,7 +14,7 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.Kinds.Registries;
 
 /// <summary>The definition of <see cref="SchemaRegistry"/>, a schema registry that runs Karapace.</summary>
-public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>
+public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHeldKind
 {
     private RegistryKind()
         : base("schemaregistries") { }
@@ -40,10 +41,25 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>
 
     public override ImmutableArray<ResourceType> GeneratedTypes => ClusterRenderer.Types;
 
+    public bool StaysReadyWhileHeld => true;
+
     internal override IEnumerable<Rule> Rules =>
         [.. RegistryRules.All, .. HttpServerRules.All, .. KarapaceRules.All, .. KarapaceConfigRules.All];
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
+
+    /// <summary>Holds the start of a registry, which would create its topic. A running registry is not held.</summary>
+    public Hold? FindHold(Resource resource, Holds holds)
+    {
+        var registry = (SchemaRegistry)resource;
+        var identity = KarapaceIdentity.Of(registry, "")!;
+        var pods = new ObjectKey(ResourceType.StatefulSets, identity.Namespace, identity.Name);
+        return holds.WouldStart(pods, registry.Spec.Replicas) ? FindHoldOnTopic(registry, holds) : null;
+    }
+
+    /// <summary>Returns the hold on the topic in which a registry stores its schemas, or null if there is none.</summary>
+    internal Hold? FindHoldOnTopic(SchemaRegistry registry, Holds holds) =>
+        ParentOf(registry) is { } cluster ? holds.OnSchemaTopic(cluster, registry.Spec.Topic) : null;
 
     private protected override Change? Plan(
         ResourceDifference difference,

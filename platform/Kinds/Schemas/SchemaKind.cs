@@ -10,7 +10,7 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.Kinds.Schemas;
 
 /// <summary>The definition of <see cref="Schema"/>, a subject in a schema registry.</summary>
-public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind
+public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IHeldKind
 {
     private SchemaKind()
         : base("schemas") { }
@@ -48,6 +48,8 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind
 
     public override ImmutableArray<string> AllowedAnnotations => [];
 
+    public bool StaysReadyWhileHeld => true;
+
     internal override IEnumerable<Rule> Rules =>
         [
             .. CompatibilityRules.All,
@@ -61,6 +63,12 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind
 
     public object? SelectView(Resource resource, ObservedState observed) =>
         observed.Registries.GetValueOrDefault(((Schema)resource).RegistryKey);
+
+    /// <summary>Holds a registration, which could take an ID that the restored schemas use.</summary>
+    public Hold? FindHold(Resource resource, Holds holds) =>
+        ParentOf(resource) is { } parent && holds.Find(parent) is SchemaRegistry registry
+            ? RegistryKind.Instance.FindHoldOnTopic(registry, holds)
+            : null;
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ParentOf(live) is { } parent && observed.Registries.ContainsKey(parent);

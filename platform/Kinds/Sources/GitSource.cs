@@ -87,6 +87,12 @@ public sealed record GitSourceSpec
 
     [DefaultValue(false), Description("If true, the repository is still fetched, but no changes are applied.")]
     public bool Suspend { get; init; }
+
+    [Description("Reports the result of each commit as a commit status on GitHub, GitLab, Gitea or Forgejo.")]
+    public CommitStatusSpec? CommitStatus { get; init; }
+
+    [Description("Sends rejected commits, failures, blocked changes and drift to a webhook.")]
+    public NotificationSpec? Notifications { get; init; }
 }
 
 public sealed record GitSourceStatus : ResourceStatus

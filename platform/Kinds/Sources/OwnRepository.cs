@@ -42,13 +42,17 @@ public static class OwnRepository
             }
         );
 
+    private static bool IsComplete(Condition? condition) =>
+        condition is { Type: not null, Status: not null, Reason: not null, Message: not null };
+
     private static GitSourceStatus? ReadStatus(KubeObject configMap)
     {
         try
         {
-            return configMap.At("data", RepositoryConfigMap.StatusKey)?.GetString() is { } json
+            var status = configMap.At("data", RepositoryConfigMap.StatusKey)?.GetString() is { } json
                 ? JsonSerializer.Deserialize<GitSourceStatus>(json, ResourceJson.Options)
                 : null;
+            return status?.Conditions?.All(IsComplete) == true ? status : null;
         }
         catch (JsonException)
         {

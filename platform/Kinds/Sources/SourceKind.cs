@@ -41,7 +41,7 @@ public sealed class SourceKind : KindDefinition<GitSource>
 
     public override ImmutableArray<string> AllowedAnnotations => [MetadataKeys.ReconcileRequestedAt];
 
-    internal override IEnumerable<Rule> Rules => [.. SourceRules.All, .. HelmRules.All];
+    internal override IEnumerable<Rule> Rules => [.. SourceRules.All, .. HelmRules.All, .. CommitStatusRules.All];
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 

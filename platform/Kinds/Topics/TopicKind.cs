@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics.Rules;
 using GitOpsKafka.Platform.Objects;
@@ -11,7 +12,12 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 namespace GitOpsKafka.Platform.Kinds.Topics;
 
 /// <summary>The definition of <see cref="KafkaTopic"/>, a topic in a Kafka cluster.</summary>
-public sealed class TopicKind : KindDefinition<KafkaTopic>, IProfiledKind, IRevertibleKind, ILocallyPlannedKind
+public sealed class TopicKind
+    : KindDefinition<KafkaTopic>,
+        IProfiledKind,
+        IRevertibleKind,
+        ILocallyPlannedKind,
+        IHeldKind
 {
     /// <summary>The view of a topic that Kafka does not list.</summary>
     private static readonly object MissingTopic = new();
@@ -48,6 +54,9 @@ public sealed class TopicKind : KindDefinition<KafkaTopic>, IProfiledKind, IReve
     public override ImmutableArray<ResourceType> WatchedTypes => [];
 
     public override ImmutableArray<string> AllowedAnnotations => [];
+
+    /// <summary>False, because clients must not use a topic that is being restored.</summary>
+    public bool StaysReadyWhileHeld => false;
 
     internal override IEnumerable<Rule> Rules =>
         [
@@ -97,6 +106,16 @@ public sealed class TopicKind : KindDefinition<KafkaTopic>, IProfiledKind, IReve
         return topics.TryGetValue(topic.TopicName, out var view) ? view : MissingTopic;
     }
 
+    public Hold? FindHold(Resource resource, Holds holds)
+    {
+        var topic = (KafkaTopic)resource;
+        if (topic.TryClusterKey() is not { } cluster)
+            return null;
+        // The status has a size only after a broker has reported the topic.
+        var isCreated = holds.FindLive(ResourceKinds.ObjectOf(topic.Key))?.At("status", "partitions") is not null;
+        return isCreated ? holds.OnTopic(cluster, topic.TopicName) : holds.OnNewTopic(cluster, topic.TopicName);
+    }
+
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ResourceJson.TryRead<KafkaTopic>(live.Json) is { } topic && observed.Topics.ContainsKey(topic.ClusterKey);
 
@@ -111,11 +130,16 @@ public sealed class TopicKind : KindDefinition<KafkaTopic>, IProfiledKind, IReve
         ObservedState observed
     ) => TopicPlanning.Plan(difference, resource, observed);
 
-    /// <summary>Deletes the topic, unless Kafka reports that it does not exist.</summary>
+    /// <summary>Deletes the topic after a final checkpoint, unless Kafka reports that it does not exist.</summary>
     protected override IEnumerable<Effect> PlanDeletion(KafkaTopic resource, ObservedState observed)
     {
-        if (!observed.Topics.TryGetValue(resource.ClusterKey, out var topics) || topics.ContainsKey(resource.TopicName))
-            yield return new TopicEffect.DeleteTopic(resource.TopicName);
+        if (observed.Topics.TryGetValue(resource.ClusterKey, out var topics) && !topics.ContainsKey(resource.TopicName))
+            return [];
+        return
+        [
+            .. BackupCoverage.PlanFinalCheckpoints(resource, observed),
+            new TopicEffect.DeleteTopic(resource.TopicName),
+        ];
     }
 
     protected override string? GuardedNameOf(KafkaTopic resource) => resource.TopicName;

@@ -64,6 +64,9 @@ internal static partial class LiteralSecrets
     /// <summary>Returns true if the text has a secret inside a URL, connection string, header, JSON or PEM.</summary>
     public static bool IsEmbeddedIn(string text) => HasEmbeddedSecret(Mask(text));
 
+    /// <summary>Returns true if the text is more than references or a boolean.</summary>
+    public static bool HasLiteralPart(string text) => IsLiteral(Mask(text));
+
     private static string Mask(string value) => Reference().Replace(value, Placeholder.ToString());
 
     private static bool HasEmbeddedSecret(string masked) =>

@@ -44,9 +44,14 @@ internal sealed class BannerController(
         CancellationToken cancellationToken
     )
     {
+        // The cluster may be in the same commit. MissingParentLoop reports a banner as not ready until it exists.
+        var cluster = ParentOf(run.Desired);
+        if (await Cache.GetParentAsync(cluster, cancellationToken) is null)
+            return new StepResult.Requeue(ReconcileProgress.ClusterNotFound, $"{cluster} does not exist yet");
+
         foreach (var effect in run.Plan(observed)?.Effects.OfType<BannerEffect.ShowBanner>() ?? [])
         {
-            boards.Show(ParentOf(run.Desired), effect.Name, effect.Text);
+            boards.Show(cluster, effect.Name, effect.Text);
             run.RecordOnce(effect);
         }
 

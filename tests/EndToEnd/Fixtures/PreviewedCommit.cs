@@ -18,6 +18,9 @@ internal sealed partial class PreviewedCommit(
     ClusterAuditLog auditLog
 )
 {
+    /// <summary>The changes of the cluster since the commit was planned.</summary>
+    public ClusterAuditLog AuditLog => auditLog;
+
     /// <summary>Plans the commit without pushing it.</summary>
     /// <param name="cluster">
     /// The resource key, such as <c>KafkaCluster/streaming/orders</c>. No change to the cluster may be in progress.

@@ -1,22 +1,15 @@
 using System.Globalization;
 using GitOpsKafka.TestCluster;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
 /// <summary>
 /// Runs the shell blocks of <c>docs/quick-start.md</c> and compares their output with the page. It replaces the example
 /// repository URL, and it omits the two sections that need kind, because the harness provides the cluster, the image
-/// and the CLI. Disposing it deletes the namespaces that the page creates for Kafka.
+/// and the CLI.
 /// </summary>
-internal sealed class QuickStart(NodeCluster cluster, string repositoryUrl, ITestOutputHelper output) : IAsyncDisposable
+internal sealed class QuickStart(EmptyCluster cluster)
 {
-    /// <summary>The address of the Kafka that the page starts for the event topic.</summary>
-    public const string BootstrapServers = "kafka.gitopskafka-events.svc:9092";
-
-    /// <summary>The file that the page commits.</summary>
-    public const string Manifest = "shop.yaml";
-
     private const string ExampleUrl = "https://git.example.com/platform.git";
 
     /// <summary>
@@ -34,12 +27,11 @@ internal sealed class QuickStart(NodeCluster cluster, string repositoryUrl, ITes
 
     private static readonly CancellationToken None = CancellationToken.None;
 
-    private readonly TempFolder _folder = new("quick-start");
-    private readonly List<string> _differences = [];
-
     /// <summary>Runs the page, and fails at the first block that has another exit code than the page states.</summary>
-    public async Task RunAsync()
+    /// <returns>The differences between the output and the page; empty if there are none.</returns>
+    public async Task<List<string>> RunAsync()
     {
+        var differences = new List<string>();
         var environment = await PrepareShellAsync();
         var blocks = CodeBlock.Read("docs/quick-start.md");
         foreach (var (index, block) in blocks.Index())
@@ -51,38 +43,20 @@ internal sealed class QuickStart(NodeCluster cluster, string repositoryUrl, ITes
                 blocks.ElementAtOrDefault(index + 1) is { Language: "text" } shown
                 && ExpectedOutput.FindMissingLine(shown.Text, actual) is { } missing
             )
-                _differences.Add($"{shown.Location} shows\n{missing}\nbut the output is\n{actual}");
+                differences.Add($"{shown.Location} shows\n{missing}\nbut the output is\n{actual}");
         }
-    }
 
-    /// <summary>
-    /// Asserts that each block printed what the page shows. This is separate from <see cref="RunAsync"/>, so that
-    /// outdated output does not hide the results of the assertions that share the installation.
-    /// </summary>
-    public void AssertOutputMatchedThePage() => Assert.True(_differences.Count == 0, string.Join('\n', _differences));
-
-    public async ValueTask DisposeAsync()
-    {
-        _folder.Dispose();
-        await cluster.Kubectl.GetAsync(
-            None,
-            "delete",
-            "namespace",
-            "gitopskafka-events",
-            "quick-start",
-            "--ignore-not-found",
-            "--wait=false"
-        );
+        return differences;
     }
 
     private async Task<string> RunBlockAsync(CodeBlock block, Dictionary<string, string?> environment)
     {
-        var script = Prologue + block.Text.Replace(ExampleUrl, repositoryUrl, StringComparison.Ordinal);
-        var run = await ToolRun.RunAsync("bash", ["-c", script], None, environment, _folder.Path);
-        output.WriteLine(
+        var script = Prologue + block.Text.Replace(ExampleUrl, cluster.Repository.GitUrl, StringComparison.Ordinal);
+        var run = await ToolRun.RunAsync("bash", ["-c", script], None, environment, cluster.Home);
+        cluster.Output.WriteLine(
             string.Create(CultureInfo.InvariantCulture, $"{block.Location} ({run.Duration.TotalSeconds:0.0} s)")
         );
-        output.WriteLine(run.Output);
+        cluster.Output.WriteLine(run.Output);
         var exitCode = block.Introduction.Contains("exits with 1", StringComparison.Ordinal) ? 1 : 0;
         Assert.True(run.ExitCode == exitCode, $"{block.Location} exited with {run.ExitCode}:\n{run.Output}");
         return run.Output;
@@ -93,13 +67,13 @@ internal sealed class QuickStart(NodeCluster cluster, string repositoryUrl, ITes
     /// </summary>
     private async Task<Dictionary<string, string?>> PrepareShellAsync()
     {
-        Directory.CreateSymbolicLink(_folder.File("GitOpsKafka"), Checkout.Root);
+        Directory.CreateSymbolicLink(Path.Combine(cluster.Home, "GitOpsKafka"), Checkout.Root);
         await File.WriteAllTextAsync(
-            _folder.File(".gitconfig"),
+            Path.Combine(cluster.Home, ".gitconfig"),
             "[user]\nname = Ada Lovelace\nemail = ada@example.com\n"
         );
         await File.WriteAllTextAsync(
-            _folder.File(".commands"),
+            Path.Combine(cluster.Home, ".commands"),
             $$"""
             gitopskafka() { dotnet "{{Checkout.GetProgramPath("cli")}}" "$@"; }
             kubectl() { "{{TestDependencies.WithNodes.Kubectl}}" "$@"; }
@@ -108,9 +82,9 @@ internal sealed class QuickStart(NodeCluster cluster, string repositoryUrl, ITes
         );
         return new Dictionary<string, string?>(StringComparer.Ordinal)
         {
-            ["HOME"] = _folder.Path,
-            ["BASH_ENV"] = _folder.File(".commands"),
-            ["KUBECONFIG"] = cluster.KubeconfigPath,
+            ["HOME"] = cluster.Home,
+            ["BASH_ENV"] = Path.Combine(cluster.Home, ".commands"),
+            ["KUBECONFIG"] = cluster.Nodes.KubeconfigPath,
         };
     }
 }

@@ -32,7 +32,6 @@ public sealed class RealPlatform : IAsyncLifetime
     private Kubernetes? _kubernetes;
     private Task<ProvisioningTimes>? _provisioning;
     private TestNamespaces? _namespaces;
-    private bool _isInstalled;
 
     /// <summary>The reason why the tests cannot run on this machine, or null if they can.</summary>
     public string? SkipReason { get; private set; }
@@ -125,14 +124,13 @@ public sealed class RealPlatform : IAsyncLifetime
     /// <summary>Runs <c>gitopskafka audit</c> against the event topic and returns its output.</summary>
     internal async Task<string> AuditAsync(params IEnumerable<string> arguments)
     {
-        var servers = _isInstalled ? QuickStart.BootstrapServers : _eventBroker!.BootstrapServers;
         var commandLine = Cluster.WithClusterDns([
             "dotnet",
             Checkout.GetProgramPath("cli"),
             "audit",
             .. arguments,
             "--bootstrap-servers",
-            servers,
+            _eventBroker!.BootstrapServers,
         ]);
         return (await ToolRun.RunAsync(commandLine[0], commandLine.Skip(1), None)).EnsureSuccess().Output;
     }
@@ -160,16 +158,18 @@ public sealed class RealPlatform : IAsyncLifetime
         return JsonElement.Parse((run.ExitCode == 1 ? run : run.EnsureSuccess()).Output);
     }
 
+    /// <summary>Returns the id of the last commit.</summary>
+    internal Task<string> GetHeadAsync() => _workingCopy!.GitAsync(None, "rev-parse", "HEAD");
+
     /// <summary>Pushes a commit without sending a webhook.</summary>
     internal Task CommitAsync(IReadOnlyDictionary<string, string?> files, string message) =>
         _workingCopy!.CommitAndPushAsync(files, message, None);
 
     /// <summary>
     /// Replaces the local processes with the pods of <c>manifests/install</c> while <paramref name="action"/> runs. The
-    /// quick start installs the pods. An overlay with the documented Secrets then reconfigures them. They track
-    /// the same repository as the local processes, and write to the event topic of the quick start.
+    /// pods track the same repository and write to the same event topic.
     /// </summary>
-    internal Task RunInstalledAsync(QuickStart quickStart, Func<Installation, Task> action) =>
+    internal Task RunInstalledAsync(Func<Installation, Task> action) =>
         RunWithoutProductAsync(async () =>
         {
             await using var installation = new Installation(
@@ -177,21 +177,9 @@ public sealed class RealPlatform : IAsyncLifetime
                 _repository!.PrivateUrl,
                 _git!.CaFile,
                 _hookSecret,
-                QuickStart.BootstrapServers
+                _eventBroker!.BootstrapServers
             );
             await installation.BuildImageAsync();
-            _isInstalled = true;
-            try
-            {
-                await quickStart.RunAsync();
-            }
-            finally
-            {
-                // The quick start pushes from its own clone. Remove its cluster even if it failed, to free the CPUs.
-                await _workingCopy!.PullAsync(None);
-                await CommitAsync(new Dictionary<string, string?> { [QuickStart.Manifest] = null }, "End quick start");
-            }
-
             await installation.StartAsync();
             _reconciler = ProductInstance.At(await installation.GetHookUrlAsync());
             await action(installation);
@@ -207,7 +195,6 @@ public sealed class RealPlatform : IAsyncLifetime
         }
         finally
         {
-            _isInstalled = false;
             await StopProductAsync();
             await StartProductAsync();
         }

@@ -69,6 +69,24 @@ internal static class TrialManifests
 
             """;
 
+    /// <summary>A suspended backup, and a restore whose pod stays pending because its claim does not exist.</summary>
+    public const string BackupAndRestore = """
+        apiVersion: gitopskafka.io/v1alpha1
+        kind: KafkaBackup
+        metadata: {name: trial, namespace: trial}
+        spec: {clusterRef: {name: trial}, suspend: true, storage: {volume: {claimName: missing}}}
+        ---
+        apiVersion: gitopskafka.io/v1alpha1
+        kind: KafkaRestore
+        metadata: {name: trial, namespace: trial}
+        spec:
+          clusterRef: {name: trial}
+          storage: {volume: {claimName: missing}}
+          topics: {include: [unused]}
+          schemas: false
+
+        """;
+
     /// <summary>A listener that needs Services and Ingresses.</summary>
     public const string IngressListener = """
             - name: outside

@@ -1,5 +1,7 @@
 using System.Net;
+using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Tests.Integration.Crashes;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Unit.Webhook;
@@ -20,7 +22,7 @@ public sealed class FuzzTests(OldAdmissionApiServer server, ITestOutputHelper ou
     /// </summary>
     private const int MaxGrowthMiB = 128;
 
-    private static int MutantCount => Campaign.IsSoak ? 100_000 : 4_000;
+    private static int MutantCount => Campaign.IsSoak ? 100_000 : 2_000;
 
     [SkippableFact]
     public async Task Mutated_requests_get_a_response_and_leak_no_memory()
@@ -55,6 +57,44 @@ public sealed class FuzzTests(OldAdmissionApiServer server, ITestOutputHelper ou
             for (var sent = 0; sent < MutantCount / 2; sent++)
                 count += await IsValidatedAsync(http, mutator.Next()) ? 1 : 0;
             return count;
+        }
+    }
+
+    [SkippableFact]
+    public async Task Oversized_requests_are_denied_with_their_uid_and_leak_no_memory()
+    {
+        Skip.If(server.SkipReason is not null, server.SkipReason);
+        using var http = server.Ca.CreateHttpClient();
+        var body = Encoding.UTF8.GetBytes(
+            $$$$"""{"kind":"AdmissionReview","apiVersion":"admission.k8s.io/v1","request":{"uid":"705ab4f5","object":{"spec":"{{{{new string('x', 8 << 20)}}}}"}}}"""
+        );
+        await SendAsync(5);
+        var before = server.Webhook.ResidentMiB;
+
+        await SendAsync(40);
+
+        output.WriteLine(
+            $"Resident memory was {before:0} MiB before and {server.Webhook.ResidentMiB:0} MiB after 40 "
+                + "requests of 8 MiB"
+        );
+        Assert.InRange(server.Webhook.ResidentMiB, 0, before + 64);
+
+        async Task SendAsync(int count)
+        {
+            for (var index = 0; index < count; index++)
+            {
+                using var content = new ByteArrayContent(body) { Headers = { ContentType = new("application/json") } };
+                using var httpResponse = await http.PostAsync(server.Webhook.Url, content);
+                var response = JsonNode.Parse(await httpResponse.Content.ReadAsStringAsync())!["response"]!;
+                Assert.Equal(
+                    ("705ab4f5", false, 413),
+                    (
+                        response["uid"]!.GetValue<string>(),
+                        response["allowed"]!.GetValue<bool>(),
+                        response["status"]!["code"]!.GetValue<int>()
+                    )
+                );
+            }
         }
     }
 

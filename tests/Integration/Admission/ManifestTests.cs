@@ -29,6 +29,7 @@ public abstract class ManifestTests(AdmissionApiServer server, ITestOutputHelper
         SmallManifests.All("small", "4.3.1", "controllers"),
         SmallManifests.All("old", "3.9.2", "zookeeper"),
         TrialManifests.All("1Gi", TrialManifests.IngressListener),
+        TrialManifests.BackupAndRestore,
         OrdersManifests.Topic("payments"),
     ];
 

@@ -16,7 +16,7 @@ namespace GitOpsKafka.Tests.Integration.Admission;
 /// <summary>Tests that stricter rules do not prevent edits to existing resources.</summary>
 public abstract class RatchetTests(AdmissionApiServer server, ITestOutputHelper output)
 {
-    private const int ObjectCount = 1_000;
+    private static int ObjectCount => Campaign.IsSoak ? 1_000 : 150;
 
     private static readonly ApplyOptions Author = new("ratchet");
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
@@ -57,6 +58,8 @@ internal static class ResourceManifest
             SchemaRegistry registry => registry.Status,
             Schema schema => schema.Status,
             RestProxy proxy => proxy.Status,
+            KafkaBackup backup => backup.Status,
+            KafkaRestore restore => restore.Status,
             GitSource source => source.Status,
             _ => ((KafkaCluster)resource).Status,
         };

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
@@ -9,7 +8,7 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Admission;
 
-/// <summary>Tests which writes reach the webhook, and how the webhook handles oversized requests.</summary>
+/// <summary>Tests which writes reach the webhook.</summary>
 public abstract class ReviewTests(AdmissionApiServer server, bool skipsIrrelevantWrites, ITestOutputHelper output)
 {
     private const int WriteCount = 20;
@@ -42,44 +41,6 @@ public abstract class ReviewTests(AdmissionApiServer server, bool skipsIrrelevan
         // If the API server's cache lags behind its last write, it retries the next write and calls the webhook again.
         Assert.InRange(await server.Webhook.GetReviewCountAsync(), expected, expected + (WriteCount / 4));
         output.WriteLine($"{expected - before} admission requests for {WriteCount + 1} writes");
-    }
-
-    [SkippableFact]
-    public async Task Oversized_requests_are_denied_with_their_uid_and_leak_no_memory()
-    {
-        Skip.If(server.SkipReason is not null, server.SkipReason);
-        using var http = server.Ca.CreateHttpClient();
-        var body = Encoding.UTF8.GetBytes(
-            $$$$"""{"kind":"AdmissionReview","apiVersion":"admission.k8s.io/v1","request":{"uid":"705ab4f5","object":{"spec":"{{{{new string('x', 8 << 20)}}}}"}}}"""
-        );
-        await SendAsync(5);
-        var before = server.Webhook.ResidentMiB;
-
-        await SendAsync(40);
-
-        output.WriteLine(
-            $"Resident memory was {before:0} MiB before and {server.Webhook.ResidentMiB:0} MiB after 40 "
-                + "requests of 8 MiB"
-        );
-        Assert.InRange(server.Webhook.ResidentMiB, 0, before + 64);
-
-        async Task SendAsync(int count)
-        {
-            for (var index = 0; index < count; index++)
-            {
-                using var content = new ByteArrayContent(body) { Headers = { ContentType = new("application/json") } };
-                using var httpResponse = await http.PostAsync(server.Webhook.Url, content);
-                var response = JsonNode.Parse(await httpResponse.Content.ReadAsStringAsync())!["response"]!;
-                Assert.Equal(
-                    ("705ab4f5", false, 413),
-                    (
-                        response["uid"]!.GetValue<string>(),
-                        response["allowed"]!.GetValue<bool>(),
-                        response["status"]!["code"]!.GetValue<int>()
-                    )
-                );
-            }
-        }
     }
 
     /// <summary>Returns a KafkaTopic.</summary>

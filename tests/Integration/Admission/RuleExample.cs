@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
@@ -45,6 +46,7 @@ internal sealed partial record RuleExample(RuleCase Case, bool IsBad)
             .Concat(Input.Related.OfKind<KafkaConnect>(Input.Subject.Metadata.Namespace))
             .Concat(Input.Related.OfKind<KafkaConnector>(Input.Subject.Metadata.Namespace))
             .Concat(Input.Related.OfKind<RestProxy>(Input.Subject.Metadata.Namespace))
+            .Concat(Input.Related.OfKind<KafkaBackup>(Input.Subject.Metadata.Namespace))
             .Where(other => other.Metadata.DeletionTimestamp is null && other.Key != Input.Subject.Key);
 
     /// <summary>Compares a response with what the rule requires.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
@@ -159,6 +160,8 @@ internal sealed class CelServer : IAsyncDisposable
             SchemaRegistry registry => registry.Spec,
             Schema schema => schema.Spec,
             RestProxy proxy => proxy.Spec,
+            KafkaBackup backup => backup.Spec,
+            KafkaRestore restore => restore.Spec,
             GitSource source => source.Spec,
             _ => ((KafkaCluster)resource).Spec,
         };

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using CsCheck;
@@ -90,6 +91,7 @@ public sealed partial class CelTests(ITestOutputHelper output)
     /// estimate differently.
     /// </summary>
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Crds_are_accepted_with_doubled_size_limits()
     {
         Skip.If(
@@ -123,45 +125,58 @@ public sealed partial class CelTests(ITestOutputHelper output)
         string[] files = [.. Crds, Policies];
         await using var server = await CelServer.StartAsync(files);
 
-        foreach (var manifest in files.SelectMany(file => file.Split("\n---\n")))
-        {
-            var desired = ParseObject(
-                await server.Kubectl.RunAsync(
-                    manifest,
-                    None,
-                    "create",
-                    "--dry-run=client",
-                    "--validate=false",
-                    "-o",
-                    "json",
-                    "-f",
-                    "-"
-                )
-            );
-            var live = ParseObject(await server.Kubectl.RunAsync(manifest, None, "get", "-o", "json", "-f", "-"));
-            Assert.Empty(ObjectDiff.Between(desired, live, MetadataKeys.FieldManager));
-        }
+        var manifests = string.Join("---\n", files);
+
+        var desired = ParseObjects(
+            await server.Kubectl.RunAsync(
+                manifests,
+                None,
+                "create",
+                "--dry-run=client",
+                "--validate=false",
+                "-o",
+                "json",
+                "-f",
+                "-"
+            )
+        );
+        var live = ParseObjects(await server.Kubectl.RunAsync(manifests, None, "get", "-o", "json", "-f", "-"));
+
+        Assert.Equal(files.Sum(file => file.Split("\n---\n").Length), desired.Count);
+        Assert.Equal(desired.Select(manifest => manifest.Key), live.Select(manifest => manifest.Key));
+        Assert.All(desired.Zip(live), pair =>
+            Assert.Empty(ObjectDiff.Between(pair.First, pair.Second, MetadataKeys.FieldManager))
+        );
     }
 
     /// <summary>Returns the ids of the rules that the schema of a kind expresses in CEL.</summary>
     private static IEnumerable<string> SchemaRuleIdsOf(string kind) =>
         RuleSet.Of(kind).Where(rule => !rule.SchemaConstraints.IsEmpty).Select(rule => rule.Info.Id);
 
-    private static KubeObject ParseObject(ToolRun run)
+    /// <summary>Reads one JSON value per object from <c>kubectl create</c>, or a list from <c>kubectl get</c>.</summary>
+    private static List<KubeObject> ParseObjects(ToolRun run)
     {
-        run.EnsureSuccess();
-        var json = JsonElement.Parse(run.Output);
-        // "kubectl get -f" returns a list even for a single object.
-        json = json.TryGetProperty("items", out var items) ? items[0] : json;
-        return KubeObject.Of(
-            new ResourceType(
-                json.GetProperty("apiVersion").GetString()!.Split('/')[0],
-                "v1",
-                "",
-                json.GetProperty("kind").GetString()!
-            ),
-            json
+        var reader = new Utf8JsonReader(
+            Encoding.UTF8.GetBytes(run.EnsureSuccess().Output),
+            new JsonReaderOptions { AllowMultipleValues = true }
         );
+        var objects = new List<KubeObject>();
+        while (reader.Read())
+        {
+            var json = JsonElement.ParseValue(ref reader);
+            if (json.TryGetProperty("items", out var items))
+                objects.AddRange(items.EnumerateArray().Select(ToObject));
+            else
+                objects.Add(ToObject(json));
+        }
+
+        return objects;
+    }
+
+    private static KubeObject ToObject(JsonElement json)
+    {
+        var group = json.GetProperty("apiVersion").GetString()!.Split('/')[0];
+        return KubeObject.Of(new ResourceType(group, "v1", "", json.GetProperty("kind").GetString()!), json);
     }
 
     private static void AssertSameRejections(Violation[] violations, IReadOnlyList<StatusCause>? causes)

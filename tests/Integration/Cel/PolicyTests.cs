@@ -1,12 +1,13 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Integration.Crashes;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Unit.Platform.Rules;
 using Xunit.Abstractions;
@@ -27,17 +28,16 @@ public sealed class PolicyTests(ITestOutputHelper output)
             .Distinct(),
     ];
 
-    /// <summary>A resource whose policies come last in the policy file.</summary>
-    private static readonly RestProxy LastPolicyProbe = RegistrySamples.Partners.With(spec =>
-        spec with
-        {
-            DeletionProtection = true,
-        }
-    );
+    /// <summary>A resource whose name the last policy in the policy file denies.</summary>
+    private static readonly KafkaRestore LastPolicyProbe = BackupCases.Undo with
+    {
+        Metadata = BackupCases.Undo.Metadata with { Name = "undo.v1" },
+    };
 
     /// <summary>
-    /// Uses the examples that the unit tests have for every rule. The server evaluates policies only for a write that
-    /// passes schema validation, and it reports only one of the policies that deny the write.
+    /// Uses the examples that the unit tests have for the rules with a policy, and under soak those of every rule. The
+    /// server evaluates policies only for a write that passes schema validation, and it reports only one of the
+    /// policies that deny the write.
     /// </summary>
     [SkippableFact]
     public async Task Policies_reject_the_same_writes_as_the_rules_with_the_same_messages()
@@ -50,7 +50,8 @@ public sealed class PolicyTests(ITestOutputHelper output)
         var writes = new ConcurrentBag<RuleInput>();
         await Parallel.ForEachAsync(
             RuleCases
-                .All.SelectMany(ruleCase =>
+                .All.Where(ruleCase => Campaign.IsSoak || PolicyRuleIds.Contains(ruleCase.Id))
+                .SelectMany(ruleCase =>
                     new[] { (ruleCase.Id, Write: ruleCase.Bad), (ruleCase.Id, Write: ruleCase.Good) }
                 )
                 .Index(),
@@ -200,11 +201,10 @@ public sealed class PolicyTests(ITestOutputHelper output)
     /// </summary>
     private static async Task EnforcePoliciesAsync(CelServer server)
     {
-        await server.CreateAsync(LastPolicyProbe);
         (await server.Kubectl.ApplyAsync(CelTests.Policies, None)).EnsureSuccess();
         await Eventually.TrueAsync(
             async () =>
-                await server.DryRunAsync(new RuleInput(LastPolicyProbe, null, NoRelatedResources.Instance)) is not null,
+                await server.DryRunAsync(new RuleInput(null, LastPolicyProbe, NoRelatedResources.Instance)) is not null,
             "the last policy to become active"
         );
     }

@@ -10,6 +10,7 @@ namespace GitOpsKafka.Tests.Integration.Certificates;
 public sealed class ReloadTests(ITestOutputHelper output)
 {
     [SkippableTheory]
+    [Trait("Category", "Soak")]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
     public async Task Rotation_of_both_cas_causes_no_client_errors(string version)
     {

@@ -21,11 +21,16 @@ public sealed class ChartEquivalenceTests : IDisposable
 
     private readonly HelmChart _chart = new();
 
-    [SkippableFact]
-    public async Task Chart_equals_the_base_with_the_recommended_component()
+    [SkippableTheory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Chart_equals_the_base_with_the_recommended_component(bool hasConsole)
     {
-        var chart = await _chart.RenderAsync(Values, "--namespace=gitopskafka");
-        var kustomization = await BuildKustomizationAsync();
+        var values = hasConsole ? $"{Values}\n{ConsoleChartTests.RequiredValues}" : Values;
+        var chart = await _chart.RenderAsync(values, "--namespace=gitopskafka");
+        var kustomization = await BuildKustomizationAsync(hasConsole);
+        if (hasConsole)
+            RemoveLoginConfiguration(chart);
         var settingsName = RenderedObjects.NameOf(
             Assert.Single(new RenderedObjects(kustomization).OfKind("ConfigMap"), item =>
                 RenderedObjects.NameOf(item).StartsWith("gitopskafka-settings-", StringComparison.Ordinal)
@@ -49,13 +54,22 @@ public sealed class ChartEquivalenceTests : IDisposable
 
     public void Dispose() => _chart.Dispose();
 
-    private static async Task<string> BuildKustomizationAsync()
+    /// <summary>Removes the keys that a user of Kustomize adds in the overlay.</summary>
+    private static void RemoveLoginConfiguration(RenderedObjects chart)
+    {
+        chart.Settings.AsObject().Remove("Console__Url");
+        var variables = chart.Container("console")["env"]!.AsArray();
+        variables.RemoveAll(variable => variable!["name"]!.ToString() is "Oidc__IssuerUrl" or "Oidc__ClientId");
+    }
+
+    private static async Task<string> BuildKustomizationAsync(bool hasConsole)
     {
         using var overlay = new TempFolder("overlay");
         var manifests = Path.GetRelativePath(overlay.Path, Path.Combine(Checkout.Root, "manifests"));
+        var console = hasConsole ? $", {manifests}/console" : "";
         await File.WriteAllTextAsync(
             overlay.File("kustomization.yaml"),
-            $"resources: [{manifests}/install]\ncomponents: [{manifests}/recommended]\n"
+            $"resources: [{manifests}/install]\ncomponents: [{manifests}/recommended{console}]\n"
         );
         var run = await ToolRun.RunAsync(TestDependencies.Current.Kustomize!, ["build", overlay.Path], default);
         return run.EnsureSuccess().Output;

@@ -58,6 +58,7 @@ public sealed class ChartReleaseTests(ITestOutputHelper output) : IAsyncLifetime
 
     /// <summary>The steps share one test, because each needs the CRDs that the first one leaves.</summary>
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Release_is_installed_upgraded_uninstalled_and_installed_in_namespaces()
     {
         var values = $$"""

@@ -35,6 +35,27 @@ public sealed class ChartRenderingTests : IDisposable
     }
 
     [SkippableFact]
+    public async Task Tracing_is_configured_for_the_reconciler_and_the_worker()
+    {
+        var chart = await _chart.RenderAsync(
+            "tracing: {endpoint: 'http://collector:4317', protocol: grpc, headersSecretName: otlp, samplingRatio: 0.25}"
+        );
+
+        foreach (var component in new[] { "reconciler", "worker" })
+        {
+            Assert.Equal("http://collector:4317", chart.Variable(component, "OTEL_EXPORTER_OTLP_ENDPOINT"));
+            Assert.Equal("grpc", chart.Variable(component, "OTEL_EXPORTER_OTLP_PROTOCOL"));
+            Assert.Equal("0.25", chart.Variable(component, "OTEL_TRACES_SAMPLER_ARG"));
+            AssertIs(
+                "{secretKeyRef: {name: otlp, key: headers, optional: true}}",
+                Named(chart.Container(component)["env"], "OTEL_EXPORTER_OTLP_HEADERS")!["valueFrom"]
+            );
+        }
+
+        Assert.Null(chart.Variable("webhook", "OTEL_EXPORTER_OTLP_ENDPOINT"));
+    }
+
+    [SkippableFact]
     public async Task Event_cluster_gets_its_values_and_the_placement_of_the_other_pods()
     {
         const string Values = """
@@ -417,12 +438,43 @@ public sealed class ChartRenderingTests : IDisposable
             "[{port: http, honorLabels: true, interval: 30s}, {port: health, honorLabels: true, interval: 30s}]",
             monitor["spec"]!["podMetricsEndpoints"]
         );
-        Assert.All([monitor, rule], item => AssertIs("prometheus", item["metadata"]!["labels"]!["release"]));
+        var backups = chart.Get("PodMonitor", "gitopskafka-backups");
+        AssertIs("{any: true}", backups["spec"]!["namespaceSelector"]);
+        AssertIs("[{port: http, interval: 30s}]", backups["spec"]!["podMetricsEndpoints"]);
+        Assert.All([monitor, backups, rule], item => AssertIs("prometheus", item["metadata"]!["labels"]!["release"]));
         var file = Path.Combine(Checkout.Root, "manifests", "monitoring", "rules.yaml");
         var expected = Parse(await File.ReadAllTextAsync(file))[0];
         var alerts = expected["groups"]![0]!["rules"]!.AsArray();
         Assert.Equal(1, alerts.RemoveAll(alert => alert!["alert"]!.ToString() == "KafkaPartitionsOffline"));
         Assert.True(JsonNode.DeepEquals(expected, rule["spec"]));
+    }
+
+    [SkippableFact]
+    public async Task Dashboards_are_copied_unchanged_and_Kafka_nodes_get_the_cluster_label()
+    {
+        var chart = await RenderAsync(
+            """
+            monitoring:
+              podMonitor: {enabled: true, kafka: true}
+              dashboards: {enabled: true, namespace: grafana, annotations: {grafana_folder: Kafka}}
+            """
+        );
+
+        var files = Directory.GetFiles(GrafanaDashboard.Folder, "*.json");
+        Assert.NotEmpty(files);
+        foreach (var file in files)
+        {
+            var map = chart.Get("ConfigMap", $"{Path.GetFileNameWithoutExtension(file)}-dashboard");
+            Assert.Equal(await File.ReadAllTextAsync(file), (string?)map["data"]![Path.GetFileName(file)]);
+            Assert.Equal("1", (string?)map["metadata"]!["labels"]!["grafana_dashboard"]);
+            AssertIs("grafana", map["metadata"]!["namespace"]);
+            AssertIs("{grafana_folder: Kafka}", map["metadata"]!["annotations"]);
+        }
+
+        AssertIs(
+            "[{sourceLabels: [__meta_kubernetes_pod_label_gitopskafka_io_cluster], targetLabel: cluster}]",
+            chart.Get("PodMonitor", "gitopskafka-kafka")["spec"]!["podMetricsEndpoints"]![0]!["relabelings"]
+        );
     }
 
     public void Dispose() => _chart.Dispose();

@@ -49,6 +49,7 @@ public sealed class ChartValuesTests : IDisposable
 
     [SkippableTheory]
     [InlineData("events: {cluster: {replicas: 2}}", "/events/cluster/replicas")]
+    [InlineData("tracing: {endpoint: 'collector:4318'}", "/tracing/endpoint")]
     [InlineData("webhook: {certificateSecret: own}", "must be set together")]
     [InlineData("webhook: {certificateSecret: own, certManager: {enabled: true}}", "mutually exclusive")]
     [InlineData("monitoring: {alerts: {enabled: true, disabled: [Typo]}}", "unknown alerts: Typo")]

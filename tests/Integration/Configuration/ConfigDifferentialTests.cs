@@ -64,6 +64,7 @@ public sealed class ConfigDifferentialTests(ITestOutputHelper output)
     }
 
     [SkippableTheory]
+    [Trait("Category", "Soak")]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
     public async Task Rules_deny_exactly_what_Kafka_rejects(string version)
     {

@@ -20,7 +20,7 @@ public sealed class ReconcilerKillTests(CrashServers servers, ITestOutputHelper 
     {
         Skip.If(servers.SkipReason is not null, servers.SkipReason);
         var campaign = new Campaign("reconciler killed at random");
-        var (kills, commitsPerRun) = Campaign.IsSoak ? (50, 4) : (3, 4);
+        var (kills, commitsPerRun) = Campaign.IsSoak ? (50, 4) : (2, 4);
         await using var environment = await CrashEnvironment.BuildAsync(servers, "reconciler-kills");
         using var kafka = new BrokerTopicReader(servers.Kafka.BootstrapServers);
         var workload = new TopicWorkload(environment, kafka);

@@ -16,6 +16,7 @@ public sealed class TakeoverTests(CrashServers servers, ITestOutputHelper output
     private static readonly int Rounds = Campaign.IsSoak ? 8 : 1;
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Second_worker_finishes_the_rolling_restart_of_a_killed_worker()
     {
         Skip.If(servers.SkipReason is not null, servers.SkipReason);

@@ -12,12 +12,15 @@ public sealed class WorkerKillTests(CrashServers servers, ITestOutputHelper outp
     /// <summary>The timeout for one commit, during which the worker may be killed many times.</summary>
     private static readonly TimeSpan ConvergenceTimeout = TimeSpan.FromMinutes(Campaign.IsSoak ? 15 : 3);
 
+    /// <summary>The writes that are most likely to be repeated or lost. See <see cref="SoakKillPoints"/>.</summary>
+    private static readonly string[] KillPoints = ["create-topic 1", "publish 3", "apply 1 after", "delete-topic 1"];
+
     /// <summary>
     /// Each kind of write, in the order in which the commits of <see cref="PushCommitsAsync"/> cause them. A process
     /// reaches "publish 3" when it has finished one change and starts the next. The apply that follows therefore writes
     /// the resource itself, while all of its generated objects are still outdated.
     /// </summary>
-    private static readonly string[] KillPoints =
+    private static readonly string[] SoakKillPoints =
     [
         "publish 2",
         "apply 1",
@@ -87,15 +90,17 @@ public sealed class WorkerKillTests(CrashServers servers, ITestOutputHelper outp
         }
     }
 
-    private static IEnumerable<string> PlanKillPoints(Campaign campaign) =>
-        Campaign.IsSoak
-            ? Enumerable
-                .Range(0, 100)
-                .Select(_ => RandomWriteKinds[campaign.Random.Next(RandomWriteKinds.Length)])
-                .Select(kind => $"{kind} {campaign.Random.Next(1, kind == "any" ? 9 : 3)} {BeforeOrAfter(campaign)}")
-            : KillPoints.Select(write =>
-                write.Count(letter => letter == ' ') == 2 ? write : $"{write} {BeforeOrAfter(campaign)}"
-            );
+    private static IEnumerable<string> PlanKillPoints(Campaign campaign)
+    {
+        var planned = (Campaign.IsSoak ? SoakKillPoints : KillPoints).Select(write =>
+            write.Count(letter => letter == ' ') == 2 ? write : $"{write} {BeforeOrAfter(campaign)}"
+        );
+        var random = Enumerable
+            .Range(0, Campaign.IsSoak ? 100 : 0)
+            .Select(_ => RandomWriteKinds[campaign.Random.Next(RandomWriteKinds.Length)])
+            .Select(kind => $"{kind} {campaign.Random.Next(1, kind == "any" ? 9 : 3)} {BeforeOrAfter(campaign)}");
+        return planned.Concat(random);
+    }
 
     private static string BeforeOrAfter(Campaign campaign) => campaign.Random.Next(2) == 0 ? "before" : "after";
 
@@ -118,7 +123,7 @@ public sealed class WorkerKillTests(CrashServers servers, ITestOutputHelper outp
         ];
         foreach (var commit in commits)
             await CommitAsync(campaign, environment, scenario, supervisor, commit.Message, commit.Push);
-        for (var extra = 0; !supervisor.IsComplete && extra < 100; extra++)
+        for (var extra = 0; !supervisor.IsComplete && extra < 150; extra++)
         {
             var (message, push) = CommitThatCauses(
                 supervisor.PlannedKillPoints.ElementAtOrDefault(supervisor.Kills.Count)?.Split(' ')[0],

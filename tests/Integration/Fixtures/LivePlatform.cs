@@ -4,6 +4,7 @@ using System.Text.Json;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Unit.Tracing;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
@@ -15,6 +16,9 @@ namespace GitOpsKafka.Tests.Integration.Fixtures;
 /// </summary>
 public abstract class LivePlatform(bool isModern) : IAsyncLifetime
 {
+    /// <summary>The URL in the links of commit statuses. No test opens it.</summary>
+    public const string ConsoleUrl = "https://console.example.com";
+
     private static readonly CancellationToken None = CancellationToken.None;
 
     private readonly TempFolder _folder = new("live-platform");
@@ -64,6 +68,9 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
     /// <summary>The events that have arrived on the event topic so far.</summary>
     internal EventTopicRecorder Events { get; private set; } = null!;
 
+    /// <summary>Receives the spans of the reconciler and the worker. The modern platform runs without tracing.</summary>
+    internal OtlpReceiver? Collector { get; private set; }
+
     internal TestAuditLog AuditLog => new(Kafka.BootstrapServers);
 
     public async Task InitializeAsync()
@@ -83,6 +90,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
                 Reconciler,
                 Worker,
                 Webhook,
+                Collector,
                 _pods,
                 Kafka,
                 _git,
@@ -192,6 +200,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
                 new[] { $"--Kafka:Bootstrap:KafkaCluster/streaming/{name}", Kafka.BootstrapServers }
             ),
         ];
+        Collector = isModern ? null : await OtlpReceiver.StartAsync();
         Reconciler = new ProductProcess(
             "reconciler",
             _folder.Path,
@@ -202,8 +211,13 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
                 _folder.CreateFolder("reconciler-spool"),
                 "--cache-directory",
                 _folder.CreateFolder("git-cache"),
+                "--console-url",
+                ConsoleUrl,
             ]
-        );
+        )
+        {
+            CollectorUrl = Collector?.Url,
+        };
         // No node loads certificates here, so the worker checks them at the same short interval whether or not a reload
         // is pending.
         Worker = new ProductProcess(
@@ -218,7 +232,10 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
                 "--Certificates:PendingInterval",
                 "00:00:02",
             ]
-        );
+        )
+        {
+            CollectorUrl = Collector?.Url,
+        };
         Webhook = new WebhookProcess(_folder.Path, Plane.Ca);
         await Task.WhenAll(
             Worker.StartAsync(None),
@@ -235,7 +252,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
     }
 
     private static string[] ClusterNames { get; } =
-    ["orders", "payments", "inventory", "ledger", "loans", "depot", "guests", "cards", "refunds"];
+    ["orders", "payments", "inventory", "ledger", "loans", "depot", "guests", "cards", "refunds", "ratings"];
 
     private string HookSecretFile => Path.Combine(_folder.Path, "hook-secret");
 

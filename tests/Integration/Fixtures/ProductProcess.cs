@@ -42,13 +42,20 @@ internal sealed class ProductProcess : IAsyncDisposable
     /// <summary>Options of <c>dotnet exec</c>, such as <c>--runtimeconfig FILE</c>.</summary>
     public IReadOnlyList<string> HostOptions { get; init; } = [];
 
+    /// <summary>The URL of an OTLP collector; null to leave tracing off.</summary>
+    public string? CollectorUrl { get; init; }
+
     public void Start() =>
         _process = ChildProcess.Start(
             Name,
             "dotnet",
             ["exec", .. HostOptions, _dll, .. _arguments, "--urls", Url.ToString()],
             _logFile,
-            ResolverEnvironment
+            new Dictionary<string, string?>(ResolverEnvironment)
+            {
+                ["OTEL_EXPORTER_OTLP_ENDPOINT"] = CollectorUrl,
+                ["OTEL_BSP_SCHEDULE_DELAY"] = "200",
+            }
         );
 
     /// <summary>Starts the process and waits until it reports that it is ready.</summary>

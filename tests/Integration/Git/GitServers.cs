@@ -45,6 +45,7 @@ public sealed class GitServers : IAsyncLifetime
         Action<GitSourceOptions>? configure = null
     )
     {
+        Skip.If(transport == "ssh" && SshServer.SkipReason is not null, SshServer.SkipReason);
         var url = transport switch
         {
             "git" => repository.GitUrl,

@@ -11,6 +11,7 @@ public sealed class ToolPackageTests
     private static readonly string[] Runtimes = ["linux-x64", "linux-arm64", "osx-x64", "osx-arm64", "win-x64"];
 
     [Fact]
+    [Trait("Category", "Soak")]
     public async Task Tool_installs_from_its_package_and_runs_the_demo()
     {
         using var folder = new TempFolder("package");

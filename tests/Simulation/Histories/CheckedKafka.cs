@@ -13,6 +13,8 @@ internal sealed class CheckedKafka(IKafkaAdminProvider inner, WriteInvariants in
             invariants.CheckTopicWrite(process, cluster, topic, isDelete)
         );
 
+    public ISchemaRegistry ForRegistry(ResourceKey registry) => inner.ForRegistry(registry);
+
     private sealed class Admin(IKafkaAdmin inner, Action<string, bool> checkWrite) : DelegatingKafkaAdmin
     {
         /// <summary>

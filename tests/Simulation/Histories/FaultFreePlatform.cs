@@ -52,6 +52,9 @@ internal sealed class FaultFreePlatform
     /// <summary>Makes the reconciler read the repository immediately.</summary>
     public void TriggerReconcile() => _processes.Hook?.Signal();
 
+    /// <summary>Kills the worker. It restarts within 21 seconds.</summary>
+    public void KillWorker() => _worker.Kill();
+
     /// <summary>Waits until the platform matches the last commit.</summary>
     public async Task WaitForConvergenceAsync()
     {

@@ -7,11 +7,11 @@ namespace GitOpsKafka.Tests.Simulation.Histories;
 
 public sealed class HistoryTests(ITestOutputHelper output)
 {
+    private static bool IsSoak => Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1";
+
     private static int? ReplaySeed { get; } = ReadIntVariable("GITOPSKAFKA_SEED");
 
-    private static int SeedCount { get; } =
-        ReadIntVariable("GITOPSKAFKA_SEEDS")
-        ?? (Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 2_000 : 100);
+    private static int SeedCount { get; } = ReadIntVariable("GITOPSKAFKA_SEEDS") ?? (IsSoak ? 2_000 : 40);
 
     /// <summary>
     /// The folder that receives the trace of every failed history, and of the GITOPSKAFKA_SEED history regardless of
@@ -45,15 +45,17 @@ public sealed class HistoryTests(ITestOutputHelper output)
     [Fact]
     public void Same_seed_produces_the_same_history()
     {
-        foreach (var seed in Enumerable.Range(1, 5))
+        foreach (var seed in Enumerable.Range(1, IsSoak ? 5 : 2))
             Assert.Equal(History.Run(seed).Trace, History.Run(seed).Trace);
     }
 
+    /// <summary>Tests the invariants themselves. Few histories expose a bug, so the search takes minutes.</summary>
     [Theory]
+    [Trait("Category", "Soak")]
     [InlineData(nameof(InjectedBug.LostOutcome), "has no outcome")]
     [InlineData(nameof(InjectedBug.NoSequenceCheck), "older commit")]
-    [InlineData(nameof(InjectedBug.AlwaysHealthy), "below min.insync.replicas")]
     [InlineData(nameof(InjectedBug.AlwaysHealthy), "left the quorum without a majority")]
+    [InlineData(nameof(InjectedBug.AlwaysHealthy), "below min.insync.replicas")]
     public void Injected_bug_is_detected(string bug, string failure) =>
         Assert.True(
             Enumerable

@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers;
+using GitOpsKafka.Controllers.Backups;
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Clusters.Quorums;
@@ -59,12 +60,18 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
             .AddMetrics()
             .AddHealthChecking(new ConfigurationBuilder().Build().GetSection(HealthOptions.Section))
             .BuildServiceProvider();
+        var handler = provider.GetRequiredService<ChangeHandler>();
         var pump = new SimulatedEventPump(
             environment.EventLog,
             environment.Clock,
             environment.Trace,
             bug != InjectedBug.NoSequenceCheck,
-            provider.GetRequiredService<ChangeHandler>().HandleAsync,
+            async (request, attempt, supersededToken, stoppingToken) =>
+            {
+                while (request.Resource.Kind == environment.LateKind)
+                    await Task.Delay(TimeSpan.FromSeconds(1), environment.Clock, stoppingToken);
+                await handler.HandleAsync(request, attempt, supersededToken, stoppingToken);
+            },
             provider.GetRequiredService<BlockReporter>().ReportAsync
         )
         {
@@ -82,7 +89,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
             provider.GetRequiredService<ThrottleLoop>().RunAsync,
             pump.RunAsync,
         ];
-        if (Outage is not null)
+        if (Outage is not null || environment.MonitorsBackups)
         {
             loops.Add(provider.GetRequiredService<UserRemovalLoop>().RunAsync);
             loops.Add(provider.GetRequiredService<KarapaceStatusLoop>().RunAsync);
@@ -90,6 +97,8 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
             loops.Add(provider.GetRequiredService<ConnectorRemovalLoop>().RunAsync);
         }
 
+        if (environment.MonitorsBackups)
+            loops.Add(provider.GetRequiredService<BackupLoop>().RunAsync);
         await RunLoopsAsync(cancellationToken, [.. loops]);
     }
 
@@ -158,6 +167,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
                 WithInjectedBug(new FaultyPublisher(environment.Bus.For(process), environment.BusFaults, incarnation))
             )
             .AddSingleton(Outage ?? (IConnectApiProvider)environment.Connects)
+            .AddSingleton<IBackupApi>(environment.Backups)
             .AddSingleton(caches);
         return (services, caches);
     }

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Backups;
 using GitOpsKafka.Simulation.Bus;
 using GitOpsKafka.Simulation.Connect;
 using GitOpsKafka.Simulation.Faults;
@@ -22,6 +23,7 @@ internal sealed class SimulationEnvironment
         Nodes = new SimulatedNodes(Kubernetes, Clock, ForkRandom(random));
         Kafka = new SimulatedKafka(Kubernetes, Clock, trace: Trace);
         Connects = new SimulatedConnects(Kubernetes);
+        Backups = new SimulatedBackups(Kubernetes, Clock);
         EventLog = new SimulatedBus(Clock, ForkRandom(random), Trace);
         Repository = new InMemoryRepository(Clock);
         Recorder = new HistoryRecorder(Clock, Trace);
@@ -45,6 +47,14 @@ internal sealed class SimulationEnvironment
     public SimulatedKafka Kafka { get; }
 
     public SimulatedConnects Connects { get; }
+
+    public SimulatedBackups Backups { get; }
+
+    /// <summary>Whether the worker polls backups and restores. Its timer would only slow other histories down.</summary>
+    public bool MonitorsBackups { get; init; }
+
+    /// <summary>A kind whose requests the worker does not start, as if a slow worker had them. Usually null.</summary>
+    public string? LateKind { get; set; }
 
     public SimulatedBus EventLog { get; }
 

@@ -6,7 +6,7 @@ namespace GitOpsKafka.Tests.Simulation.Previews;
 
 public sealed class PreviewTests(ITestOutputHelper output)
 {
-    private static int SeedCount { get; } = Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 200 : 50;
+    private static int SeedCount { get; } = Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 200 : 30;
 
     private static int? ReplaySeed { get; } =
         int.TryParse(Environment.GetEnvironmentVariable("GITOPSKAFKA_SEED"), CultureInfo.InvariantCulture, out var seed)

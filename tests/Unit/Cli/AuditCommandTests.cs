@@ -26,6 +26,29 @@ public sealed class AuditCommandTests : AuditTestBase
         Assert.Equal("3 changes, 1 open\n", result.Error);
     }
 
+    [Fact]
+    public async Task Outcome_shows_what_clients_experienced()
+    {
+        const string Figures = "97.5% available (9 of 360 probes failed), p99 480ms, 1 record lost, paused for 62s";
+        var clients = new ClientImpactData(360, 9, 1, 97.5, 480, 62_000);
+        Publish(
+            "worker-2",
+            (
+                200,
+                new PlatformEvent.ChangeApplied(OpenChangeId, Cluster, ["restart"], 1200, false) { Clients = clients }
+            )
+        );
+
+        var list = await Harness.RunAsync("audit", "list");
+        var show = await Harness.RunAsync("audit", "show", OpenChangeId);
+        var json = await Harness.RunAsync("audit", "show", OpenChangeId, "-o", "json");
+
+        Assert.Contains($"clients: {Figures}\n", list.Output, StringComparison.Ordinal);
+        Assert.Contains($"\nclients    {Figures}\n", show.Output, StringComparison.Ordinal);
+        Assert.Equal(9, JsonElement.Parse(json.Output).GetProperty("clients").GetProperty("failedProbes").GetInt32());
+        Assert.Equal(0, (await Harness.RunAsync("audit", "verify")).Code);
+    }
+
     [Theory]
     [InlineData("1", "--resource", "KafkaTopic/streaming/orders")]
     [InlineData("1", "--resource", "topic/streaming/orders")]
@@ -160,6 +183,29 @@ public sealed class AuditCommandTests : AuditTestBase
             StringComparison.Ordinal
         );
         Assert.DoesNotContain("5 GiB left", shown, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Defaults_of_the_event_cluster_are_not_shown_as_a_manual_change()
+    {
+        var cause = CauseData.Of(new Cause.FromKubectl(SampleEvents.Commit, ["gitopskafka"])) with
+        {
+            IsHandApplied = true,
+        };
+        Publish(
+            "reconciler-2",
+            (95, SampleEvents.Requested("4a4d", SampleEvents.Topic("trial")) with { Cause = cause })
+        );
+
+        var listed = await Harness.RunAsync("audit", "list", "--resource", "KafkaTopic/streaming/trial");
+        var shown = await Harness.RunAsync("audit", "show", "4a4d");
+
+        Assert.Contains("   -        configured defaults   open ", listed.Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "cause      the worker applied the configured defaults",
+            shown.Output,
+            StringComparison.Ordinal
+        );
     }
 
     /// <summary>

@@ -1,6 +1,8 @@
+using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Events;
 using LibGit2Sharp;
 using Microsoft.Extensions.Time.Testing;
@@ -15,6 +17,10 @@ internal sealed class CliHarness : IDisposable
     public KubernetesFake Kubernetes { get; } = new();
 
     public KafkaFake Kafka { get; } = new();
+
+    /// <summary>Opens the store of a backup. By default, no command may do that.</summary>
+    public Func<StorageLocation, TimeProvider, IObjectStore> ObjectStore { get; set; } =
+        (_, _) => throw Unexpected.Call();
 
     /// <summary>The records in the event topic.</summary>
     public List<AuditLogRecord> AuditLog { get; } = [];
@@ -89,6 +95,7 @@ internal sealed class CliHarness : IDisposable
             Time = Time,
             Kubernetes = _ => new KubernetesAccess(Kubernetes, () => "streaming"),
             Kafka = (_, _) => Kafka,
+            ObjectStore = ObjectStore,
             AuditLog = _ => new AuditLogSourceFake(AuditLog),
         };
 }

@@ -24,7 +24,7 @@ public sealed class CommandLineTests : IDisposable
         "xml"
     )]
     [InlineData("Unrecognized command or argument 'all'.", "version", "version", "all")]
-    [InlineData("a command is required: list, show, verify, follow, export", "audit", "audit")]
+    [InlineData("a command is required: list, show, state, verify, follow, export", "audit", "audit")]
     [InlineData("NAME is required. The name of the KafkaCluster.", "rebalance plan", "rebalance", "plan")]
     [InlineData("unknown command lst; did you mean list?", "audit", "audit", "lst", "--open")]
     [InlineData("unknown option --stict; did you mean --strict?", "validate", "validate", "--stict")]

@@ -121,7 +121,7 @@ public sealed class GetCommandTests : IDisposable
         Assert.Equal(
             "error: unknown kind deployments; valid kinds are gitsources (gkg), kafkaclusters (gkc), kafkatopics "
                 + "(gkt), kafkausers (gku), schemaregistries (gksr), schemas (gks), kafkaconnects (gkco), "
-                + "kafkaconnectors (gkcr), restproxies (gkrp)\n",
+                + "kafkaconnectors (gkcr), restproxies (gkrp), kafkabackups (gkbk), kafkarestores (gkrs)\n",
             (await _harness.RunAsync("get", "deployments")).Error
         );
 

@@ -63,7 +63,7 @@ internal sealed class KubernetesFake : KubernetesApiStub
                         .. _objects.Values.Where(live =>
                             live.Key.Type == type
                             && (@namespace is null || live.Key.Namespace == @namespace)
-                            && (labelSelector is null || live.Label(labelSelector) is not null)
+                            && (labelSelector is null || labelSelector.Split(',').All(term => HasLabel(live, term)))
                         ),
                     ],
                     "1"
@@ -95,6 +95,9 @@ internal sealed class KubernetesFake : KubernetesApiStub
         Add(live);
         return Task.FromResult(live);
     }
+
+    private static bool HasLabel(KubeObject live, string term) =>
+        term.Split('=') is [var name, var value] ? live.Label(name) == value : live.Label(term) is not null;
 
     private static KubeObject WithClusterLabel(KubeObject pod)
     {

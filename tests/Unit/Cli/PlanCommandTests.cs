@@ -84,6 +84,7 @@ public sealed class PlanCommandTests : IDisposable
                 2. delete KafkaTopic/streaming/orders.v1
               risk: data loss
               blocked: spec.deletionProtection is true; set it to false in a separate commit, then delete the resource [DeletionProtected]
+              backup of topic orders.v1: not covered by any KafkaBackup
 
             """,
             result.Output

@@ -1,8 +1,13 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.AuditCheckpoints;
+using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Run;
+using GitOpsKafka.Reconciler.Feedback;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 
@@ -31,7 +36,47 @@ public sealed class RunCommandTests : IDisposable
         Assert.Empty(run.WebhookArguments);
     }
 
+    [Fact]
+    public async Task Feedback_and_checkpoints_reach_the_host()
+    {
+        using var bus = MockBus.Start();
+        var (options, command) = (new RunOptions(), new RootCommand());
+        options.AddTo(command);
+        using var run = RunSettings.Read(
+            options,
+            command.Parse(
+                "--repository https://git.test/team/kafka.git --spool-directory spool "
+                    + $"--bootstrap-servers {bus.BootstrapServers} "
+                    + "--commit-status-provider gitea --commit-status-token-file token --notification-url-file url "
+                    + "--console-url https://console.test --checkpoint-namespace audit"
+            ),
+            _harness.CreateServices(new CliConsole(TextWriter.Null, TextWriter.Null))
+        );
+
+        await using var host = RunHost.Build(run, isVerbose: false);
+
+        var feedback = host.Services.GetRequiredService<IOptions<FeedbackOptions>>().Value;
+        Assert.Equal(
+            ("gitea", Path.Combine(_harness.Folder, "token"), Path.Combine(_harness.Folder, "url")),
+            (feedback.Provider, feedback.TokenFile, feedback.NotificationUrlFile)
+        );
+        Assert.Equal(
+            "https://console.test",
+            host.Services.GetRequiredService<IOptions<ConsoleLinkOptions>>().Value.Url
+        );
+        Assert.True(
+            host.Services.GetRequiredService<IServiceProviderIsService>().IsService(typeof(AuditCheckpointSigner))
+        );
+    }
+
     [Theory]
+    [InlineData(
+        "--checkpoint-namespace requires --bootstrap-servers",
+        "--checkpoint-namespace",
+        "audit",
+        "--bootstrap-servers",
+        ""
+    )]
     [InlineData("--poll-interval 15: expected a duration such as 15s or 1m", "--poll-interval", "15")]
     [InlineData(
         "the webhook requires both --webhook-certificate-file and --webhook-key-file",

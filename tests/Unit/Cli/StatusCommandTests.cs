@@ -35,6 +35,33 @@ public sealed class StatusCommandTests : IDisposable
         );
 
     [Fact]
+    public async Task Cluster_with_a_canary_shows_its_service_levels()
+    {
+        var cluster = Resource("KafkaCluster/streaming/measured", Ready).ToNode();
+        cluster["status"]!["sla"] = JsonNode.Parse(
+            """
+            {"window": "30d", "availability": "99.982%", "latencyP99": "12ms", "availabilityBudgetRemaining": "82%",
+             "lostRecords": 0, "lastChange": "from commit aaaaaaaa: 100% available"}
+            """
+        );
+        _cli.Kubernetes.Add(KubeObject.Of(ResourceKinds.Get("KafkaCluster").Type, cluster));
+
+        var result = await _cli.RunAsync("status", "kafkacluster/measured");
+
+        Assert.Equal(0, result.Code);
+        Assert.EndsWith(
+            """
+              sla:     99.982% available, p99 12ms, 0 lost in 30d
+              budget:  82% left for availability
+              change:  from commit aaaaaaaa: 100% available
+
+            """,
+            result.Output,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task Causes_in_the_resource_its_parent_and_its_source_are_explained()
     {
         var blocked = Condition("Blocked", "True", "PartitionsCannotDecrease", "the topic has 6 partitions");

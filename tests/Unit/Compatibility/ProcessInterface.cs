@@ -2,12 +2,15 @@ using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Backup.Hosting;
+using GitOpsKafka.Controllers.Clusters.Lag;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Reconciler.Sources;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Unit.Reconciler.Git;
+using GitOpsKafka.Ui.Hosting;
 using GitOpsKafka.Webhook;
 using GitOpsKafka.Worker;
 using Microsoft.AspNetCore.Builder;
@@ -21,22 +24,27 @@ using Microsoft.Extensions.Options;
 namespace GitOpsKafka.Tests.Unit.Compatibility;
 
 /// <summary>
-/// Builds the reconciler, the worker and the webhook without starting them, and lists their flags, the configuration
-/// keys that they read, their routes and their metrics.
+/// Builds the reconciler, the worker, the webhook, the backup process and the console without starting them, and lists
+/// their flags, the configuration keys that they read, their routes and their metrics.
 /// </summary>
 internal static class ProcessInterface
 {
     private static readonly string[] Sections =
     [
+        "AuditCheckpoints",
         "Bus",
         "Certificates",
+        "Console",
         "EventCluster",
+        "Feedback",
         "Git",
         "HealthChecks",
         "Hooks",
+        "Job",
         "Kafka",
         "Kubernetes",
         "LeaderElection",
+        "Oidc",
         "Pump",
         "Reconciler",
         "Setup",
@@ -62,7 +70,10 @@ internal static class ProcessInterface
             ),
             .. await ListAsync(WorkerSwitches.Table, WorkerServices.AddWorkerProcess, Operations.MapOperations),
             .. await ListAsync(WebhookSwitches.Table, WebhookServices.AddWebhook, WebhookServices.MapWebhook),
+            .. await ListAsync(BackupSwitches.Table, BackupServices.AddBackupProcess, BackupServices.MapBackup),
+            .. await ListAsync(ConsoleSwitches.Table, ConsoleHost.AddConsoleProcess, ConsoleHost.MapConsoleProcess),
             .. metrics,
+            .. LagGauges.All.Select(gauge => $"gauge {gauge.Name} {string.Join(',', gauge.Labels)}"),
         ];
     }
 
@@ -136,6 +147,18 @@ internal static class ProcessInterface
             ["Hooks:SecretFile"] = folder.File("hook", "a-secret-of-sufficient-length-0123"),
             ["Bus:BootstrapServers"] = "kafka.invalid:9092",
             ["Bus:SpoolDirectory"] = folder.Folder("spool"),
+            ["Console:Url"] = "https://console.invalid",
+            ["Console:SessionKeyFile"] = folder.File("session-key", "a-session-key-of-sufficient-length-0123"),
+            ["Oidc:IssuerUrl"] = "https://issuer.invalid",
+            ["Oidc:ClientId"] = "test",
+            ["Job:Shard"] = "0",
+            ["Job:File"] = folder.File(
+                "job.json",
+                """
+                {"kafka": {"bootstrap": "kafka.invalid:9092"}, "storage": {"path": "backup"}, "tokenFile": "token",
+                 "backup": {"owner": "test"}}
+                """
+            ),
             ["Kubernetes:Kubeconfig"] = folder.File(
                 "kubeconfig",
                 """

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
@@ -52,6 +53,16 @@ internal sealed record Release(string Name)
         Directory
             .GetFiles(Repository)
             .ToImmutableDictionary(file => Path.GetFileName(file), string? (file) => File.ReadAllText(file));
+
+    /// <summary>Returns the kinds of the manifests in Git.</summary>
+    public IEnumerable<ResourceType> ReadKinds() =>
+        Directory
+            .GetFiles(Repository)
+            .SelectMany(file =>
+                ManifestParser.Parse(Path.GetFileName(file), File.ReadAllBytes(file), ManifestLimits.Default).Resources
+            )
+            .Select(resource => resource.Manifest.Key.Type)
+            .Distinct();
 
     public ImmutableArray<KubeObject> ReadObjects() => [.. File.ReadLines(Objects).Select(ReadObject)];
 

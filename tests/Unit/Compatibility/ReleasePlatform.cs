@@ -137,13 +137,14 @@ internal sealed class ReleasePlatform : IAsyncDisposable
     }
 
     /// <summary>Waits until the resources are Ready, and Kafka, the registry and Connect have their contents.</summary>
-    public Task WaitUntilReadyAsync() =>
+    /// <param name="release">Determines the kinds that must exist. A release has none of the kinds added later.</param>
+    public Task WaitUntilReadyAsync(Release release) =>
         WaitAsync(async () =>
         {
             var observed = await ObserveAsync();
             var resources = Objects.Where(live => live.Key.Type.Group == ResourceKinds.Group).ToList();
-            var missing = ResourceKinds
-                .All.Select(kind => kind.Type)
+            var missing = release
+                .ReadKinds()
                 .Except(resources.Select(live => live.Key.Type))
                 .Select(type => $"no {type}")
                 .Concat(

@@ -40,11 +40,11 @@ internal static class ReleaseRecorder
         await platform.Kubernetes.ApplyAsync(cluster, new ApplyOptions("kubectl"), SimulatedUser.Person, default);
         platform.Git.Commit("Add the platform", release.ReadManifests());
         await platform.StartAsync();
-        await platform.WaitUntilReadyAsync();
+        await platform.WaitUntilReadyAsync(release);
 
         // Health checks add their conditions after the resources are Ready.
         await Task.Delay(TimeSpan.FromSeconds(25), platform.Deadline);
-        await platform.WaitUntilReadyAsync();
+        await platform.WaitUntilReadyAsync(release);
         await File.WriteAllLinesAsync(release.Objects, platform.Objects.Select(live => live.Json.GetRawText()));
         await File.WriteAllTextAsync(release.KafkaState, KafkaState.Of(await platform.ObserveAsync()).ToJson());
         await RecordAuditLogAsync(release, platform);

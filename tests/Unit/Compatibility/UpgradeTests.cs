@@ -84,7 +84,7 @@ public sealed class UpgradeTests
         platform.Git.Commit("Add the platform", release.ReadManifests());
 
         await platform.StartAsync();
-        await platform.WaitUntilReadyAsync();
+        await platform.WaitUntilReadyAsync(release);
 
         Assert.Equal(Contents(recorded), Contents(platform.Objects));
     }

@@ -110,7 +110,7 @@ internal static class AnnotationsPage
         ["gitopskafka.io/commit", "Resource", "The SHA of the last applied commit."],
         [
             "gitopskafka.io/config-hash",
-            "Kafka or Kafka Connect pod",
+            "Kafka, Kafka Connect, backup or restore pod",
             "The hash of the configuration that the pod reads only at startup.",
         ],
         [
@@ -159,8 +159,8 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/cluster",
             "Generated objects",
-            "The name of the resource that the object belongs to. The prefix `connect.`, `registry.` or "
-                + "`proxy.` marks a KafkaConnect, SchemaRegistry or RestProxy. The ConfigMap "
+            "The name of the resource that the object belongs to. The prefix `connect.`, `registry.`, `proxy.`, "
+                + "`backup.` or `restore.` marks a kind other than KafkaCluster. The ConfigMap "
                 + "`gitopskafka-repository` has the value `repository.gitopskafka`.",
         ],
         [
@@ -169,6 +169,11 @@ internal static class AnnotationsPage
             "`true` on the namespace of the worker. The NetworkPolicies of the clusters require it.",
         ],
         ["gitopskafka.io/role", "Kafka pods and their objects", "`broker`, `controller`, `combined` or `zookeeper`."],
+        [
+            "gitopskafka.io/sla-history",
+            "ConfigMap",
+            "The name of the cluster whose canary results the ConfigMap stores.",
+        ],
         [
             "gitopskafka.io/source",
             "Resource",
@@ -180,9 +185,9 @@ internal static class AnnotationsPage
     [
         [
             "gitopskafka.io/teardown",
-            "KafkaCluster, KafkaUser, KafkaConnector",
+            "KafkaCluster, KafkaUser, KafkaConnector, KafkaRestore",
             "Delays the deletion until the nodes have [shut down in order](../guides/deleting-clusters.md),"
-                + " or until the user or connector has been removed from Kafka.",
+                + " until the user or connector has been removed from Kafka, or until a restore has removed its ACLs.",
         ],
     ];
 

@@ -2,17 +2,22 @@ using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Reflection;
 using System.Text.RegularExpressions;
+using GitOpsKafka.Adapters.AuditCheckpoints;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Adapters.Leases;
+using GitOpsKafka.Backup.Hosting;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Reconciler;
+using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Hooks;
+using GitOpsKafka.Ui.Hosting;
+using GitOpsKafka.Ui.Login;
 using GitOpsKafka.Webhook;
 using GitOpsKafka.Worker;
 using GitOpsKafka.Worker.Setup;
@@ -24,8 +29,8 @@ namespace GitOpsKafka.Tests.Unit.Docs;
 internal static partial class ConfigurationPage
 {
     private const string Introduction = """
-        This page lists the flags and configuration keys of the reconciler, the worker and the webhook. You can set a key
-        in these ways, from the lowest to the highest precedence:
+        This page lists the flags and configuration keys of the reconciler, the worker, the webhook, the console and the
+        backup pods. You can set a key in these ways, from the lowest to the highest precedence:
 
         1. In `appsettings.json`, where each colon starts a nested object.
         2. As an environment variable, with `__` in place of each colon: `Git__PollInterval=30s`.
@@ -44,7 +49,15 @@ internal static partial class ConfigurationPage
         var page = new MarkdownPage("Configuration reference", nameof(ConfigurationPage));
         page.Add(Introduction);
         page.Add("## Flags");
-        foreach (var table in new[] { ReconcilerSwitches.Table, WorkerSwitches.Table, WebhookSwitches.Table })
+        SwitchTable[] tables =
+        [
+            ReconcilerSwitches.Table,
+            WorkerSwitches.Table,
+            WebhookSwitches.Table,
+            BackupSwitches.Table,
+            ConsoleSwitches.Table,
+        ];
+        foreach (var table in tables)
         {
             page.Add($"### {table.Program}");
             page.AddTable(["Flag", "Old name", "Key", "Description"], table.All.Select(flag => FlagRow(table, flag)));
@@ -73,15 +86,20 @@ internal static partial class ConfigurationPage
     private static Dictionary<string, object> Sections() =>
         new(StringComparer.Ordinal)
         {
+            ["AuditCheckpoints"] = new AuditCheckpointOptions(),
             ["Bus"] = new BusOptions(),
             ["Certificates"] = new CertificateOptions(),
+            ["Console"] = new ConsoleOptions(),
             ["EventCluster"] = new EventClusterOptions(),
+            ["Feedback"] = new FeedbackOptions(),
             ["Git"] = new GitSourceOptions(),
             ["HealthChecks"] = new HealthOptions(),
             ["Hooks"] = new HookOptions(),
+            ["Job"] = new JobOptions(),
             ["Kafka"] = new KafkaAdminOptions(),
             ["Kubernetes"] = new KubernetesApiOptions(),
             ["LeaderElection"] = new LeaderElectionOptions(),
+            ["Oidc"] = new OidcOptions(),
             ["Pump"] = new PumpOptions(),
             ["Reconciler"] = new ReconcilerOptions(),
             ["Setup"] = new SetupOptions(),

@@ -21,6 +21,7 @@ public sealed class DocumentedManifestTests
     /// </summary>
     private static readonly Dictionary<string, string[]> FragmentKinds = new(StringComparer.Ordinal)
     {
+        ["docs/guides/backup.md"] = ["KafkaBackup"],
         ["docs/guides/git-access.md"] = ["GitSource"],
         ["docs/guides/kafka-connect.md"] = ["KafkaConnect", "KafkaConnector"],
         ["docs/guides/karapace.md"] = ["RestProxy"],

@@ -27,8 +27,11 @@ internal static class EventsPage
         ["CauseData"] = "Cause",
         ["Commit"] = "Commit",
         ["CopyProgressData"] = "Copy progress",
+        ["PauseData"] = "Pause",
+        ["ClientImpactData"] = "Client impact",
         ["EffectData"] = "Effect",
         ["FieldDelta"] = "Field difference",
+        ["Hold"] = "Hold",
         ["LeaderTerm"] = "Leader term",
         ["PartitionMove"] = "Partition move",
     };
@@ -131,6 +134,8 @@ internal static class EventsPage
             return "string";
         if (type == typeof(int) || type == typeof(long))
             return "integer";
+        if (type == typeof(double))
+            return "number";
         if (type == typeof(bool))
             return "boolean";
         if (type == typeof(DateTimeOffset))

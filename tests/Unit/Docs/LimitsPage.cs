@@ -2,6 +2,8 @@ using System.Globalization;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Queries.History;
+using GitOpsKafka.Queries.History.Index;
 using GitOpsKafka.Reconciler.Git;
 using static GitOpsKafka.Tests.Unit.Docs.ProductCode;
 
@@ -85,6 +87,8 @@ internal static class LimitsPage
             ["A revision in the reconciler"] = Count(Number("ManifestTree.MaxProblems")),
             ["An audit event"] = Count(Number("ReconcilerEvents.MaxListedErrors")),
             ["`validate`"] = Count(CliLimits.MaxProblems),
+            ["Events in the audit index"] = Count(AuditIndexOptions.DefaultMaxEvents),
+            ["Compressed events in the scratch directory"] = Size(AuditIndexLimits.DefaultMaxScratchBytes),
         };
     }
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using GitOpsKafka.Controllers.Clusters.Lag;
 using static GitOpsKafka.Tests.Unit.Docs.MarkdownPage;
 
 namespace GitOpsKafka.Tests.Unit.Docs;
@@ -11,13 +12,21 @@ internal static class MetricsPage
     /// <summary>The heading of each group of metrics, by the second segment of their names.</summary>
     private static readonly Dictionary<string, string> Headings = new(StringComparer.Ordinal)
     {
-        ["bus"] = "Event topic (all processes)",
+        ["backup"] = "Backups (backup pods)",
+        ["bus"] = "Event topic (reconciler, worker and webhook)",
+        ["canary"] = "Canary (worker)",
         ["certificate"] = "Clusters and resources (worker)",
+        ["change"] = "Changes (worker)",
+        ["changes"] = "Changes (worker)",
         ["cluster"] = "Clusters and resources (worker)",
+        ["console"] = "Console",
         ["resources"] = "Clusters and resources (worker)",
-        ["kubernetes"] = "Kubernetes API (all processes)",
+        ["kubernetes"] = "Kubernetes API (reconciler, worker and webhook)",
         ["lease"] = "Leader election (reconciler and worker)",
-        ["loop"] = "Control loops (reconciler and worker)",
+        ["loop"] = "Control loops (reconciler, worker and backup pods)",
+        ["reconcile"] = "Git sources (reconciler)",
+        ["restore"] = "Restores (restore pods)",
+        ["sla"] = "Service levels (worker)",
         ["source"] = "Git sources (reconciler)",
         ["webhook"] = "Admission (webhook)",
     };
@@ -25,20 +34,44 @@ internal static class MetricsPage
     /// <summary>An instrument does not declare its labels, so they are listed here.</summary>
     private static readonly Dictionary<string, string> Labels = new(StringComparer.Ordinal)
     {
+        ["backup.faults"] = "`reason`",
+        ["canary.broker.covered"] = $"{Cluster}, `broker`",
+        ["canary.end.to.end.latency"] = $"{Cluster}, `broker`",
+        ["canary.lost.records"] = $"{Cluster}, `broker`",
+        ["canary.probes"] = $"{Cluster}, `broker`, `outcome` (`success`, `failure`)",
+        ["canary.produce.latency"] = $"{Cluster}, `broker`",
         ["certificate.expiry"] =
             $"{Cluster}, `certificate` (`cluster-ca`, `clients-ca`, "
             + "`gitopskafka-operator`, or the name of a pod or listener)",
+        ["change.duration"] = "`kind`",
+        ["changes"] = "`kind`, `outcome` (`applied`, `unchanged`, `superseded`, `failed`)",
         ["cluster.condition"] = $"{Cluster}, `condition`, `status` (`True`, `False`, `Unknown`)",
         ["cluster.disk.used.ratio"] = $"{Cluster}, `node`",
         ["cluster.nodes"] = $"{Cluster}, `state` (`ready`, `unready`)",
         ["cluster.partitions"] = $"{Cluster}, `state` (`all`, `offline`, `under_min_isr`, `under_replicated`)",
         ["cluster.voter.lag"] = $"{Cluster}, `node`",
+        ["console.access_reviews"] = "`result` (`allowed`, `denied`, `error`)",
+        ["console.logins"] = "`result` (`success`, `failure`)",
+        ["console.requests"] = "`code` (the HTTP status code)",
         ["kubernetes.requests"] =
             "`verb`, `resource`, `status` (the HTTP status code, or `0` if there was no response)",
         ["lease.held"] = "`lease`",
         ["loop.failures"] = "`loop`",
         ["resources"] = "`kind`, `ready` (`true`, `false`, or `unknown` during a change or before the first status)",
+        ["restore.records"] = "`state` (`planned`, `restored`)",
+        ["sla.availability.ratio"] = Cluster,
+        ["sla.burn.rate"] = $"{Cluster}, `objective`, `window` (`5m`, `30m`, `1h`, `6h`, `3d`)",
+        ["sla.change.paused"] = Cluster,
+        ["sla.error.budget.remaining.ratio"] = $"{Cluster}, `objective` (`availability`, `latency`)",
+        ["sla.latency.p99"] = Cluster,
+        ["sla.objective.availability.ratio"] = Cluster,
+        ["sla.objective.latency.p99"] = Cluster,
+        ["sla.recent.lost.records"] = Cluster,
+        ["sla.recent.probes"] = Cluster,
         ["source.failures"] = "`namespace`, `source`",
+        ["source.feedback"] =
+            "`namespace`, `source`, `channel` (`commit_status`, `notification`), "
+            + "`result` (`delivered`, `failed`, `dropped`)",
         ["source.looks"] = "`namespace`, `source`",
         ["source.ready"] = "`namespace`, `source`",
         ["source.resources"] = "`namespace`, `source`",
@@ -65,7 +98,23 @@ internal static class MetricsPage
             page.AddTable(["Metric", "Type", "Unit", "Labels", "Description"], group.Select(Row));
         }
 
+        page.Add("## Consumer lag (worker)");
+        page.Add("[Consumer lag](../guides/consumer-lag.md) explains these gauges and their limit.");
+        page.AddTable(
+            ["Metric", "Labels", "Description"],
+            LagGauges.All.Select(gauge => new[] { Code(gauge.Name), Code(gauge.Labels), gauge.Help })
+        );
         return page.ToString();
+    }
+
+    /// <summary>Returns the names of all series that Prometheus can scrape from the processes.</summary>
+    public static IEnumerable<string> SeriesNames(ProcessInventory inventory)
+    {
+        var names =
+            from instrument in inventory.Instruments
+            from suffix in TypeOf(instrument) == "histogram" ? new[] { "_bucket", "_sum", "_count" } : [""]
+            select PrometheusName(instrument) + suffix;
+        return names.Concat(LagGauges.All.Select(gauge => gauge.Name));
     }
 
     private static string[] Row(Instrument instrument) =>

@@ -4,7 +4,7 @@ using GitOpsKafka.Tests.Unit.Compatibility;
 
 namespace GitOpsKafka.Tests.Unit.Docs;
 
-/// <summary>The configuration keys that the three processes read, and the metrics that they create.</summary>
+/// <summary>The configuration keys that the processes read, and the metrics that they create.</summary>
 internal sealed record ProcessInventory(List<(string Program, string Key)> Keys, List<Instrument> Instruments)
 {
     private static readonly Task<ProcessInventory> Shared = Task.Run(CollectAsync);

@@ -17,7 +17,13 @@ internal static partial class ReasonScanner
     {
         ["\"RefusedBy{"] = ["RefusedByKafka", "RefusedByRegistry"],
         ["}Unreachable\""] = ["KafkaUnreachable", "RegistryUnreachable"],
-        ["Kind}NotFound\""] = ["KafkaClusterNotFound", "KafkaUserNotFound", "SchemaRegistryNotFound"],
+        ["Kind}NotFound\""] =
+        [
+            "KafkaBackupNotFound",
+            "KafkaClusterNotFound",
+            "KafkaUserNotFound",
+            "SchemaRegistryNotFound",
+        ],
     };
 
     /// <summary>Kinds, condition types, and terms of Kubernetes and Kafka.</summary>
@@ -33,6 +39,7 @@ internal static partial class ReasonScanner
         "DirectoryConfigProvider",
         "DiskHealthy",
         "DoesNotExist",
+        "DrillHealthy",
         "EnvVarConfigProvider",
         "ErrImageNeverPull",
         "ErrImagePull",
@@ -41,14 +48,18 @@ internal static partial class ReasonScanner
         "GitOpsKafka",
         "GitSource",
         "HealthChecks",
+        "HistoryHealthy",
         "ImagePullBackOff",
         "InvalidImageName",
+        "KafkaBackup",
         "KafkaCluster",
         "KafkaConnect",
         "KafkaConnector",
+        "KafkaRestore",
         "KafkaTopic",
         "KafkaUser",
         "LoadBalancer",
+        "LogAppendTime",
         "LoginModule",
         "MutatingWebhookConfiguration",
         "NetworkPolicy",
@@ -68,6 +79,7 @@ internal static partial class ReasonScanner
         "RangeAssignor",
         "ReadWriteOnce",
         "Reconciling",
+        "RecoveryPointHealthy",
         "RestProxy",
         "RetryPending",
         "RollingUpdate",
@@ -77,6 +89,7 @@ internal static partial class ReasonScanner
         "SecretGenerator",
         "ServiceAccount",
         "SimpleAssignor",
+        "SlaHealthy",
         "StatefulSet",
         "StorageClass",
         "UniformAssignor",

@@ -89,7 +89,7 @@ internal static class ReasonsPage
         ],
         [
             "KafkaClusterNotFound",
-            "The KafkaCluster of a SchemaRegistry or RestProxy does not exist yet.",
+            "The KafkaCluster of a resource that runs pods does not exist yet.",
             "Commit the KafkaCluster.",
         ],
         [
@@ -369,6 +369,12 @@ internal static class ReasonsPage
         ["NameTaken", "The reconciler's own source has the same name.", "Rename the GitSource."],
         ["PathNotFound", "The commit has no folder at the configured path.", "Correct the path."],
         ["Reading", "The reconciler is reading the repository for the first time.", "Wait."],
+        [
+            "ReconciliationFailed",
+            "The reconciler cannot plan or publish the changes of the active commit, for example because its spool is "
+                + "full. Only commit statuses and notifications have this reason.",
+            "Read the log of the reconciler.",
+        ],
         ["RepositoryEmpty", "The repository has no commits.", "Push a commit."],
         ["RepositoryMoved", "The server redirects to another address.", "Update the URL."],
         [
@@ -409,7 +415,8 @@ internal static class ReasonsPage
         ],
         [
             "Suspended",
-            "The GitSource is suspended. The reconciler still fetches commits, but no changes are applied.",
+            "The GitSource is suspended. The reconciler still fetches commits, but no changes are applied. "
+                + "A suspended KafkaBackup, which copies nothing, has the same reason.",
             "Run `gitopskafka resume`, or set `spec.suspend: false`.",
         ],
         [
@@ -525,6 +532,31 @@ internal static class ReasonsPage
             "The worker has not read the certificates yet.",
             "Wait.",
         ],
+        ["ObjectivesMet", "`SlaHealthy=True`", "No error budget burns fast or is used up.", "None."],
+        [
+            "ErrorBudgetBurning",
+            "`SlaHealthy=False`",
+            "Too many canary probes fail or are slow.",
+            "Check the other health conditions and the last change. See [Service levels](../guides/sla.md).",
+        ],
+        [
+            "ErrorBudgetExhausted",
+            "`SlaHealthy=False`",
+            "An objective is missed for its window.",
+            "Postpone risky changes until the budget has recovered, or [change the objective](../guides/sla.md).",
+        ],
+        [
+            "RecordsLost",
+            "`SlaHealthy=False`",
+            "Kafka lost acknowledged canary records in the last hour.",
+            "Other topics may have lost records too. Check for unclean leader elections and lost volumes.",
+        ],
+        [
+            "NoCanaryData",
+            "`SlaHealthy=Unknown`",
+            "The canary has no recent results, or its history cannot be read.",
+            "If the cluster is ready, check the log of the worker.",
+        ],
         [
             "KafkaUnreachable",
             "`Unknown`",
@@ -632,8 +664,8 @@ internal static class ReasonsPage
     ];
 
     public static IEnumerable<string> Names =>
-        new[] { Progress, Failures, Blocks, Sources, HealthChecks, KubernetesEvents }.SelectMany(rows =>
-            rows.Select(row => row[0])
+        new[] { Progress, Failures, Blocks, Sources, HealthChecks, BackupReasonRows.All, KubernetesEvents }.SelectMany(
+            rows => rows.Select(row => row[0])
         );
 
     public static string Generate()
@@ -670,6 +702,9 @@ internal static class ReasonsPage
             "These reasons appear in the [health conditions](../guides/monitoring.md#cluster-health) of a KafkaCluster."
         );
         page.AddTable(["Reason", "Condition", "Meaning", "Remedy"], HealthChecks.Select(Row));
+        page.Add("## Backup and restore");
+        page.Add("These reasons describe the state or the failure of a backup, a restore or a drill.");
+        page.AddTable(header, BackupReasonRows.All.Select(Row));
         page.Add("## Kubernetes events");
         page.Add("`kubectl events` shows these reasons, and also those of the [health conditions](#cluster-health).");
         page.AddTable(header, KubernetesEvents.Select(Row));

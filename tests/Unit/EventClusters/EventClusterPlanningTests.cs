@@ -187,6 +187,24 @@ public sealed class EventClusterPlanningTests
         Assert.Empty(Planner.Plan(world.Revision, world.Observed with { Others = unread }, Policy).Changes);
     }
 
+    [Fact]
+    public void Only_unchanged_defaults_are_attributed_to_the_worker()
+    {
+        var seeded = Assert.Single(new World().HasUnmanaged(Cluster, SetSeeded).Plan(Policy).Changes);
+        var reduced = With(Cluster, "config", null);
+        var edited = Assert.Single(new World().HasUnmanaged(reduced, SetSeeded).Plan(Policy).Changes);
+
+        Assert.Equal(["gitopskafka"], Assert.IsType<Cause.FromKubectl>(seeded.Cause).Managers.AsEnumerable());
+        Assert.Empty(Assert.IsType<Cause.FromKubectl>(edited.Cause).Managers);
+
+        static void SetSeeded(JsonObject json)
+        {
+            // The API server adds the defaults of the schema.
+            json["spec"]!["listeners"]![0]!["type"] = "internal";
+            json["metadata"]!["managedFields"]![0]!["manager"] = MetadataKeys.FieldManager;
+        }
+    }
+
     private static void SetOtherSource(JsonObject json) => json["metadata"]!["labels"]![MetadataKeys.Source] = "team";
 
     private static Revision Read(string text) =>

@@ -32,6 +32,14 @@ public sealed class RequestQueueTests
     }
 
     [Fact]
+    public void Trace_context_is_stored_and_does_not_make_a_repetition_new()
+    {
+        var queue = Store(Empty.Add(Request("c1")).Add(Request("c1"), "second")).Add(Request("c1"), "third");
+
+        Assert.Equal([null, "second"], queue.Entries.Select(entry => entry.TraceParent));
+    }
+
+    [Fact]
     public void Full_queue_drops_its_oldest_entries()
     {
         var plan = new string('x', 400_000);

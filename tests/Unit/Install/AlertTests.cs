@@ -2,8 +2,12 @@ using System.Diagnostics.Metrics;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Backup.Hosting;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Health;
+using GitOpsKafka.Controllers.Clusters.Lag;
+using GitOpsKafka.Controllers.Clusters.Monitoring;
+using GitOpsKafka.Controllers.Sla;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Reconciler.Sources;
 using GitOpsKafka.TestCluster;
@@ -26,6 +30,7 @@ public sealed partial class AlertTests
     [Theory]
     [InlineData(Rules)]
     [InlineData("docs/guides/audit-log.md")]
+    [InlineData("docs/guides/consumer-lag.md")]
     [InlineData("docs/guides/event-topic.md")]
     [InlineData("docs/guides/monitoring.md")]
     [InlineData("docs/troubleshooting.md")]
@@ -34,7 +39,7 @@ public sealed partial class AlertTests
     {
         await using var services = new ServiceCollection().AddMetrics().BuildServiceProvider();
         var meters = services.GetRequiredService<IMeterFactory>();
-        var exported = new HashSet<string>(StringComparer.Ordinal);
+        var exported = LagGauges.All.Select(gauge => gauge.Name).ToHashSet(StringComparer.Ordinal);
         using var listener = new MeterListener();
         listener.InstrumentPublished = (instrument, _) =>
         {
@@ -45,6 +50,7 @@ public sealed partial class AlertTests
         _ = new BusMetrics(meters);
         _ = new LoopSupervisor(meters, TimeProvider.System, NullLogger<LoopSupervisor>.Instance);
         _ = new HealthMetrics(meters);
+        _ = new SlaMetrics(meters, new ProbeRecorder(TimeProvider.System));
         _ = new CertificateMetrics(meters, TimeProvider.System);
         _ = new AdmissionMetrics(
             meters,
@@ -52,6 +58,7 @@ public sealed partial class AlertTests
             new AdmissionAuditQueue(NullLogger<AdmissionAuditQueue>.Instance)
         );
         SourceMetrics.Register(new TrackedSources(), meters);
+        JobGauges.Register(meters, job: null);
 
         var referenced = MetricNames()
             .Matches(Read(file))
@@ -82,6 +89,6 @@ public sealed partial class AlertTests
         + (instrument.Unit == "s" ? "_seconds" : "")
         + (instrument.GetType().Name.Contains("Counter", StringComparison.Ordinal) ? "_total" : "");
 
-    [GeneratedRegex("gitopskafka_[a-z_]+")]
+    [GeneratedRegex("(gitopskafka|kafka_consumergroup|kafka_topic_partition)_[a-z0-9_]+")]
     private static partial Regex MetricNames();
 }

@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Ui.Hosting;
 
 namespace GitOpsKafka.Tests.Unit.Install;
 
@@ -35,6 +36,11 @@ internal static class KindSections
                 .. RoleRules(ResourceKinds.WatchedTypes.Except(ResourceKinds.GeneratedTypes), Watch),
             ],
             ["webhook-rules"] = RoleRule(ResourceKinds.Group, Plurals(_ => true), Watch),
+            ["console-rules"] =
+            [
+                .. RoleRule(ResourceKinds.Group, Plurals(_ => true), Watch),
+                .. RoleRules(ConsoleWatches.GeneratedTypes, Watch),
+            ],
             ["validating-rules"] =
             [
                 .. WebhookRule(Plurals(_ => true), "CREATE, UPDATE, DELETE"),

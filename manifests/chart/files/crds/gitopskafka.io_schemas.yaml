@@ -193,7 +193,7 @@ spec:
                       - "False"
                       - Unknown
                     type:
-                      description: "Condition type: Ready, Reconciling, Stalled, Blocked (a change is not allowed) or RetryPending (a failed change is waiting to be retried). A KafkaCluster also reports PartitionsHealthy, QuorumHealthy, DiskHealthy and CertificatesHealthy."
+                      description: "Condition type: Ready, Reconciling, Stalled, Blocked (a change is not allowed) or RetryPending (a failed change is waiting to be retried). A KafkaCluster also reports PartitionsHealthy, QuorumHealthy, DiskHealthy, CertificatesHealthy and SlaHealthy."
                       type: string
                   required:
                   - message

@@ -1,4 +1,6 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -50,9 +52,12 @@ internal static class UpgradeWaves
         predecessor.Status?.Version is not { } running || KafkaVersions.IsOlder(running, version)
             ? $"not all of its nodes run Kafka {version} yet"
         : !IsFinalized(predecessor, version) ? "its upgrade is not finalized yet"
-        : predecessor.Status.Conditions.FirstOrDefault(condition => condition.Status != "True") is { } unhealthy
+        : predecessor.Status.Conditions.FirstOrDefault(IsUnhealthy) is { } unhealthy
             ? $"its condition {unhealthy.Type} is {unhealthy.Status} ({unhealthy.Reason})"
         : null;
+
+    private static bool IsUnhealthy(Condition condition) =>
+        condition.Status != "True" && !SlaCheck.IsOnlyInformational(condition);
 
     /// <summary>
     /// Returns whether the upgrade is finalized or does not need to be. Only the metadata version shows that the soak

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -7,6 +8,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Sla;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Status;
@@ -26,6 +28,7 @@ public static class ClusterStatus
     /// </param>
     /// <param name="checks">The results of the health checks. Null keeps the previous results.</param>
     /// <param name="metadata">The metadata that Kafka reported. Null keeps the current values.</param>
+    /// <param name="sla">The service levels. Null keeps the current values.</param>
     public static KafkaClusterStatus Of(
         KubeObject live,
         ObservedState observed,
@@ -33,7 +36,8 @@ public static class ClusterStatus
         DateTimeOffset now,
         string? reportedClusterId = null,
         ImmutableArray<CheckResult>? checks = null,
-        ObservedMetadata? metadata = null
+        ObservedMetadata? metadata = null,
+        SlaStatus? sla = null
     )
     {
         var cluster = ResourceJson.Read<KafkaCluster>(live.Json);
@@ -76,6 +80,7 @@ public static class ClusterStatus
             ClusterId = identity.ClusterId ?? reportedClusterId ?? cluster.Status?.ClusterId,
             Listeners = ListenerAddresses.Of(identity, nodes, observed),
             Nodes = statuses,
+            Sla = cluster.Canary() is null ? null : sla ?? cluster.Status?.Sla,
         };
     }
 

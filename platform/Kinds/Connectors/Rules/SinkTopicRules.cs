@@ -10,9 +10,9 @@ namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
 /// </summary>
 internal static class SinkTopicRules
 {
-    private const string TopicsKey = "topics";
+    internal const string TopicsKey = "topics";
     private const string TopicsRegexKey = "topics.regex";
-    private const string DeadLetterTopicKey = "errors.deadletterqueue.topic.name";
+    internal const string DeadLetterTopicKey = "errors.deadletterqueue.topic.name";
     private const string DeadLetterReplicationFactorKey = "errors.deadletterqueue.topic.replication.factor";
 
     /// <summary>

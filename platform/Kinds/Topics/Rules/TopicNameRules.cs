@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
 
@@ -19,6 +20,7 @@ internal static partial class TopicNameRules
         "__share_group_state",
         "__cluster_metadata",
         "__remote_log_metadata",
+        CanaryTopic.Name,
     ];
 
     public static IEnumerable<Rule> All { get; } =
@@ -64,7 +66,8 @@ internal static partial class TopicNameRules
                 "KT-04",
                 Severity.Deny,
                 "Kafka's internal topics are not managed",
-                "Kafka creates and configures these topics itself, and changing or deleting one can break the cluster.",
+                "Kafka creates and configures these topics itself, and changing or deleting one can break the cluster. "
+                    + "The worker manages the canary topic.",
                 CheckNotInternal
             )
             .InPolicy(

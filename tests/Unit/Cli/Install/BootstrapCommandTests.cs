@@ -188,6 +188,17 @@ public sealed class BootstrapCommandTests : InstallTestBase
     }
 
     [Fact]
+    public async Task Repository_without_manifests_still_requires_a_working_event_topic()
+    {
+        Cluster.AdoptsSources = false;
+
+        var result = await RunAsync($"{Bootstrap} --timeout 30s");
+
+        Assert.Equal(2, result.Code);
+        Assert.Contains("timed out after 30s waiting for the event topic", result.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Only_the_first_commit_of_a_source_must_have_ready_resources()
     {
         await SucceedAsync(Bootstrap);

@@ -47,6 +47,9 @@ internal sealed class InstallClusterFake : KubernetesApiStub, IKubernetesDiagnos
     /// <summary>The status that a GitSource gets when it is applied.</summary>
     public string SourceStatus { get; set; } = Status("True", "RevisionInForce", "commit is active", Commit);
 
+    /// <summary>Whether the change that adopts a GitSource reaches a worker.</summary>
+    public bool AdoptsSources { get; set; } = true;
+
     /// <summary>Runs before each apply, and may throw. By default, it denies the dry run of <c>check</c>.</summary>
     public Action<KubeObject> Admit { get; set; } =
         desired =>
@@ -131,7 +134,10 @@ internal sealed class InstallClusterFake : KubernetesApiStub, IKubernetesDiagnos
     )
     {
         Admit(desired);
-        var result = Complete(desired.Key, desired.ToNode());
+        var json = desired.ToNode();
+        if (desired.Key.Type == ResourceKinds.Sources && AdoptsSources)
+            (json["metadata"]!["annotations"] ??= new JsonObject())[MetadataKeys.DesiredHash] = "a1";
+        var result = Complete(desired.Key, json);
         if (options.DryRun)
             return Task.FromResult(result);
         Writes.Add($"apply {ObjectWriter.NameOf(desired.Key)}");

@@ -5,6 +5,7 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
@@ -56,6 +57,23 @@ public sealed class HealthLoopTests
                 Assert.Equal(["Normal AllInSync", "Warning UnderReplicated"], await GetEventsAsync(platform));
                 Assert.Equal(0, ReadMetric(worker, "gitopskafka.cluster.partitions")["orders under_replicated"]);
                 Assert.Equal(0.5, ReadMetric(worker, "gitopskafka.cluster.disk.used.ratio")["orders orders-brokers-1"]);
+            }
+        );
+
+    [Fact]
+    public void Canary_topic_does_not_affect_the_health() =>
+        Run(
+            async (platform, worker) =>
+            {
+                await platform.Orders.DeleteTopicAsync("orders.v1", default);
+                await platform.Orders.CreateTopicAsync(CanaryTopic.Name, 3, 3, CanaryTopic.Config(2), default);
+
+                platform.Nodes.StartOnly(pod => pod.Key.Name != "orders-brokers-1");
+                await platform.DeletePodAsync("orders-brokers-1");
+                await platform.WaitAsync(30);
+
+                Assert.Equal(1, ReadMetric(worker, "gitopskafka.cluster.nodes")["orders unready"]);
+                Assert.Equal("PartitionsHealthy True AllInSync", (await GetHealthConditionsAsync(platform))[0]);
             }
         );
 

@@ -57,6 +57,29 @@ public sealed class DependentQueueTests
         );
 
     [Fact]
+    public void Report_of_a_missing_cluster_does_not_overwrite_a_newer_status()
+    {
+        var fixture = new WorkerFixture { StaleType = ResourceKinds.Topics };
+        fixture.Run(
+            async (worker, _) =>
+            {
+                await fixture.ApplyElsewhereAsync(World.Topic("orders", partitions: 12), sequence: 2);
+                await fixture.Platform.Api.DeleteAsync(World.Cluster().Manifest.Key, null, default);
+
+                using var stop = new CancellationTokenSource();
+                var loop = worker.GetRequiredService<MissingParentLoop>().RunAsync(stop.Token);
+                await fixture.Platform.WaitAsync(5);
+
+                Assert.Equal(KeyValuePair.Create("status KafkaTopic", 1), Assert.Single(fixture.Api.Requests));
+                Assert.True((await fixture.FindAsync(World.Topic("orders")))!.IsConditionTrue("Ready"));
+                stop.Cancel();
+                await Assert.ThrowsAnyAsync<OperationCanceledException>(() => loop);
+            },
+            () => fixture.ApplyElsewhereAsync(World.Topic("orders"), sequence: 1)
+        );
+    }
+
+    [Fact]
     public void Change_of_a_topic_does_not_wake_the_work_on_pods() =>
         _fixture.Run(
             async (_, caches) =>

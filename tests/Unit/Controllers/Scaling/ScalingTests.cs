@@ -87,11 +87,20 @@ public sealed class ScalingTests
         });
 
     [Theory]
-    [InlineData(4, 3, false)]
-    [InlineData(4, 3, true)]
-    [InlineData(3, 4, false)]
-    [InlineData(3, 4, true)]
-    public void Next_worker_finishes_scaling_after_a_crash_at_any_write(int from, int to, bool crashAfterWrite)
+    [InlineData(4, 3)]
+    [InlineData(3, 4)]
+    public void Next_worker_finishes_scaling_after_a_crash_after_any_write(int from, int to) =>
+        AssertScalingSurvivesEachCrash(from, to, crashAfterWrite: true);
+
+    /// <summary>A crash before a write leaves nearly the same state as a crash after the previous write.</summary>
+    [Theory]
+    [Trait("Category", "Soak")]
+    [InlineData(4, 3)]
+    [InlineData(3, 4)]
+    public void Next_worker_finishes_scaling_after_a_crash_before_any_write(int from, int to) =>
+        AssertScalingSurvivesEachCrash(from, to, crashAfterWrite: false);
+
+    private static void AssertScalingSurvivesEachCrash(int from, int to, bool crashAfterWrite)
     {
         var crashes = 0;
         for (var crashAt = 1; crashes == crashAt - 1; crashAt++)

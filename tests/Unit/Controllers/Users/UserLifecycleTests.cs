@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -35,6 +36,24 @@ public sealed class UserLifecycleTests
             Assert.Empty(writes);
             Assert.Equal(user.ResourceVersion, (await _fixture.FindAsync(UserFixture.User))!.ResourceVersion);
         });
+
+    [Fact]
+    public void Fence_of_a_restore_survives_the_changes_and_the_deletion_of_a_user() =>
+        _fixture.Run(() =>
+            _fixture.RunWithLoopsAsync(async worker =>
+            {
+                var topic = new AclResource { Type = AclResourceType.Topic, Name = "orders" };
+                var fence = new AclBinding(topic, AclOperation.Write, AclPermission.Deny, AclBinding.Wildcard);
+                await _fixture.Kafka.AddAclsAsync(AclBinding.Wildcard, [fence], default);
+
+                await _fixture.ApplyAsync(World.User(SpecWithPermissions));
+                await _fixture.ApplyAsync(World.User());
+                Assert.IsType<Outcome.Applied>(await _fixture.PruneAsync(worker));
+
+                var users = await _fixture.Kafka.DescribeUsersAsync(null, default);
+                Assert.Equal(fence, Assert.Single(users[AclBinding.Wildcard].Acls));
+            })
+        );
 
     [Fact]
     public void Password_is_kept_until_a_rotation_is_requested() =>

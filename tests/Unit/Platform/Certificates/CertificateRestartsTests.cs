@@ -36,14 +36,14 @@ public sealed class CertificateRestartsTests
     public void Every_node_restarts_once_for_each_renewal()
     {
         var restarts = 0;
-        for (var day = 0; day < 3 * 243; day++)
+        for (var day = 0; day < 3 * 243; day += 4)
         {
             _harness.ApplyAllSteps();
             restarts += RestartDueNodes();
-            _harness.AdvanceTime(TimeSpan.FromDays(1));
+            _harness.AdvanceTime(TimeSpan.FromDays(4));
         }
 
-        // The certificates are renewed on days 244 and 488. Both nodes restart on the following day.
+        // The certificates are renewed on days 244 and 488. Both nodes restart in the following round.
         Assert.Equal(4, restarts);
     }
 

@@ -78,6 +78,20 @@ internal static class SampleEvents
                 [new FieldDelta("spec.partitions", Json("6"), Json("12"))]
             ),
             new PlatformEvent.TopicRecreated(topic, "old-id", "new-id"),
+            new PlatformEvent.CheckpointStored(topic, 7, Commit.Time, "ab12", Commit.Sha),
+            new PlatformEvent.DrillFinished(topic, Commit.Time, 7, 1000, 1500, null, null),
+            new PlatformEvent.RestoreStarted(topic, "uid-1", 7, "ab12", 2, 1000),
+            new PlatformEvent.RestoreFinished(
+                topic,
+                "uid-1",
+                2,
+                10,
+                0,
+                1500,
+                false,
+                "ForeignWrite",
+                "Stop the client."
+            ),
             new PlatformEvent.AdmissionReviewed("u-1", true, topic, "UPDATE", "ada", ["streaming"], false, []),
             new PlatformEvent.AdmissionReviewed(
                 "u-2",

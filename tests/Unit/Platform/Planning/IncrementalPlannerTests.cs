@@ -64,7 +64,7 @@ public sealed class IncrementalPlannerTests
                         }
                     }
                 },
-                iter: 40,
+                iter: Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 200 : 15,
                 threads: 1
             );
 

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Objects;
@@ -30,6 +31,7 @@ internal static class GoldenFiles
         ConfigMapRenderer.PropertiesFile,
         ZooKeeperConfig.File,
         ConnectSettings.File,
+        BackupRenderer.JobFile,
     ];
 
     /// <summary>Asserts that the objects match their golden files.</summary>

@@ -28,5 +28,7 @@ internal static class RuleCases
         .. KarapaceConfigCases.All,
         .. AccessCases.All,
         .. StartupCases.All,
+        .. BackupCases.All,
+        .. MonitoringCases.All,
     ];
 }

@@ -13,6 +13,12 @@ internal static class SourceCases
 
     private const string Scp = "git@git.example.com:team/payments.git";
 
+    private static readonly CommitStatusSpec Status = new()
+    {
+        Provider = GitProvider.Gitea,
+        SecretRef = new ObjectRef { Name = "payments-status" },
+    };
+
     public static GitSource Payments { get; } =
         new()
         {
@@ -23,6 +29,15 @@ internal static class SourceCases
 
     public static IEnumerable<RuleCase> All { get; } =
     [
+        Denies(
+            "GS-11",
+            Create(
+                WithSpec(Payments.Spec with { Url = "http://git.example.com/team/payments.git", CommitStatus = Status })
+            ),
+            "spec.commitStatus.apiUrl: Required value: cannot be derived from an http:// or git:// URL; "
+                + "set the HTTPS URL of the API",
+            Create(WithSpec(Payments.Spec with { CommitStatus = Status }))
+        ),
         Denies(
             "GS-01",
             Create(

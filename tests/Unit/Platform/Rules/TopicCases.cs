@@ -47,6 +47,12 @@ internal static class TopicCases
             Create(Orders.WithTopicName("__mine"))
         ),
         Denies(
+            "KT-04",
+            Create(Orders.WithTopicName("__gitopskafka_canary")),
+            "spec.topicName: Forbidden: is an internal Kafka topic, which cannot be managed",
+            Create(Orders.WithTopicName("__canary"))
+        ),
+        Denies(
             "KT-05",
             Update(Orders, Orders.WithTopicName("payments")),
             "spec.topicName: Forbidden: is immutable; create a new KafkaTopic",

@@ -47,6 +47,7 @@ public sealed class CrdFileTests
             ("manifests/cel", "*.yaml"),
             ("manifests/chart/files", "*.yaml"),
             ("manifests/chart/files/crds", "*.yaml"),
+            ("manifests/chart/files/dashboards", "*.json"),
             ("docs/spec", "*.md"),
             ("docs/spec", "*.json"),
         };
@@ -59,7 +60,7 @@ public sealed class CrdFileTests
         Assert.Equal(GeneratedFiles.Keys.Order(), files.Order());
     }
 
-    /// <summary>Returns the chart's copies of the CRDs and alerts. Helm reads no file outside a chart.</summary>
+    /// <summary>Returns the chart's copies of the CRDs, dashboards and alerts. Helm reads only its own files.</summary>
     private static IEnumerable<(string Path, string Text)> ChartFiles()
     {
         foreach (var (path, text) in CrdFiles.All())
@@ -67,6 +68,10 @@ public sealed class CrdFileTests
             if (path.StartsWith("manifests/crds/", StringComparison.Ordinal))
                 yield return ($"manifests/chart/files/crds/{Path.GetFileName(path)}", text);
         }
+
+        var dashboards = Path.Combine(RepositoryRoot(), "manifests", "monitoring", "dashboards");
+        foreach (var file in Directory.GetFiles(dashboards, "*.json"))
+            yield return ($"manifests/chart/files/dashboards/{Path.GetFileName(file)}", File.ReadAllText(file));
 
         var alerts = File.ReadAllText(Path.Combine(RepositoryRoot(), "manifests", "monitoring", "rules.yaml"));
         yield return (

@@ -11,6 +11,7 @@ using GitOpsKafka.Reconciler.Hooks;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Unit.Adapters.Leases;
+using GitOpsKafka.Tests.Unit.Reconciler.Feedback;
 using GitOpsKafka.Tests.Unit.Reconciler.Git;
 using GitOpsKafka.Tests.Unit.Reconciler.Hooks;
 using GitOpsKafka.Tests.Unit.Reconciler.Sources;
@@ -83,6 +84,29 @@ public sealed class HandoverTests : IDisposable
         Assert.True(former.Lifetime.ApplicationStopping.IsCancellationRequested);
     }
 
+    [Fact]
+    public async Task Only_the_leader_sends_feedback()
+    {
+        using var receiver = new FakeReceiver();
+        await receiver.StartAsync();
+        _repository.Commit("main", ("broken.yaml", "a: ["));
+        await using var leader = await StartAsync("reconciler-0", receiver);
+        Assert.Equal("POST /reconciler-0", (await receiver.NextAsync()).Line);
+
+        // A standby that sent feedback would report the same rejection now.
+        await using var standby = await StartAsync("reconciler-1", receiver);
+        var sha = _repository.Commit("main", ("broken.yaml", "b: ["));
+        Assert.Equal(StatusCodes.Status202Accepted, await SendHookAsync(standby, "delivery-1"));
+        var second = await receiver.NextAsync();
+        Assert.Equal(("POST /reconciler-0", sha), (second.Line, second.Field("commit")));
+        Assert.Equal(0, receiver.UnreadCount);
+
+        leader.Api.State = Connection.Refused;
+        await FreeLeaseAsync();
+        var third = await receiver.NextAsync();
+        Assert.Equal(("POST /reconciler-1", sha), (third.Line, third.Field("commit")));
+    }
+
     private static async Task<int?> SendHookAsync(Replica replica, string deliveryId)
     {
         var body = $$"""{"ref":"refs/heads/main","after":"{{deliveryId}}"}""";
@@ -122,7 +146,8 @@ public sealed class HandoverTests : IDisposable
         return _api.ApplyAsync(KubeObject.Of(ResourceType.Leases, json), new ApplyOptions("kubectl"), default);
     }
 
-    private async Task<Replica> StartAsync(string identity)
+    /// <param name="receiver">Receives the notifications at a path that names the replica; null to send none.</param>
+    private async Task<Replica> StartAsync(string identity, FakeReceiver? receiver = null)
     {
         var settings = new Dictionary<string, string?>
         {
@@ -132,6 +157,14 @@ public sealed class HandoverTests : IDisposable
             ["Git:PollInterval"] = "1.00:00:00",
             ["Hooks:SecretFile"] = _folder.File("secret", HookReceiverFixture.Secret),
         };
+        if (receiver is not null)
+        {
+            settings["Feedback:NotificationUrlFile"] = _folder.File($"{identity}.url", $"{receiver.Url}/{identity}");
+            settings["Feedback:NotificationCaFile"] = _folder.File($"{identity}.crt", receiver.CaPem);
+            settings["Feedback:NotificationFormat"] = "json";
+            settings["Feedback:NotificationDelay"] = settings["Feedback:NotificationInterval"] = "00:00:00";
+        }
+
         var configuration = new ConfigurationBuilder().AddInMemoryCollection(settings).Build();
         var api = new PartitionedKubernetes(_api);
         var services = new ServiceCollection()

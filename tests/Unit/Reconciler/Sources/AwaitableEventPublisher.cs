@@ -12,8 +12,13 @@ internal sealed class AwaitableEventPublisher : IEventPublisher
 
     public ConcurrentQueue<PlatformEvent> Events { get; } = new();
 
+    /// <summary>If set, every call of <see cref="PublishAsync"/> fails with this exception.</summary>
+    public Exception? Failure { get; set; }
+
     public Task PublishAsync(IReadOnlyList<PlatformEvent> events, CancellationToken cancellationToken)
     {
+        if (Failure is { } failure)
+            return Task.FromException(failure);
         foreach (var published in events)
         {
             Events.Enqueue(published);

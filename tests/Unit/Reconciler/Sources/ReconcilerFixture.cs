@@ -35,7 +35,12 @@ internal sealed class ReconcilerFixture : IAsyncDisposable
     private readonly Task _watchTask;
 
     /// <param name="namespaces">The namespaces to watch; null for all.</param>
-    public ReconcilerFixture(bool hasRepository = true, string? namespaces = null)
+    /// <param name="configure">Changes the configuration keys.</param>
+    public ReconcilerFixture(
+        bool hasRepository = true,
+        string? namespaces = null,
+        Action<Dictionary<string, string?>>? configure = null
+    )
     {
         PlatformRepository = new OriginRepository(Folder.Folder("platform.git"));
         PlatformRepository.Commit("main", ("README.md", "Our Kafka platform"));
@@ -45,6 +50,7 @@ internal sealed class ReconcilerFixture : IAsyncDisposable
             ["Reconciler:GitSourcesOnly"] = (!hasRepository).ToString(),
             ["Git:CacheDirectory"] = Folder.Folder("cache"),
         };
+        configure?.Invoke(settings);
         var caches = new WatchCaches(_api, namespaces, TimeProvider.System, new Random(1), NullLoggerFactory.Instance);
         _services = new ServiceCollection()
             .AddLogging()

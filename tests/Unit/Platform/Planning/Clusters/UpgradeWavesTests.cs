@@ -41,6 +41,24 @@ public sealed class UpgradeWavesTests
     public void Upgrade_proceeds_once_its_predecessor_is_complete() =>
         Assert.Null(BlockOf(Upgrading().Has(Cluster("canary", "4.3.1", "{}"), WithStatus("4.3.1", "4.3-IV0", "True"))));
 
+    [Theory]
+    [InlineData("False", "ErrorBudgetBurning", true)]
+    [InlineData("False", "ErrorBudgetExhausted", false)]
+    [InlineData("Unknown", "NoCanaryData", false)]
+    public void Upgrade_waits_only_for_a_current_service_level_fault(string status, string reason, bool waits)
+    {
+        var world = Upgrading()
+            .Has(Cluster("canary", "4.3.1", "{}"), json =>
+            {
+                WithStatus("4.3.1", "4.3-IV0", "True")(json);
+                json["status"]!["conditions"]![1] = JsonNode.Parse(
+                    $$"""{"type":"SlaHealthy","status":"{{status}}","reason":"{{reason}}","message":"measured"}"""
+                );
+            });
+
+        Assert.Equal(waits, BlockOf(world) is not null);
+    }
+
     [Fact]
     public void Upgrade_waits_for_a_predecessor_that_does_not_exist() =>
         Assert.Contains("it does not exist", BlockOf(Upgrading())?.Explanation, StringComparison.Ordinal);

@@ -1,0 +1,49 @@
+using Confluent.Kafka;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.Ports;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Adapters.AuditCheckpoints;
+
+/// <summary>Signs audit checkpoints at an interval. No change waits for this loop, and no failure ends it.</summary>
+internal sealed class AuditCheckpointLoop(
+    AuditCheckpointSigner signer,
+    IOptions<AuditCheckpointOptions> options,
+    LoopSupervisor supervisor,
+    TimeProvider time,
+    ILogger<AuditCheckpointLoop> logger
+) : BackgroundService
+{
+    private string? _lastProblem;
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        options.Value.Enabled
+            ? supervisor.RunAsync(nameof(AuditCheckpointLoop), RunAsync, stoppingToken)
+            : Task.CompletedTask;
+
+    private async Task RunAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await Task.Delay(options.Value.Interval, time, cancellationToken);
+            try
+            {
+                await signer.SignAsync(cancellationToken);
+                _lastProblem = null;
+            }
+            catch (KubernetesApiException conflict) when (conflict.IsConflict)
+            {
+                logger.CheckpointConflict();
+            }
+            catch (Exception outage) when (outage is KafkaException or KubernetesApiException { IsRejection: false })
+            {
+                // Outages have their own alerts. All other failures reach the supervisor, which counts them.
+                if (outage.Message != _lastProblem)
+                    logger.CheckpointPostponed(outage.Message);
+                _lastProblem = outage.Message;
+            }
+        }
+    }
+}

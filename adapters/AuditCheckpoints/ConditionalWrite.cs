@@ -1,0 +1,40 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Adapters.AuditCheckpoints;
+
+/// <summary>Writes the data of a ConfigMap or Secret, unless another process wrote it after it was read.</summary>
+internal static class ConditionalWrite
+{
+    /// <param name="live">The object as it was read; null if it did not exist.</param>
+    /// <exception cref="KubernetesApiException">A conflict, if the object is no longer as it was read.</exception>
+    public static Task WriteAsync(
+        IKubernetesApi kubernetes,
+        ObjectKey key,
+        KubeObject? live,
+        JsonObject data,
+        CancellationToken cancellationToken
+    )
+    {
+        var metadata = new JsonObject { ["name"] = key.Name, ["namespace"] = key.Namespace };
+        if (live is not null)
+        {
+            metadata["uid"] = live.Uid;
+            metadata["resourceVersion"] = live.ResourceVersion;
+        }
+
+        var json = new JsonObject
+        {
+            ["apiVersion"] = key.Type.ApiVersion,
+            ["kind"] = key.Type.Kind,
+            ["metadata"] = metadata,
+            ["data"] = data,
+        };
+        var desired = KubeObject.Of(key.Type, json);
+        return live is null
+            ? kubernetes.CreateAsync(desired, cancellationToken)
+            : kubernetes.ApplyAsync(desired, new ApplyOptions(MetadataKeys.FieldManager), cancellationToken);
+    }
+}

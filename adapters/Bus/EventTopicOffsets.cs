@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
+using Confluent.Kafka;
+
+namespace GitOpsKafka.Adapters.Bus;
+
+/// <summary>The offsets of the records that one partition has.</summary>
+/// <param name="End">The offset of the next record.</param>
+[StructLayout(LayoutKind.Auto)]
+public readonly record struct PartitionRange(long Start, long End);
+
+/// <summary>Queries the offsets of the event topic through one long-lived client. Not thread-safe.</summary>
+public sealed class EventTopicOffsets : IDisposable
+{
+    private readonly BusOptions _options;
+    private readonly IConsumer<string, byte[]> _consumer;
+
+    internal EventTopicOffsets(BusClientFactory clients)
+    {
+        _options = clients.Options;
+        _consumer = AuditLogReadThread.CreateConsumer(clients);
+    }
+
+    /// <summary>Returns the range of each partition; empty if the topic does not exist.</summary>
+    /// <exception cref="KafkaException">Kafka is unreachable or denies the request.</exception>
+    public Task<ImmutableDictionary<int, PartitionRange>> QueryAsync(CancellationToken cancellationToken) =>
+        Task.Run(() => TransientErrors.Retry(Query, _options.RequestTimeout, cancellationToken), cancellationToken);
+
+    public void Dispose() => _consumer.Dispose();
+
+    private ImmutableDictionary<int, PartitionRange> Query()
+    {
+        // Without a poll, the client would queue its error events forever.
+        _consumer.Consume(TimeSpan.Zero);
+        return AuditLogReadThread
+            .GetPartitions(_consumer, _options)
+            .ToImmutableDictionary(partition => partition.Partition.Value, RangeOf);
+    }
+
+    private PartitionRange RangeOf(TopicPartition partition)
+    {
+        var offsets = _consumer.QueryWatermarkOffsets(partition, _options.RequestTimeout);
+        return new PartitionRange(offsets.Low.Value, offsets.High.Value);
+    }
+}

@@ -1,0 +1,117 @@
+using System.Globalization;
+using System.IO.Compression;
+using System.Text;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Adapters.Hosting;
+
+/// <summary>
+/// Adds the series of each <see cref="IGaugeSource"/> to the response of OpenTelemetry's Prometheus exporter. Gauges
+/// have the same syntax in the Prometheus text format and in OpenMetrics. They come first, because an OpenMetrics
+/// response ends with a marker. Source: https://prometheus.io/docs/instrumenting/exposition_formats/.
+/// </summary>
+internal static class GaugeExposition
+{
+    private const int ChunkLength = 32 * 1024;
+
+    /// <summary>The middleware in front of the exporter.</summary>
+    public static async Task InvokeAsync(HttpContext context, RequestDelegate exporter)
+    {
+        var samples = context
+            .RequestServices.GetServices<IGaugeSource>()
+            .SelectMany(source => source.Collect())
+            .ToList();
+        if (samples.Count == 0)
+        {
+            await exporter(context);
+            return;
+        }
+
+        var acceptsGzip = context
+            .Request.GetTypedHeaders()
+            .AcceptEncoding.Any(encoding => encoding.Value == "gzip" && encoding.Quality is not 0);
+        var exported = await CaptureAsync(context, exporter);
+        var response = context.Response;
+        if (response.StatusCode != StatusCodes.Status200OK)
+            return;
+
+        response.ContentLength = null;
+        response.ContentType ??= "text/plain; version=0.0.4; charset=utf-8";
+        if (!acceptsGzip)
+        {
+            await WriteAsync(response.Body, samples, exported, context.RequestAborted);
+            return;
+        }
+
+        response.Headers.ContentEncoding = "gzip";
+        await using var gzip = new GZipStream(response.Body, CompressionLevel.Fastest, leaveOpen: true);
+        await WriteAsync(gzip, samples, exported, context.RequestAborted);
+    }
+
+    /// <summary>Runs the exporter, and returns its uncompressed output instead of sending it.</summary>
+    private static async Task<byte[]> CaptureAsync(HttpContext context, RequestDelegate exporter)
+    {
+        context.Request.Headers.Remove("Accept-Encoding");
+        var body = context.Response.Body;
+        using var buffer = new MemoryStream();
+        context.Response.Body = buffer;
+        try
+        {
+            await exporter(context);
+            return buffer.ToArray();
+        }
+        finally
+        {
+            context.Response.Body = body;
+        }
+    }
+
+    private static async Task WriteAsync(
+        Stream stream,
+        List<GaugeSample> samples,
+        byte[] exported,
+        CancellationToken cancellationToken
+    )
+    {
+        var text = new StringBuilder();
+        foreach (var family in samples.GroupBy(sample => sample.Family.Name, StringComparer.Ordinal))
+        {
+            text.Append(CultureInfo.InvariantCulture, $"# TYPE {family.Key} gauge\n");
+            text.Append(CultureInfo.InvariantCulture, $"# HELP {family.Key} {family.First().Family.Help}\n");
+            foreach (var sample in family)
+            {
+                Append(text, sample);
+                if (text.Length < ChunkLength)
+                    continue;
+                await stream.WriteAsync(Encoding.UTF8.GetBytes(text.ToString()), cancellationToken);
+                text.Clear();
+            }
+        }
+
+        await stream.WriteAsync(Encoding.UTF8.GetBytes(text.ToString()), cancellationToken);
+        await stream.WriteAsync(exported, cancellationToken);
+    }
+
+    private static void Append(StringBuilder text, GaugeSample sample)
+    {
+        text.Append(sample.Family.Name).Append('{');
+        for (var index = 0; index < sample.LabelValues.Count; index++)
+        {
+            if (index > 0)
+                text.Append(',');
+            text.Append(sample.Family.Labels[index])
+                .Append("=\"")
+                .Append(Escape(sample.LabelValues[index]))
+                .Append('"');
+        }
+
+        text.Append(CultureInfo.InvariantCulture, $"}} {sample.Value}\n");
+    }
+
+    private static string Escape(string value) =>
+        value
+            .Replace("\\", "\\\\", StringComparison.Ordinal)
+            .Replace("\"", "\\\"", StringComparison.Ordinal)
+            .Replace("\n", "\\n", StringComparison.Ordinal);
+}

@@ -1,0 +1,160 @@
+using Confluent.Kafka;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Adapters.Kafka.Protocol;
+
+/// <summary>
+/// ListGroups versions 4 and 5, FindCoordinator version 4 and OffsetFetch version 8 (Kafka 3.0 and later). Pure.
+/// Source: https://kafka.apache.org/protocol#The_Messages_ListGroups and the sections of the other two requests.
+/// </summary>
+internal static class GroupMessages
+{
+    private const short OffsetFetchKey = 9;
+    private const short FindCoordinatorKey = 10;
+    private const short ListGroupsKey = 16;
+
+    /// <summary>
+    /// Lists a broker's groups, except those of Kafka Connect and share groups, which have no offsets.
+    /// </summary>
+    public static BrokerRequest<List<ListedGroup>> ListGroups { get; } =
+        new("list groups", new ApiRange(ListGroupsKey, 4, 5), WriteListGroups, static (version, bytes) =>
+            ReadGroups(version, bytes)
+        );
+
+    public static BrokerRequest<Dictionary<string, CallResult<BrokerView>>> FindCoordinators(
+        IReadOnlyCollection<string> groups
+    ) =>
+        new(
+            "find group coordinators",
+            new ApiRange(FindCoordinatorKey, 4, 4),
+            version => WriteFindCoordinators(version, groups),
+            static (_, bytes) => ReadCoordinators(bytes)
+        );
+
+    /// <param name="groups">Groups that have the same coordinator.</param>
+    public static BrokerRequest<Dictionary<string, CallResult<List<GroupOffset>>>> FetchOffsets(
+        IReadOnlyCollection<string> groups
+    ) =>
+        new(
+            "read group offsets",
+            new ApiRange(OffsetFetchKey, 8, 8),
+            version => WriteFetchOffsets(version, groups),
+            static (_, bytes) => ReadOffsets(bytes)
+        );
+
+    private static byte[] WriteListGroups(short version)
+    {
+        var request = new FlexibleRequest(ListGroupsKey, version).ArrayLength(0); // all states
+        if (version >= 5)
+            request.ArrayLength(0); // all types
+        return request.NoTags().ToArray();
+    }
+
+    private static List<ListedGroup> ReadGroups(short version, ReadOnlySpan<byte> bytes)
+    {
+        var response = new FlexibleResponse(bytes);
+        response.ReadInt32(); // throttle time
+        KafkaErrors.ThrowIfError("list groups", response.ReadInt16());
+        var groups = new List<ListedGroup>();
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            var group = response.ReadString() ?? "";
+            var clientType = response.ReadString() ?? "";
+            var state = response.ReadString() ?? "";
+            var type = version >= 5 ? response.ReadString() : null;
+            response.SkipTaggedFields();
+            var protocol = Enum.TryParse<RebalanceProtocol>(type, ignoreCase: true, out var known)
+                ? known
+                : RebalanceProtocol.Classic;
+            if (clientType is not ("connect" or "share"))
+                groups.Add(new ListedGroup(group, clientType, state, protocol));
+        }
+
+        return groups;
+    }
+
+    private static byte[] WriteFindCoordinators(short version, IReadOnlyCollection<string> groups)
+    {
+        var request = new FlexibleRequest(FindCoordinatorKey, version).Byte(0).ArrayLength(groups.Count); // group keys
+        foreach (var group in groups)
+            request.Text(group);
+        return request.NoTags().ToArray();
+    }
+
+    private static Dictionary<string, CallResult<BrokerView>> ReadCoordinators(ReadOnlySpan<byte> bytes)
+    {
+        var response = new FlexibleResponse(bytes);
+        response.ReadInt32(); // throttle time
+        var coordinators = new Dictionary<string, CallResult<BrokerView>>(StringComparer.Ordinal);
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            var group = response.ReadString() ?? "";
+            var broker = new BrokerView(response.ReadInt32(), response.ReadString() ?? "", response.ReadInt32(), null);
+            var error = new Error((ErrorCode)response.ReadInt16(), response.ReadString() ?? "");
+            response.SkipTaggedFields();
+            coordinators[group] = error.IsError
+                ? new(null, KafkaErrors.ToException($"find the coordinator of group {group}", error))
+                : new(broker);
+        }
+
+        return coordinators;
+    }
+
+    private static byte[] WriteFetchOffsets(short version, IReadOnlyCollection<string> groups)
+    {
+        var request = new FlexibleRequest(OffsetFetchKey, version).ArrayLength(groups.Count);
+        foreach (var group in groups)
+            request.Text(group).Null().NoTags(); // all topics
+        // Stable offsets are not required, so an open transaction yields the offset that was committed before it.
+        return request.Boolean(false).NoTags().ToArray();
+    }
+
+    private static Dictionary<string, CallResult<List<GroupOffset>>> ReadOffsets(ReadOnlySpan<byte> bytes)
+    {
+        var response = new FlexibleResponse(bytes);
+        response.ReadInt32(); // throttle time
+        var groups = new Dictionary<string, CallResult<List<GroupOffset>>>(StringComparer.Ordinal);
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            var group = response.ReadString() ?? "";
+            var offsets = new List<GroupOffset>();
+            var partitionError = ErrorCode.NoError;
+            for (var topics = response.ReadArrayLength(); topics > 0; topics--)
+                ReadTopicOffsets(ref response, offsets, ref partitionError);
+            var error = (ErrorCode)response.ReadInt16();
+            response.SkipTaggedFields();
+            if (error is ErrorCode.NoError or ErrorCode.GroupIdNotFound)
+                error = partitionError;
+            groups[group] =
+                error == ErrorCode.NoError
+                    ? new(offsets)
+                    : new(null, KafkaErrors.ToException($"read the offsets of group {group}", error));
+        }
+
+        return groups;
+    }
+
+    private static void ReadTopicOffsets(
+        ref FlexibleResponse response,
+        List<GroupOffset> offsets,
+        ref ErrorCode lastError
+    )
+    {
+        var topic = response.ReadString() ?? "";
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            var partition = new PartitionId(topic, response.ReadInt32());
+            var offset = response.ReadInt64();
+            response.ReadInt32(); // leader epoch
+            var metadata = response.ReadString();
+            var error = (ErrorCode)response.ReadInt16();
+            response.SkipTaggedFields();
+            if (error != ErrorCode.NoError)
+                lastError = error;
+            else if (offset >= 0)
+                offsets.Add(new GroupOffset(partition, offset, string.IsNullOrEmpty(metadata) ? null : metadata));
+        }
+
+        response.SkipTaggedFields();
+    }
+}

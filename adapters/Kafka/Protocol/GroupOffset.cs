@@ -1,0 +1,7 @@
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Adapters.Kafka.Protocol;
+
+/// <summary>One committed offset in an OffsetFetch response. Immutable.</summary>
+/// <param name="Metadata">The text that the consumer committed with the offset. Null if it is empty.</param>
+internal sealed record GroupOffset(PartitionId Partition, long Offset, string? Metadata);

@@ -1,0 +1,63 @@
+using GitOpsKafka.Platform.Backups;
+
+namespace GitOpsKafka.Backup.Capture;
+
+/// <summary>The texts of the problems that a backup reports. Pure.</summary>
+internal static class CaptureWarnings
+{
+    public static JobFault Unavailable(PartitionPlan partition) =>
+        new(
+            BackupReasons.PartitionUnavailable,
+            $"Partition {partition.Cut.Live.Id} cannot be read, so checkpoints have it only up to offset "
+                + $"{partition.State.NextOffset}: {partition.Failure?.TrimEnd('.')}. Check its replicas."
+        );
+
+    public static JobFault Stalled(PartitionCut partition, DateTimeOffset since) =>
+        new(
+            BackupReasons.TransactionOpen,
+            $"A transaction at offset {partition.End} of partition {partition.Live.Id} has been open since "
+                + $"{since.UtcDateTime:s}Z, so later records are not in the backup. "
+                + "Finish it, or abort it with kafka-transactions.sh."
+        );
+
+    public static JobFault Truncated(PartitionPlan partition, DateTimeOffset time) =>
+        new(
+            BackupReasons.LogTruncated,
+            $"Partition {partition.Cut.Live.Id} lost records that were already backed up, so it is copied again. "
+                + $"To recover those records, restore a checkpoint from before {time.UtcDateTime:s}Z."
+        );
+
+    public static JobFault BaseUnavailable(PartitionPlan partition) =>
+        new(
+            BackupReasons.PartitionUnavailable,
+            $"Compacted partition {partition.Cut.Live.Id} cannot be copied again, so its old records do not expire: "
+                + $"{partition.BaseFailure?.TrimEnd('.')}. Check its replicas."
+        );
+
+    public static JobFault BaseTooSlow(PartitionPlan partition) =>
+        new(
+            BackupReasons.BaseTooSlow,
+            $"Copying compacted partition {partition.Cut.Live.Id} took longer than its delete.retention.ms, so "
+                + (
+                    partition.State.BaseDiscardedAt is null
+                        ? "a restore may bring back deleted keys. "
+                        : "its old records do not expire. "
+                )
+                + "Raise that value or the throughput of the backup."
+        );
+
+    public static JobFault GroupsUnread(string failure) =>
+        new(
+            BackupReasons.KafkaRequestFailed,
+            $"Some consumer groups cannot be read, so checkpoints keep their earlier offsets: {failure.TrimEnd('.')}. "
+                + "Check the brokers."
+        );
+
+    /// <summary>Describes any exception. Only the log has the message of an unexpected one.</summary>
+    public static JobFault FaultOf(Exception failure) =>
+        (failure as BackupException)?.ToFault()
+        ?? new JobFault(
+            BackupReasons.UnexpectedFailure,
+            $"The pod failed with {failure.GetType().Name} and retries. Report the error in its log."
+        );
+}

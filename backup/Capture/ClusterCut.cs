@@ -1,0 +1,45 @@
+using GitOpsKafka.Adapters.Kafka.Records;
+using GitOpsKafka.Backup.Kafka;
+
+namespace GitOpsKafka.Backup.Capture;
+
+/// <summary>The state of the cluster up to which one round copies. Immutable.</summary>
+/// <param name="Time">When the reading began. Every record that was committed before is within the cut.</param>
+/// <param name="Topics">The selected topics, sorted by name.</param>
+/// <param name="Acls">Null if the cluster has no authorizer.</param>
+internal sealed record ClusterCut(
+    DateTimeOffset Time,
+    string ClusterId,
+    IReadOnlyList<TopicCut> Topics,
+    GroupCut Groups,
+    IReadOnlyList<LiveAcl>? Acls,
+    IReadOnlyList<LiveQuota> Quotas
+)
+{
+    public IEnumerable<PartitionCut> Partitions => Topics.SelectMany(topic => topic.Partitions);
+}
+
+/// <summary>A topic in a <see cref="ClusterCut"/>. Immutable.</summary>
+/// <param name="Partitions">The partitions, sorted by number from 0.</param>
+internal sealed record TopicCut(
+    LiveTopic Live,
+    TopicConfiguration Configuration,
+    bool IsSchemaTopic,
+    IReadOnlyList<PartitionCut> Partitions
+);
+
+/// <summary>The offsets of a partition in a <see cref="ClusterCut"/>. Immutable.</summary>
+/// <param name="End">The last stable offset, up to which the round copies.</param>
+/// <param name="Failure">Why the offsets are unknown, in which case they are 0. Null if they are known.</param>
+internal sealed record PartitionCut(
+    LivePartition Live,
+    long LogStart,
+    long End,
+    long HighWatermark,
+    string? Failure = null
+);
+
+/// <summary>The selected consumer groups in a <see cref="ClusterCut"/>. Immutable.</summary>
+/// <param name="Offsets">The offsets by group. They are null for a group whose offsets could not be read.</param>
+/// <param name="Failure">Why a group may be missing or has no offsets. Null if all groups were read.</param>
+internal sealed record GroupCut(IReadOnlyDictionary<string, List<CommittedOffset>?> Offsets, string? Failure = null);

@@ -1,0 +1,146 @@
+using GitOpsKafka.Adapters.Kafka.Records;
+using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Canary;
+
+namespace GitOpsKafka.Backup.Capture;
+
+/// <summary>
+/// Reads the cut of a round. It reads the group offsets first, then the end offsets of the data, and those of the
+/// schema topics last. A restored consumer may therefore repeat records but never skips one, and every record's schema
+/// is in the backup. Thread-safe.
+/// </summary>
+internal sealed class CutReader(ClusterClient client, BackupSettings settings, TimeProvider time)
+{
+    private const string OffsetsTopic = "__consumer_offsets";
+    private const int MaxAttempts = 3;
+
+    /// <summary>The topic of tiered storage, which the brokers do not report as internal.</summary>
+    private const string RemoteLogMetadataTopic = "__remote_log_metadata";
+
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>Reads a cut. A partition or a group that is unavailable has a failure in the result.</summary>
+    /// <param name="knownGroups">
+    /// The groups of the last checkpoint, which are read even if no broker lists them.
+    /// </param>
+    /// <exception cref="BackupException">No broker responded, or a broker rejected a request.</exception>
+    public async Task<ClusterCut> ReadAsync(IEnumerable<string> knownGroups, CancellationToken cancellationToken)
+    {
+        var startedAt = time.GetUtcNow();
+        var cluster = await client.DescribeAsync(topics: null, cancellationToken);
+        var selected = cluster.Topics.Values.Where(IsSelected).OrderBy(topic => topic.Name, StringComparer.Ordinal);
+        var topics = selected.ToList();
+
+        var groups = await ReadGroupsAsync(cluster, knownGroups, cancellationToken);
+        var offsets = new Dictionary<PartitionId, PartitionCut>();
+        await ReadOffsetsAsync(topics.Where(topic => !IsSchemaTopic(topic)), offsets, cancellationToken);
+        await ReadOffsetsAsync(topics.Where(IsSchemaTopic), offsets, cancellationToken);
+
+        var configurations = await client.DescribeConfigsAsync(topics.Select(topic => topic.Name), cancellationToken);
+        var acls = await client.DescribeAclsAsync(cancellationToken);
+        var quotas = await client.DescribeQuotasAsync(cancellationToken);
+
+        // The requests above name topics, and deleting a topic also deletes its group offsets. So their results are
+        // valid only for a topic that still has the same id.
+        var after = await client.DescribeAsync(topics: null, cancellationToken);
+        var cuts = new List<TopicCut>();
+        foreach (var topic in topics.Where(topic => after.Topics.GetValueOrDefault(topic.Name)?.Id == topic.Id))
+        {
+            var configuration = configurations.GetValueOrDefault(topic.Name) ?? throw MissingConfiguration(topic);
+            var partitions = topic.Partitions.Select(partition => offsets[partition.Id]).ToList();
+            cuts.Add(new TopicCut(topic, configuration, IsSchemaTopic(topic), partitions));
+        }
+
+        return new ClusterCut(startedAt, cluster.ClusterId, cuts, groups, acls, quotas);
+    }
+
+    private bool IsSchemaTopic(LiveTopic topic) => settings.SchemaTopics.Contains(topic.Name, StringComparer.Ordinal);
+
+    private bool IsSelected(LiveTopic topic) =>
+        !topic.IsInternal
+        && topic.Name is not (RemoteLogMetadataTopic or CanaryTopic.Name)
+        && !topic.Name.StartsWith(DrillSettings.TopicPrefix, StringComparison.Ordinal)
+        && (IsSchemaTopic(topic) || settings.Topics.Matches(topic.Name));
+
+    private async Task<GroupCut> ReadGroupsAsync(
+        LiveCluster cluster,
+        IEnumerable<string> knownGroups,
+        CancellationToken cancellationToken
+    )
+    {
+        // No broker lists the groups of an offsets partition that is offline, and none reports an error for them.
+        var offsetsPartitions = cluster.Topics.GetValueOrDefault(OffsetsTopic)?.Partitions ?? [];
+        var offline = offsetsPartitions.FirstOrDefault(partition => partition.Leader is null);
+        var failure = offline is null ? null : $"partition {offline.Id} has no leader";
+
+        var names = knownGroups.ToHashSet(StringComparer.Ordinal);
+        var listings = cluster.Brokers.Select(broker => client.ListGroupsAsync(broker, cancellationToken));
+        foreach (var listing in await Task.WhenAll(listings))
+        {
+            names.UnionWith(listing.Value ?? []);
+            failure ??= listing.Failure?.Message;
+        }
+
+        var results = await client.ReadGroupOffsetsAsync(names.Where(settings.Groups.Matches), cancellationToken);
+        var offsets = new SortedDictionary<string, List<CommittedOffset>?>(StringComparer.Ordinal);
+        foreach (var (group, result) in results)
+        {
+            offsets[group] = result.Value;
+            failure ??= result.Failure?.Message;
+        }
+
+        return new GroupCut(offsets, failure);
+    }
+
+    /// <summary>Reads the offsets of all partitions, and repeats the requests for those whose leader moved.</summary>
+    private async Task ReadOffsetsAsync(
+        IEnumerable<LiveTopic> topics,
+        Dictionary<PartitionId, PartitionCut> offsets,
+        CancellationToken cancellationToken
+    )
+    {
+        var pending = topics.SelectMany(topic => topic.Partitions).ToList();
+        for (var attempt = 1; ; attempt++)
+        {
+            foreach (var cut in await ListOffsetsAsync(pending, cancellationToken))
+                offsets[cut.Live.Id] = cut;
+            pending.RemoveAll(partition => offsets[partition.Id].Failure is null);
+            if (pending.Count == 0 || attempt == MaxAttempts)
+                return;
+
+            await Task.Delay(RetryDelay * attempt, time, cancellationToken);
+            var names = pending.Select(partition => partition.Id.Topic).ToHashSet(StringComparer.Ordinal);
+            var cluster = await client.DescribeAsync(names, cancellationToken);
+            pending = [.. pending.Select(old => cluster.Find(old.TopicId, old.Id)).OfType<LivePartition>()];
+        }
+    }
+
+    /// <summary>Reads the three offsets in ascending order, and skips a partition after its first failure.</summary>
+    private async Task<List<PartitionCut>> ListOffsetsAsync(
+        List<LivePartition> partitions,
+        CancellationToken cancellationToken
+    )
+    {
+        var starts = await client.ListOffsetsAsync(partitions, OffsetKind.LogStart, cancellationToken);
+        var available = partitions.FindAll(partition => starts[partition.Id].Failure is null);
+        var ends = await client.ListOffsetsAsync(available, OffsetKind.LastStable, cancellationToken);
+        available.RemoveAll(partition => ends[partition.Id].Failure is not null);
+        var watermarks = await client.ListOffsetsAsync(available, OffsetKind.HighWatermark, cancellationToken);
+        return partitions.ConvertAll(partition =>
+        {
+            var id = partition.Id;
+            var failure = starts[id].Failure ?? ends[id].Failure ?? watermarks[id].Failure;
+            return failure is null
+                ? new PartitionCut(partition, starts[id].Value, ends[id].Value, watermarks[id].Value)
+                : new PartitionCut(partition, 0, 0, 0, failure.Message);
+        });
+    }
+
+    private static BackupException MissingConfiguration(LiveTopic topic) =>
+        new(
+            BackupReasons.KafkaRequestFailed,
+            $"A broker lists topic {topic.Name}, but another one has no configuration for it. "
+                + "Check that all brokers are connected to the controller."
+        );
+}

@@ -1,0 +1,245 @@
+using GitOpsKafka.Adapters.Kafka.Records;
+using GitOpsKafka.Backup.Format;
+
+namespace GitOpsKafka.Backup.Capture;
+
+/// <summary>
+/// Decides what one round copies from one partition, and what the checkpoint then records. It uses no clock and no
+/// I/O. Not thread-safe.
+/// </summary>
+internal sealed class PartitionPlan
+{
+    /// <summary>An unfinished first copy is never discarded after a shorter interruption.</summary>
+    private static readonly TimeSpan MinInterruption = TimeSpan.FromHours(1);
+
+    private readonly RoundContext _round;
+    private readonly TopicCut _topic;
+    private readonly string _topicId;
+    private readonly List<OffsetRange> _gaps = [];
+    private bool _hasBaseAdvanced;
+
+    /// <param name="previous">The partition of the same topic ID in the last checkpoint. Null if it is new.</param>
+    public PartitionPlan(RoundContext round, TopicCut topic, PartitionCut cut, PartitionState? previous)
+    {
+        _round = round;
+        _topic = topic;
+        _topicId = TopicIds.Format(topic.Live.Id);
+        WasUnavailable = previous?.IsUnavailable ?? false;
+        Cut = cut;
+        Failure = cut.Failure ?? FindStaleLeader(cut.Live, previous);
+        State = previous ?? NewHistory() with { BeganAt = null };
+        if (Failure is null)
+            Begin();
+    }
+
+    public PartitionCut Cut { get; }
+
+    /// <summary>The state for the checkpoint. It is final after <see cref="Finish"/>.</summary>
+    public PartitionState State { get; private set; }
+
+    /// <summary>Why the partition could not be read in this round. Null if it could.</summary>
+    public string? Failure { get; private set; }
+
+    /// <summary>Whether a new history replaces one whose last records Kafka has lost.</summary>
+    public bool WasTruncated { get; private set; }
+
+    /// <summary>The offsets that Kafka deleted before they were copied.</summary>
+    public IReadOnlyList<OffsetRange> Gaps => _gaps;
+
+    /// <summary>Why a new base could not be read in this round. Null if it could, or if there is none.</summary>
+    public string? BaseFailure { get; private set; }
+
+    /// <summary>Whether a first copy or a new base took so long that it may lack tombstones.</summary>
+    public bool IsBaseTooSlow { get; private set; }
+
+    /// <summary>Whether the previous round could not read the partition.</summary>
+    public bool WasUnavailable { get; }
+
+    /// <summary>Whether the history has reached the cut.</summary>
+    public bool IsCaughtUp { get; private set; }
+
+    /// <summary>Whether another round would copy more right away.</summary>
+    public bool HasBacklog => Failure is null && (!IsCaughtUp || (State.PendingBase is not null && _hasBaseAdvanced));
+
+    /// <summary>
+    /// Whether the checkpoint can be a recovery point. A partition that fails blocks it only once. A leader change
+    /// therefore leaves no recovery point without its records, and a long outage does not affect other partitions. An
+    /// unfinished history always blocks it, because a restore would prefer that part to an earlier, whole copy.
+    /// </summary>
+    public bool AllowsRecoveryPoint =>
+        Failure is null ? IsCaughtUp : WasUnavailable && (State.CaughtUpAt is not null || WasNeverReadable);
+
+    private bool WasNeverReadable => State is { BeganAt: null, NextOffset: 0 };
+
+    private bool IsCompacted => _topic.Configuration.IsCompacted;
+
+    /// <summary>Returns the ranges to copy. Call it before <see cref="Finish"/>.</summary>
+    public IEnumerable<CopyTask> GetTasks()
+    {
+        if (Failure is not null)
+            yield break;
+        if (State.NextOffset < Cut.End)
+            yield return CreateTask(State.Generation, State.NextOffset, State.LeaderEpoch);
+        if (State.PendingBase is { } pending && pending.NextOffset < Cut.End)
+        {
+            var task = CreateTask(pending.Generation, pending.NextOffset, pending.LeaderEpoch);
+            yield return task with
+            {
+                IsPendingBase = true,
+            };
+        }
+    }
+
+    /// <summary>Applies the outcomes of the tasks.</summary>
+    /// <param name="finishedAt">When the copying ended.</param>
+    public void Finish(IReadOnlyDictionary<HistoryKey, CopyOutcome> outcomes, DateTimeOffset finishedAt)
+    {
+        if (State.PendingBase is { } pending && outcomes.TryGetValue(KeyOf(pending.Generation), out var copied))
+            AdvanceBase(pending, copied, finishedAt);
+
+        var isValid = !outcomes.TryGetValue(KeyOf(State.Generation), out var outcome) || Advance(outcome, finishedAt);
+        if (Failure is null && isValid && State.PendingBase?.NextOffset >= Cut.End)
+            State = PromoteBase();
+        IsCaughtUp = Failure is null && isValid && State.NextOffset >= Cut.End;
+        State = State with
+        {
+            CaughtUpAt = IsCaughtUp ? _round.Time : State.CaughtUpAt,
+            IsUnavailable = Failure is not null,
+        };
+    }
+
+    private void Begin()
+    {
+        WasTruncated = Cut.HighWatermark < State.NextOffset;
+        if (WasTruncated || WasNeverReadable || IsInterruptedBase())
+            State = NewHistory();
+
+        if (Cut.LogStart > State.NextOffset)
+        {
+            _gaps.Add(new OffsetRange(State.NextOffset, Cut.LogStart));
+            State = State with { NextOffset = Cut.LogStart, LeaderEpoch = null };
+        }
+
+        var pending = IsCompacted ? State.PendingBase : null;
+        if (pending is null && IsBaseDue())
+            pending = new PendingBase(_round.Sequence, Cut.LogStart, BeganAt: _round.Time);
+        State = State with { LogStartOffset = Cut.LogStart, PendingBase = pending };
+    }
+
+    /// <summary>Returns whether a first copy paused for so long that it may have missed tombstones.</summary>
+    private bool IsInterruptedBase()
+    {
+        var pause = _round.Time - _round.PreviousTime;
+        return IsCompacted
+            && State.CaughtUpAt is null
+            && pause > MinInterruption
+            && pause.Value.TotalMilliseconds > _topic.Configuration.DeleteRetentionMs;
+    }
+
+    /// <summary>
+    /// The blocks of a compacted partition expire only when a newer base replaces them, which also removes deleted
+    /// keys from the backup.
+    /// </summary>
+    private bool IsBaseDue() =>
+        IsCompacted
+        && State.CaughtUpAt is not null
+        && _round.Time - (State.BaseDiscardedAt ?? State.BeganAt) >= _round.Retention;
+
+    private void AdvanceBase(PendingBase pending, CopyOutcome outcome, DateTimeOffset finishedAt)
+    {
+        BaseFailure = outcome.Failure;
+        _hasBaseAdvanced = outcome.Failure is null && outcome.Position > pending.NextOffset;
+        State = State with
+        {
+            PendingBase = pending with { NextOffset = outcome.Position, LeaderEpoch = outcome.LastEpoch },
+        };
+
+        // A base that began in this round already has blocks, so only the next round can discard it.
+        if (pending.Generation == _round.Sequence)
+            return;
+        if (outcome.IsTruncated)
+        {
+            State = State with { PendingBase = null };
+        }
+        else if (MayLackTombstones(outcome, finishedAt - pending.BeganAt))
+        {
+            // Another attempt would be as slow, so it waits for the next retention period.
+            IsBaseTooSlow = true;
+            State = State with { PendingBase = null, BaseDiscardedAt = _round.Time };
+        }
+    }
+
+    /// <summary>Compaction removes a tombstone only after delete.retention.ms, and then leaves a hole.</summary>
+    private bool MayLackTombstones(CopyOutcome outcome, TimeSpan? lag) =>
+        IsCompacted && outcome.HasCompactedOffsets && lag?.TotalMilliseconds > _topic.Configuration.DeleteRetentionMs;
+
+    /// <summary>
+    /// A broker that is cut off from the controller still reports itself as the leader. Its offsets stand still, and
+    /// would look like a truncation.
+    /// </summary>
+    private static string? FindStaleLeader(LivePartition partition, PartitionState? previous) =>
+        partition.LeaderEpoch < previous?.LeaderEpoch
+            ? $"its leader has epoch {partition.LeaderEpoch}, but the backup has epoch {previous.LeaderEpoch}, so the "
+                + "broker is cut off from the controller, or the cluster was rolled back and needs a new backup"
+            : null;
+
+    /// <returns>Whether the history is still a true copy of the partition.</returns>
+    private bool Advance(CopyOutcome outcome, DateTimeOffset finishedAt)
+    {
+        // Retention often deletes the oldest segment just as a new history starts to read it.
+        var isNew = State.Generation == _round.Sequence;
+        _gaps.AddRange(outcome.Gaps.Where(gap => !isNew || gap.From != State.NextOffset));
+        Failure = outcome.Failure;
+        State = State with { NextOffset = outcome.Position, LeaderEpoch = outcome.LastEpoch };
+
+        // A first copy has no alternative, and another one would be as slow.
+        if (State.CaughtUpAt is null && !isNew)
+            IsBaseTooSlow = MayLackTombstones(outcome, finishedAt - State.BeganAt);
+        if (!outcome.IsTruncated && !MayLackTombstones(outcome, finishedAt - State.CaughtUpAt))
+            return true;
+
+        // A round begins at most one history of a partition. If this is it, the next round finds the truncation again.
+        if (isNew)
+            return false;
+        WasTruncated = outcome.IsTruncated;
+        State = State.PendingBase?.Generation == _round.Sequence ? PromoteBase() : NewHistory();
+        return false;
+    }
+
+    private PartitionState PromoteBase()
+    {
+        var pending = State.PendingBase!;
+        return NewHistory() with
+        {
+            Generation = pending.Generation,
+            NextOffset = pending.NextOffset,
+            LeaderEpoch = pending.LeaderEpoch,
+        };
+    }
+
+    private PartitionState NewHistory() =>
+        new()
+        {
+            Partition = Cut.Live.Id.Partition,
+            Generation = _round.Sequence,
+            NextOffset = Cut.LogStart,
+            LogStartOffset = Cut.LogStart,
+            BeganAt = _round.Time,
+        };
+
+    private HistoryKey KeyOf(long generation) => new(_topicId, Cut.Live.Id.Partition, generation);
+
+    private CopyTask CreateTask(long generation, long from, int? lastEpoch) =>
+        new(KeyOf(generation), Cut.Live, GetRetentionClass(), from, Cut.End, lastEpoch);
+
+    private RetentionClass GetRetentionClass()
+    {
+        if (IsCompacted)
+            return RetentionClass.Compacted;
+        var effective = _topic.Configuration.Effective;
+        var isPermanent =
+            effective.GetValueOrDefault("retention.ms") == "-1"
+            && effective.GetValueOrDefault("retention.bytes") == "-1";
+        return isPermanent ? RetentionClass.Permanent : RetentionClass.Expiring;
+    }
+}

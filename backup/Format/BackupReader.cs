@@ -1,0 +1,126 @@
+using System.Runtime.CompilerServices;
+using GitOpsKafka.Platform.Backups;
+
+namespace GitOpsKafka.Backup.Format;
+
+/// <summary>
+/// Reads the checkpoints and indexes that a backup had when the reader was opened. <see cref="BlockReader"/> reads the
+/// records. Every failure is a <see cref="BackupException"/>. Thread-safe.
+/// </summary>
+internal sealed class BackupReader
+{
+    private readonly Timeline _timeline;
+    private readonly RetainedBlocks _retained;
+
+    private BackupReader(BackupRepository repository, Timeline timeline)
+    {
+        Repository = repository;
+        _timeline = timeline;
+        _retained = new RetainedBlocks(timeline.Horizon);
+    }
+
+    public BackupRepository Repository { get; }
+
+    /// <summary>The oldest retained checkpoint.</summary>
+    public long FirstSequence => _timeline.Horizon.FirstCheckpoint;
+
+    /// <summary>The newest checkpoint, or 0 if there is none.</summary>
+    public long LastSequence => _timeline.Last;
+
+    /// <summary>Opens a backup without writing to it. Retention may delete the oldest objects meanwhile.</summary>
+    public static async Task<BackupReader> OpenAsync(
+        BackupRepository repository,
+        CancellationToken cancellationToken
+    ) => new(repository, await Timeline.LoadAsync(repository, cancellationToken));
+
+    /// <summary>
+    /// Opens a backup for a restore, and suspends retention until <see cref="RestorePins.ReleaseAsync"/>. Until then,
+    /// each reader with the same ID yields the same blocks for a checkpoint, so that the restore can resume by count.
+    /// </summary>
+    public static async Task<BackupReader> OpenPinnedAsync(
+        BackupRepository repository,
+        string restoreId,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
+    {
+        var horizon = await RestorePins.AcquireAsync(repository, restoreId, time, cancellationToken);
+        return new BackupReader(repository, await Timeline.LoadAsync(repository, horizon, cancellationToken));
+    }
+
+    /// <summary>Lists the retained checkpoints and their topics, with about one request for each catalog.</summary>
+    public Task<BackupListing> ListAsync(CancellationToken cancellationToken) =>
+        ListAsync(onDamage: null, cancellationToken);
+
+    /// <param name="onDamage">Receives the error of each object that is then skipped. If null, it is thrown.</param>
+    public async Task<BackupListing> ListAsync(Action<BackupException>? onDamage, CancellationToken cancellationToken)
+    {
+        var checkpoints = new List<CheckpointInfo>();
+        var topics = new TopicSpanList();
+        var sources = _timeline.Sources.Where(source => source.Last >= FirstSequence);
+        await foreach (var segment in _timeline.ReadAsync(sources, onDamage, cancellationToken))
+        {
+            checkpoints.AddRange(segment.Checkpoints.Where(checkpoint => checkpoint.Sequence >= FirstSequence));
+            topics.AddRange(segment.Topics.Where(span => span.Last >= FirstSequence));
+        }
+
+        return new BackupListing(checkpoints, topics.Spans);
+    }
+
+    public async Task<Checkpoint> ReadCheckpointAsync(long sequence, CancellationToken cancellationToken)
+    {
+        if (sequence >= FirstSequence && sequence <= LastSequence)
+            return await Repository.ReadCheckpointAsync(sequence, cancellationToken);
+
+        var retained = LastSequence == 0 ? "It has none yet" : $"It has {FirstSequence} to {LastSequence}";
+        throw new BackupException(
+            BackupReasons.BackupNotFound,
+            $"The backup in {Repository.Location} has no checkpoint {sequence}. {retained}. "
+                + "Run 'gitopskafka backup list' to choose one."
+        );
+    }
+
+    /// <summary>
+    /// Yields the blocks that some topics have at a checkpoint, without downloading records. Each partition's blocks
+    /// ascend. Partitions are interleaved as they are stored, which is the cheapest order to download them in, so
+    /// prefer one call for all topics to a call for each.
+    /// </summary>
+    /// <param name="topics">Topics of the checkpoint. To select partitions, pass a copy that has only those.</param>
+    public async IAsyncEnumerable<BlockEntry> ListBlocksAsync(
+        Checkpoint checkpoint,
+        IEnumerable<TopicState> topics,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var histories = topics.SelectMany(topic => topic.Partitions.Select(topic.HistoryOf)).ToHashSet();
+        if (histories.Count == 0)
+            yield break;
+
+        var topicIds = histories.Select(history => history.TopicId).ToHashSet();
+        var oldest = histories.Min(history => history.Generation);
+        var laterPacks = ObjectKeys.PacksOf(checkpoint.Sequence + 1);
+        var sources = _timeline.Sources.Where(source => source.Last >= oldest && source.First <= checkpoint.Sequence);
+        await foreach (var segment in _timeline.ReadAsync(sources, onDamage: null, cancellationToken))
+        {
+            await foreach (var block in segment.ReadEntriesAsync(topicIds, cancellationToken))
+            {
+                var isLater = string.CompareOrdinal(block.PackKey, laterPacks) >= 0;
+                if (!isLater && histories.Contains(block.History) && _retained.Contains(block))
+                    yield return block;
+            }
+        }
+    }
+
+    /// <summary>Adds up the blocks of <see cref="ListBlocksAsync"/>. An empty partition has no entry.</summary>
+    public async Task<Dictionary<HistoryKey, PartitionTotals>> SumBlocksAsync(
+        Checkpoint checkpoint,
+        IEnumerable<TopicState> topics,
+        CancellationToken cancellationToken
+    )
+    {
+        var totals = new Dictionary<HistoryKey, PartitionTotals>();
+        await foreach (var block in ListBlocksAsync(checkpoint, topics, cancellationToken))
+            totals[block.History] = totals.GetValueOrDefault(block.History).Add(block);
+        return totals;
+    }
+}

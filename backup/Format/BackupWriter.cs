@@ -1,0 +1,92 @@
+using GitOpsKafka.Platform.Backups;
+
+namespace GitOpsKafka.Backup.Format;
+
+/// <summary>
+/// Appends checkpoints to a backup. A commit that fails may still have been stored, so open a new writer after any
+/// exception. Not thread-safe.
+/// </summary>
+internal sealed class BackupWriter
+{
+    private readonly BackupRepository _repository;
+
+    private BackupWriter(BackupRepository repository, Checkpoint? last)
+    {
+        _repository = repository;
+        Last = last;
+    }
+
+    /// <summary>The newest checkpoint, complete or not. Null if there is none.</summary>
+    public Checkpoint? Last { get; private set; }
+
+    /// <summary>The number for the packs of the next round, and the generation of the histories it begins.</summary>
+    public long NextSequence => (Last?.Sequence ?? 0) + 1;
+
+    /// <param name="repository">The result of <see cref="BackupRepository.OpenOrCreateAsync"/>.</param>
+    public static async Task<BackupWriter> OpenAsync(BackupRepository repository, CancellationToken cancellationToken)
+    {
+        var timeline = await Timeline.LoadAsync(repository, cancellationToken);
+        var last = timeline.Last == 0 ? null : await repository.ReadCheckpointAsync(timeline.Last, cancellationToken);
+        return new BackupWriter(repository, last);
+    }
+
+    /// <summary>Stores the next checkpoint, and returns it with its sequence number and hashes.</summary>
+    /// <exception cref="BackupException">Another writer has stored that checkpoint, or the store failed.</exception>
+    /// <exception cref="ArgumentException">The checkpoint contradicts the previous one or its own packs.</exception>
+    public async Task<Checkpoint> CommitAsync(Checkpoint draft, CancellationToken cancellationToken)
+    {
+        var checkpoint = draft with { Sequence = NextSequence, PreviousHash = Last?.Hash };
+        await CheckPreviousExistsAsync(cancellationToken);
+        await CheckContinuityAsync(checkpoint, cancellationToken);
+
+        var key = ObjectKeys.Checkpoint(checkpoint.Sequence);
+        var document = _repository.EncodeDocument(key, checkpoint);
+        if (!await _repository.CreateAsync(key, document, cancellationToken))
+            throw SecondWriter($"has already stored {key}");
+        Last = checkpoint with { Hash = Documents.HashOf(document) };
+        return Last;
+    }
+
+    // A writer that was paused for longer than the retention period would find its next key free again.
+    private async Task CheckPreviousExistsAsync(CancellationToken cancellationToken)
+    {
+        if (Last is null)
+            return;
+        var key = ObjectKeys.Checkpoint(Last.Sequence);
+        if (await _repository.Store.ReadAsync(key, 0, new byte[1], cancellationToken) is null)
+            throw SecondWriter($"has deleted {key}");
+    }
+
+    /// <summary>Reads the index of each new pack, which also proves that the pack is stored.</summary>
+    private async Task CheckContinuityAsync(Checkpoint checkpoint, CancellationToken cancellationToken)
+    {
+        var positions = Last?.GetNextOffsets() ?? [];
+        var limits = checkpoint.GetNextOffsets();
+        foreach (var (history, nextOffset) in limits)
+        {
+            var isContinued = positions.TryGetValue(history, out var position);
+            if (isContinued ? nextOffset < position : history.Generation != checkpoint.Sequence)
+                throw new ArgumentException($"{history} neither continues nor begins a history.", nameof(checkpoint));
+        }
+
+        if (checkpoint.Packs.Any(pack => ObjectKeys.SequenceOfPack(pack.Key) != checkpoint.Sequence))
+            throw new ArgumentException("A pack was written for another checkpoint.", nameof(checkpoint));
+
+        var blocks = Segment.Of(_repository, checkpoint).ReadEntriesAsync(topicIds: null, cancellationToken);
+        await foreach (var block in blocks)
+        {
+            // Readers ignore a history that the checkpoint omits, such as that of a topic deleted during the round.
+            if (!limits.TryGetValue(block.History, out var limit))
+                continue;
+            if (block.FirstOffset < positions.GetValueOrDefault(block.History) || block.EndOffset > limit)
+                throw new ArgumentException($"A block of {block.History} is out of order.", nameof(checkpoint));
+            positions[block.History] = block.EndOffset;
+        }
+    }
+
+    private BackupException SecondWriter(string action) =>
+        new(
+            BackupReasons.StorageNotOwned,
+            $"Another process {action} in {_repository.Location}. Stop it, or give each backup its own location."
+        );
+}

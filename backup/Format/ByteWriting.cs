@@ -1,0 +1,43 @@
+using System.Buffers;
+using System.Numerics;
+
+namespace GitOpsKafka.Backup.Format;
+
+/// <summary>Writes what <see cref="ByteReader"/> reads.</summary>
+internal static class ByteWriting
+{
+    private const int MaxVarintLength = 10;
+
+    public static void WriteUnsigned(this ArrayBufferWriter<byte> writer, long value)
+    {
+        var target = writer.GetSpan(MaxVarintLength);
+        var rest = (ulong)value;
+        var length = 0;
+        for (; rest >= 0x80; rest >>= 7)
+            target[length++] = (byte)(rest | 0x80);
+        target[length++] = (byte)rest;
+        writer.Advance(length);
+    }
+
+    public static void WriteSigned(this ArrayBufferWriter<byte> writer, long value) =>
+        writer.WriteUnsigned(Zigzag(value));
+
+    public static void WriteBytes(this ArrayBufferWriter<byte> writer, ReadOnlySpan<byte> bytes)
+    {
+        bytes.CopyTo(writer.GetSpan(bytes.Length));
+        writer.Advance(bytes.Length);
+    }
+
+    public static void WriteNullable(this ArrayBufferWriter<byte> writer, ReadOnlySpan<byte> bytes, bool isNull)
+    {
+        writer.WriteSigned(isNull ? -1 : bytes.Length);
+        if (!isNull)
+            writer.WriteBytes(bytes);
+    }
+
+    /// <summary>Returns the number of bytes that <see cref="WriteNullable"/> writes.</summary>
+    public static int SizeOfNullable(ReadOnlySpan<byte> bytes, bool isNull) =>
+        isNull ? 1 : (BitOperations.Log2((ulong)Zigzag(bytes.Length)) / 7) + 1 + bytes.Length;
+
+    private static long Zigzag(long value) => (value << 1) ^ (value >> 63);
+}

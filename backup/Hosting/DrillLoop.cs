@@ -1,0 +1,74 @@
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Backup.Drills;
+using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Platform.Backups;
+
+namespace GitOpsKafka.Backup.Hosting;
+
+/// <summary>
+/// Runs the drills of the backup that the rounds have opened, which proves that this pod owns it. Thread-safe.
+/// </summary>
+/// <param name="getRepository">Returns the backup as it was last opened, or null until then.</param>
+internal sealed class DrillLoop(
+    BackupSettings settings,
+    JobContext context,
+    Func<BackupRepository?> getRepository,
+    LoopSupervisor supervisor
+)
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
+
+    private volatile DrillScheduler? _scheduler;
+
+    /// <summary>Null until a drill has finished.</summary>
+    public DrillReport? Last => _scheduler?.Last;
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        var repository = await WaitForBackupAsync(previous: null, cancellationToken);
+        while (true)
+        {
+            _scheduler = new DrillScheduler(
+                repository,
+                context.Kafka,
+                settings.Drill,
+                settings.Owner,
+                context.Time,
+                context.Logger
+            );
+            using var replaced = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            var drills = supervisor.RunAsync("drills", RunSchedulerAsync, replaced.Token);
+            try
+            {
+                repository = await WaitForBackupAsync(repository, cancellationToken);
+            }
+            finally
+            {
+                await replaced.CancelAsync();
+                await drills;
+            }
+        }
+    }
+
+    private async Task RunSchedulerAsync(CancellationToken cancellationToken)
+    {
+        await _scheduler!.RunAsync(cancellationToken);
+
+        // Without a schedule, the scheduler returns after its cleanup, and the supervisor would start it again.
+        await Task.Delay(Timeout.InfiniteTimeSpan, context.Time, cancellationToken);
+    }
+
+    /// <summary>Waits for another backup, which the rounds create if the location has been emptied.</summary>
+    private async Task<BackupRepository> WaitForBackupAsync(
+        BackupRepository? previous,
+        CancellationToken cancellationToken
+    )
+    {
+        while (true)
+        {
+            if (getRepository() is { } current && current.Format.Id != previous?.Format.Id)
+                return current;
+            await Task.Delay(PollInterval, context.Time, cancellationToken);
+        }
+    }
+}

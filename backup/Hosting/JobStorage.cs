@@ -1,0 +1,38 @@
+using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Storage;
+using GitOpsKafka.Platform.Backups;
+
+namespace GitOpsKafka.Backup.Hosting;
+
+/// <summary>
+/// Opens the store of a job on first use. A key or a CA file that is missing is therefore a fault that the pod
+/// reports and retries, and not a crash. Thread-safe.
+/// </summary>
+internal sealed class JobStorage(BackupJob job, TimeProvider time) : IDisposable
+{
+    private readonly Lock _gate = new();
+    private IObjectStore? _store;
+
+    /// <summary>Opens an existing backup of any owner.</summary>
+    public Task<BackupRepository> OpenAsync(CancellationToken cancellationToken) =>
+        BackupRepository.OpenAsync(GetStore(), EncryptionKey.Load(job.EncryptionKeyFile), cancellationToken);
+
+    /// <summary>Opens the backup of an owner for writing, and creates it if the location has none.</summary>
+    public Task<BackupRepository> OpenOrCreateAsync(string owner, CancellationToken cancellationToken)
+    {
+        var key = EncryptionKey.Load(job.EncryptionKeyFile);
+        return BackupRepository.OpenOrCreateAsync(GetStore(), owner, key, time, cancellationToken);
+    }
+
+    public void Dispose()
+    {
+        lock (_gate)
+            _store?.Dispose();
+    }
+
+    private IObjectStore GetStore()
+    {
+        lock (_gate)
+            return _store ??= ObjectStores.Open(job.Storage, time);
+    }
+}

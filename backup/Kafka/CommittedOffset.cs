@@ -1,0 +1,7 @@
+using GitOpsKafka.Adapters.Kafka.Records;
+
+namespace GitOpsKafka.Backup.Kafka;
+
+/// <summary>The offset of the next record that a consumer group reads from a partition. Immutable.</summary>
+/// <param name="Metadata">The text that the consumer committed with the offset. Null if it is empty.</param>
+internal sealed record CommittedOffset(PartitionId Partition, long Offset, string? Metadata);

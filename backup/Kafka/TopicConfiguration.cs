@@ -1,0 +1,31 @@
+namespace GitOpsKafka.Backup.Kafka;
+
+/// <summary>The configuration of a topic. Immutable.</summary>
+/// <param name="Overrides">The values that are set on the topic.</param>
+/// <param name="Effective">
+/// The values that apply to cleanup, retention, timestamps and the batch size, whether they are set on the topic or
+/// on the broker.
+/// </param>
+internal sealed record TopicConfiguration(
+    IReadOnlyDictionary<string, string> Overrides,
+    IReadOnlyDictionary<string, string> Effective
+)
+{
+    /// <summary>The keys of <see cref="Effective"/>.</summary>
+    public static IReadOnlyList<string> EffectiveKeys { get; } =
+    [
+        "cleanup.policy",
+        "delete.retention.ms",
+        "max.message.bytes",
+        "message.timestamp.type",
+        "retention.bytes",
+        "retention.ms",
+    ];
+
+    public bool IsCompacted =>
+        Effective.GetValueOrDefault("cleanup.policy", "").Contains("compact", StringComparison.Ordinal);
+
+    /// <summary>How long compaction keeps a tombstone, in milliseconds. Kafka's default is one day.</summary>
+    public long DeleteRetentionMs =>
+        long.TryParse(Effective.GetValueOrDefault("delete.retention.ms"), out var value) ? value : 86_400_000;
+}

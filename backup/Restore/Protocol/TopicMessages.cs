@@ -1,0 +1,130 @@
+using Confluent.Kafka;
+using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Adapters.Kafka.Records;
+
+namespace GitOpsKafka.Backup.Restore.Protocol;
+
+/// <summary>
+/// CreateTopics version 5, CreatePartitions version 2 and DeleteTopics version 6. Each response has the result of
+/// each topic. Pure. Source: https://kafka.apache.org/protocol#The_Messages_CreateTopics and the sections of the other
+/// two requests.
+/// </summary>
+internal static class TopicMessages
+{
+    private const short CreateKey = 19;
+    private const short DeleteKey = 20;
+    private const short AddPartitionsKey = 37;
+    private const int TimeoutMs = 25_000;
+
+    /// <param name="validateOnly">Whether Kafka only checks the request.</param>
+    public static BrokerRequest<List<(string Topic, Error Error)>> Create(
+        IReadOnlyCollection<NewTopic> topics,
+        bool validateOnly
+    ) =>
+        new(
+            "create topics",
+            new ApiRange(CreateKey, 5, 5),
+            version => WriteCreate(version, topics, validateOnly),
+            static (_, bytes) => ReadCreated(bytes)
+        );
+
+    /// <param name="count">The new total number of partitions.</param>
+    public static BrokerRequest<Error> AddPartitions(string topic, int count) =>
+        new(
+            $"add partitions to topic {topic}",
+            new ApiRange(AddPartitionsKey, 2, 2),
+            version =>
+                new FlexibleRequest(AddPartitionsKey, version)
+                    .ArrayLength(1)
+                    .Text(topic)
+                    .Int32(count)
+                    .Null() // Kafka assigns the replicas
+                    .NoTags()
+                    .Int32(TimeoutMs)
+                    .Boolean(false)
+                    .NoTags()
+                    .ToArray(),
+            static (_, bytes) => ReadAdded(bytes)
+        );
+
+    /// <summary>Deletes topics by id, so that it never deletes a newer topic with the same name.</summary>
+    public static BrokerRequest<List<(Guid TopicId, Error Error)>> Delete(IReadOnlyCollection<LiveTopic> topics) =>
+        new(
+            "delete topics",
+            new ApiRange(DeleteKey, 6, 6),
+            version => WriteDelete(version, topics),
+            static (_, bytes) => ReadDeleted(bytes)
+        );
+
+    private static byte[] WriteCreate(short version, IReadOnlyCollection<NewTopic> topics, bool validateOnly)
+    {
+        var request = new FlexibleRequest(CreateKey, version).ArrayLength(topics.Count);
+        foreach (var topic in topics)
+        {
+            request.Text(topic.Name).Int32(topic.Partitions).Int16((short)topic.ReplicationFactor);
+            request.ArrayLength(0); // Kafka assigns the replicas
+            request.ArrayLength(topic.Config.Count);
+            foreach (var (key, value) in topic.Config)
+                request.Text(key).Text(value).NoTags();
+            request.NoTags();
+        }
+
+        return request.Int32(TimeoutMs).Boolean(validateOnly).NoTags().ToArray();
+    }
+
+    private static List<(string Topic, Error Error)> ReadCreated(ReadOnlySpan<byte> bytes)
+    {
+        var response = new FlexibleResponse(bytes);
+        response.ReadInt32(); // throttle time
+        var results = new List<(string, Error)>();
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            results.Add((response.ReadString() ?? "", response.ReadItemError()));
+            response.ReadInt32(); // partitions
+            response.ReadInt16(); // replication factor
+            for (var configs = response.ReadArrayLength(); configs > 0; configs--)
+            {
+                response.ReadUtf8(); // name
+                response.ReadUtf8(); // value
+                response.ReadByte(); // read-only
+                response.ReadByte(); // source
+                response.ReadByte(); // sensitive
+                response.SkipTaggedFields();
+            }
+
+            response.SkipTaggedFields();
+        }
+
+        return results;
+    }
+
+    private static Error ReadAdded(ReadOnlySpan<byte> bytes)
+    {
+        var response = FlexibleResponse.AtSingleResult(bytes);
+        response.ReadUtf8(); // name
+        return response.ReadItemError();
+    }
+
+    private static byte[] WriteDelete(short version, IReadOnlyCollection<LiveTopic> topics)
+    {
+        var request = new FlexibleRequest(DeleteKey, version).ArrayLength(topics.Count);
+        foreach (var topic in topics)
+            request.Null().Uuid(topic.Id).NoTags();
+        return request.Int32(TimeoutMs).NoTags().ToArray();
+    }
+
+    private static List<(Guid TopicId, Error Error)> ReadDeleted(ReadOnlySpan<byte> bytes)
+    {
+        var response = new FlexibleResponse(bytes);
+        response.ReadInt32(); // throttle time
+        var results = new List<(Guid, Error)>();
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            response.ReadUtf8(); // name
+            results.Add((response.ReadUuid(), response.ReadItemError()));
+            response.SkipTaggedFields();
+        }
+
+        return results;
+    }
+}

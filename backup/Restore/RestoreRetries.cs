@@ -1,0 +1,48 @@
+using GitOpsKafka.Platform.Backups;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Backup.Restore;
+
+/// <summary>Repeats an attempt after temporary failures, and reports those that last. Thread-safe.</summary>
+/// <param name="timeout">How long the attempts may fail without progress. Null retries forever.</param>
+internal sealed class RestoreRetries(RestoreStatus status, TimeSpan? timeout, TimeProvider time, ILogger logger)
+{
+    private static readonly TimeSpan MinDelay = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(5);
+
+    /// <summary>Leader elections and coordinators that are loading cause shorter failures.</summary>
+    private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(3);
+
+    /// <exception cref="BackupException">The failure is permanent, or has lasted until the timeout.</exception>
+    public async Task RunAsync(Func<Task> attempt, CancellationToken cancellationToken)
+    {
+        string? logged = null;
+        while (true)
+        {
+            try
+            {
+                await attempt();
+                return;
+            }
+            catch (BackupException failure) when (ShouldRetry(failure))
+            {
+                if (status.SinceProgress >= ReportAfter)
+                {
+                    status.Delay(failure.ToFault());
+                    if (logged != failure.Message)
+                        logger.RestoreDelayed(failure.Reason, failure.Message);
+                    logged = failure.Message;
+                }
+            }
+
+            var delay = Math.Clamp(status.SinceProgress.Ticks / 4, MinDelay.Ticks, MaxDelay.Ticks);
+            await Task.Delay(TimeSpan.FromTicks(delay), time, cancellationToken);
+        }
+    }
+
+    /// <summary>A pod waits for corrected credentials. A caller with a timeout gets the error immediately.</summary>
+    private bool ShouldRetry(BackupException failure) =>
+        timeout is null
+            ? RestoreErrors.IsTemporary(failure) || RestoreErrors.NeedsCredentials(failure)
+            : RestoreErrors.IsTemporary(failure) && status.SinceProgress < timeout;
+}

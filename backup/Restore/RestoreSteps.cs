@@ -1,0 +1,228 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Kafka.Records;
+using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Backup.Restore.Journal;
+using GitOpsKafka.Backup.Restore.Records;
+using GitOpsKafka.Platform.Backups;
+
+namespace GitOpsKafka.Backup.Restore;
+
+/// <summary>
+/// Takes a planned restore to the point where only its report is missing. After a failure or a crash at any instant,
+/// <see cref="RunAsync"/> continues from the journal and from the end offsets. Not thread-safe. See decision 0045.
+/// </summary>
+internal sealed class RestoreSteps(RestoreContext context, BackupReader reader, RestorePlan plan, StoredPlan stored)
+{
+    private static readonly TimeSpan GroupPollInterval = TimeSpan.FromSeconds(1);
+
+    private readonly RestoreJournal _journal = new(reader.Repository, context.Settings.Id);
+    private readonly TargetCluster _cluster = new(context.Client, context.Time);
+    private readonly GroupCommitter _committer = new(context.Client, context.Settings.ActiveGroups);
+    private readonly List<string> _names = [.. stored.Targets.Select(target => target.Name)];
+    private StoredProgress _progress = new();
+
+    /// <summary>The topics that are written.</summary>
+    public List<PlannedTopic> Topics { get; } = stored.SelectWritten(plan);
+
+    public StoredPlan Stored => stored;
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        var fence = new AclFence(context.Client, _journal, stored.ClusterId, context.Time);
+        _progress = await _journal.ReadProgressAsync(cancellationToken);
+        var live = await context.Client.DescribeAsync(_names, cancellationToken);
+        if (live.ClusterId != stored.ClusterId)
+            throw RestoreErrors.OtherCluster(context.Settings.Id, stored.ClusterId, live.ClusterId);
+
+        // Each step needs the one before it: no client writes behind the fence, no record expires under the overlay,
+        // and no consumer reads before its offsets are committed.
+        if (!_progress.IsCommitted)
+        {
+            await _journal.RequireCurrentAsync(stored, cancellationToken);
+            await _cluster.RequireEmptyAsync(NotStarted(live), cancellationToken);
+            await TakeOverTopicsAsync(cancellationToken);
+            if (context.Settings.Fence)
+                await fence.AddAsync(_names, () => SetFenced(true), cancellationToken);
+            else
+                await RemoveFenceAsync(fence, cancellationToken);
+            await StartTopicsAsync(live, cancellationToken);
+            await RestoreRecordsAsync(cancellationToken);
+
+            SetPhase(RestorePhase.Committing);
+            await _cluster.LiftOverlayAsync(stored.Targets, cancellationToken);
+            await CommitGroupsAsync(cancellationToken);
+            await AccessRestore.RunAsync(context.Client, _journal, fence, plan, stored.StartedAt, cancellationToken);
+            await SaveAsync(_progress with { IsCommitted = true }, cancellationToken);
+        }
+
+        ReportGroups();
+        await RemoveFenceAsync(fence, cancellationToken);
+    }
+
+    private List<LiveTopic> NotStarted(LiveCluster live) =>
+        [.. live.Topics.Values.Where(topic => _progress.Topics.GetValueOrDefault(topic.Name)?.TopicId != topic.Id)];
+
+    /// <summary>Keeps unfinished restores of the same topics from resuming and from cleaning them up.</summary>
+    private async Task TakeOverTopicsAsync(CancellationToken cancellationToken)
+    {
+        if (_progress.Version > 0)
+            return;
+        foreach (var (other, otherPlan) in await _journal.ListOthersAsync(stored.ClusterId, cancellationToken))
+        {
+            var shared = otherPlan.Targets.Select(target => target.Name).Intersect(_names, StringComparer.Ordinal);
+            await other.AddSupersededAsync([.. shared], cancellationToken);
+        }
+    }
+
+    /// <summary>Creates the topics, and records the base offsets of those that have not been started.</summary>
+    private async Task StartTopicsAsync(LiveCluster live, CancellationToken cancellationToken)
+    {
+        live = await _cluster.CreateAsync(stored.Targets, live, context.Settings.Compression, cancellationToken);
+        var fresh = NotStarted(live);
+        if (fresh.Count > 0)
+        {
+            var ends = await _cluster.RequireEmptyAsync(fresh, cancellationToken);
+            var producer = await context.Client.SendAnyAsync(ProduceMessage.InitProducer, cancellationToken);
+            var started = _progress.Topics.ToBuilder();
+            foreach (var topic in fresh)
+                started[topic.Name] = new(topic.Id, producer, [.. topic.Partitions.Select(item => ends[item.Id])]);
+            await SaveAsync(_progress with { Topics = started.ToImmutable() }, cancellationToken);
+        }
+
+        var targets = stored.Targets.ToDictionary(target => target.Name, StringComparer.Ordinal);
+        foreach (var topic in Topics)
+        {
+            var name = topic.TargetName;
+            context.Partitions.Update(topic, targets[name], _progress.Topics[name], live.Topics[name]);
+        }
+    }
+
+    private async Task RestoreRecordsAsync(CancellationToken cancellationToken)
+    {
+        var topics = Topics.FindAll(topic => !_progress.Topics[topic.TargetName].IsVerified);
+        if (topics.Count == 0)
+            return;
+        if (context.Partitions.Of(topics).Exists(partition => partition.Written < partition.Records))
+            SetPhase(RestorePhase.Restoring);
+        var targets = stored.Targets.Where(target => !_progress.Topics[target.Name].IsVerified).ToList();
+        await _cluster.ApplyOverlayAsync(targets, context.Settings.Compression, cancellationToken);
+
+        var transfer = context.CreateTransfer(reader);
+        await transfer.WriteAsync(topics.FindAll(topic => topic.IsSchemaTopic), cancellationToken);
+        await transfer.WriteAsync(topics.FindAll(topic => !topic.IsSchemaTopic), cancellationToken);
+
+        SetPhase(RestorePhase.Verifying);
+        await transfer.VerifyAsync(topics, cancellationToken);
+        await new OffsetMapWriter(_journal, _progress.Topics).WriteAsync(reader, Topics, cancellationToken);
+        var verified = _progress.Topics.ToImmutableDictionary(
+            topic => topic.Key,
+            topic => topic.Value with { IsVerified = true },
+            StringComparer.Ordinal
+        );
+        await SaveAsync(_progress with { Topics = verified }, cancellationToken);
+    }
+
+    private async Task CommitGroupsAsync(CancellationToken cancellationToken)
+    {
+        while (await CommitEmptyGroupsAsync(cancellationToken) is { Count: > 0 } active)
+        {
+            var subject = active.Count == 1 ? $"group {active[0]} has" : $"groups {RestoreErrors.List(active)} have";
+            var remedy = context.Settings.ActiveGroups == ActiveGroups.Wait ? ", or let the restore remove them" : "";
+            var message = $"The restore waits because the consumer {subject} members. Stop those consumers{remedy}.";
+            context.Status.Advance(new JobFault(BackupReasons.GroupActive, message));
+            await Task.Delay(GroupPollInterval, context.Time, cancellationToken);
+        }
+
+        context.Status.Advance();
+        if (_committer.HasRemovedMembers && context.Status.Report.IsFenced)
+            await Task.Delay(context.RejoinDelay, context.Time, cancellationToken);
+    }
+
+    /// <returns>The groups that have members.</returns>
+    private async Task<List<string>> CommitEmptyGroupsAsync(CancellationToken cancellationToken)
+    {
+        var active = new List<string>();
+        var committed = new List<(string Topic, string Group)>();
+        try
+        {
+            foreach (var group in ListPendingOffsets())
+            {
+                if (!await _committer.TryCommitAsync(group.Key, [.. group], cancellationToken))
+                {
+                    active.Add(group.Key);
+                    continue;
+                }
+
+                committed.AddRange(group.Select(offset => (offset.Partition.Topic, group.Key)).Distinct());
+
+                // Without a fence, the consumers can advance at once, and a repeated commit would rewind them.
+                if (!context.Status.Report.IsFenced)
+                    await SaveCommitsAsync(committed, cancellationToken);
+            }
+        }
+        finally
+        {
+            await SaveCommitsAsync(committed, cancellationToken);
+            ReportGroups();
+        }
+
+        return active;
+    }
+
+    /// <summary>Returns the offsets that have not been committed, by group.</summary>
+    private ILookup<string, CommittedOffset> ListPendingOffsets()
+    {
+        var pending = new List<(string Group, CommittedOffset Offset)>();
+        foreach (var topic in Topics)
+        {
+            var committed = _progress.Topics[topic.TargetName].Groups.ToHashSet(StringComparer.Ordinal);
+            var offsets = topic.Offsets.Where(offset => !committed.Contains(offset.Group));
+            pending.AddRange(offsets.Select(offset => (offset.Group, Map(topic, offset))));
+        }
+
+        return pending.ToLookup(entry => entry.Group, entry => entry.Offset, StringComparer.Ordinal);
+    }
+
+    /// <summary>Stores commits, and empties the list.</summary>
+    private async Task SaveCommitsAsync(List<(string Topic, string Group)> commits, CancellationToken cancellationToken)
+    {
+        if (commits.Count == 0)
+            return;
+        var topics = _progress.Topics.ToBuilder();
+        foreach (var groups in commits.GroupBy(commit => commit.Topic, commit => commit.Group, StringComparer.Ordinal))
+            topics[groups.Key] = topics[groups.Key] with { Groups = [.. topics[groups.Key].Groups, .. groups] };
+        await SaveAsync(_progress with { Topics = topics.ToImmutable() }, cancellationToken);
+        commits.Clear();
+    }
+
+    private void ReportGroups()
+    {
+        var count = _progress.Topics.Values.SelectMany(topic => topic.Groups).Distinct(StringComparer.Ordinal).Count();
+        context.Status.Update(report => report with { Groups = count });
+    }
+
+    private CommittedOffset Map(PlannedTopic topic, PlannedOffset offset) =>
+        new(
+            new PartitionId(topic.TargetName, offset.Partition),
+            _progress.Topics[topic.TargetName].BaseOffsets[offset.Partition] + offset.RecordsBefore,
+            offset.Metadata
+        );
+
+    private async Task RemoveFenceAsync(AclFence fence, CancellationToken cancellationToken)
+    {
+        await fence.RemoveAsync(cancellationToken);
+        SetFenced(false);
+    }
+
+    private async Task SaveAsync(StoredProgress progress, CancellationToken cancellationToken)
+    {
+        await _journal.RequireCurrentAsync(stored, cancellationToken);
+        _progress = await _journal.AppendProgressAsync(progress, cancellationToken);
+        context.Status.Advance();
+    }
+
+    private void SetPhase(RestorePhase phase) => context.Status.Update(report => report with { Phase = phase });
+
+    private void SetFenced(bool isFenced) => context.Status.Update(report => report with { IsFenced = isFenced });
+}

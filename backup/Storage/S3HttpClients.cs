@@ -1,0 +1,60 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Amazon.Runtime;
+using GitOpsKafka.Platform.Backups;
+
+namespace GitOpsKafka.Backup.Storage;
+
+/// <summary>Gives the AWS SDK one HTTP client, which can trust a custom CA. Thread-safe.</summary>
+internal sealed class S3HttpClients : HttpClientFactory, IDisposable
+{
+    private readonly HttpClient _client;
+
+    /// <param name="caFile">The PEM file with the only trusted CAs, or null for those of the system.</param>
+    public S3HttpClients(string? caFile)
+    {
+        var policy = caFile is null ? null : ReadTrustPolicy(caFile);
+        var handler = new SocketsHttpHandler
+        {
+            AllowAutoRedirect = false,
+            ConnectTimeout = TimeSpan.FromSeconds(10),
+            // New connections follow DNS changes.
+            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+        };
+        handler.SslOptions.CertificateChainPolicy = policy;
+
+        // S3ObjectStore limits each operation, including the time to read its body.
+        _client = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
+    }
+
+    public override HttpClient CreateHttpClient(IClientConfig clientConfig) => _client;
+
+    public override bool UseSDKHttpClientCaching(IClientConfig clientConfig) => false;
+
+    public override bool DisposeHttpClientsAfterUse(IClientConfig clientConfig) => false;
+
+    public void Dispose() => _client.Dispose();
+
+    private static X509ChainPolicy ReadTrustPolicy(string caFile)
+    {
+        var message = $"Cannot read a CA certificate from {caFile}. Check that the file exists and is in PEM format.";
+        var policy = new X509ChainPolicy
+        {
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+            RevocationMode = X509RevocationMode.NoCheck,
+        };
+        try
+        {
+            policy.CustomTrustStore.ImportFromPemFile(caFile);
+        }
+        catch (Exception exception)
+            when (exception is IOException or UnauthorizedAccessException or CryptographicException)
+        {
+            throw new BackupException(BackupReasons.StorageUnavailable, message, exception);
+        }
+
+        if (policy.CustomTrustStore.Count == 0)
+            throw new BackupException(BackupReasons.StorageUnavailable, message);
+        return policy;
+    }
+}

@@ -1,0 +1,231 @@
+using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Retention;
+
+namespace GitOpsKafka.Backup.Verification;
+
+/// <summary>
+/// Checks that every retained checkpoint can be restored. It only reads, and can run while the backup is written.
+/// </summary>
+internal sealed class BackupVerifier
+{
+    private const int CheckpointsInFlight = 8;
+
+    private readonly BackupRepository _repository;
+    private readonly Timeline _timeline;
+    private readonly HashSet<long> _stored;
+    private readonly Dictionary<string, long> _packSizes;
+    private readonly bool _download;
+    private readonly FindingList _findings = new();
+    private readonly HashSet<string> _hashes = new(StringComparer.OrdinalIgnoreCase);
+    private readonly PackVerifier _packs;
+
+    private BackupVerifier(
+        BackupRepository repository,
+        Timeline timeline,
+        Dictionary<string, long> packSizes,
+        bool download
+    )
+    {
+        _repository = repository;
+        _timeline = timeline;
+        _stored = [.. timeline.StoredCheckpoints];
+        _packSizes = packSizes;
+        _download = download;
+        _packs = new PackVerifier(repository, new RetainedBlocks(timeline.Horizon), packSizes, download, _findings);
+    }
+
+    private long First => _timeline.Horizon.FirstCheckpoint;
+
+    /// <param name="download">
+    /// Whether every object is downloaded and hashed. Otherwise only the chain, the presence of the objects and the
+    /// sizes of the packs are checked.
+    /// </param>
+    /// <param name="expectedHash">
+    /// The hash of a checkpoint that must exist, or null. Only such outside evidence reveals the loss of the newest
+    /// checkpoint.
+    /// </param>
+    /// <exception cref="BackupException">The store failed. Damage is a finding, not an exception.</exception>
+    public static async Task<VerificationReport> VerifyAsync(
+        BackupRepository repository,
+        bool download,
+        string? expectedHash,
+        CancellationToken cancellationToken
+    )
+    {
+        Timeline timeline;
+        try
+        {
+            timeline = await Timeline.LoadAsync(repository, cancellationToken);
+        }
+        catch (BackupException exception) when (Damage.Of(exception) is { } damage)
+        {
+            return new VerificationReport { Findings = [new BackupFinding(damage.Key, damage.Problem, [])] };
+        }
+
+        // Packs are stored before their checkpoint, so this later listing has all packs of the timeline.
+        var packSizes = await repository
+            .Store.ListAsync(ObjectKeys.Packs, cancellationToken)
+            .ToDictionaryAsync(pack => pack.Key, pack => pack.Size, cancellationToken: cancellationToken);
+        return await new BackupVerifier(repository, timeline, packSizes, download).RunAsync(
+            expectedHash,
+            cancellationToken
+        );
+    }
+
+    private async Task<VerificationReport> RunAsync(string? expectedHash, CancellationToken cancellationToken)
+    {
+        await CheckAsync(_timeline.Sources, cancellationToken);
+        await CheckTailAsync(cancellationToken);
+        if (_download)
+        {
+            await CheckDocumentsAsync(ObjectKeys.Pins, cancellationToken);
+            await CheckDocumentsAsync(ObjectKeys.Restores, cancellationToken);
+        }
+
+        if (expectedHash is not null && !_hashes.Contains(expectedHash))
+            _findings.Add(ObjectKeys.Checkpoints, $"has no retained checkpoint with the hash {expectedHash}", []);
+        return new VerificationReport
+        {
+            Checkpoints = _hashes.Count,
+            Packs = _packs.Packs,
+            Bytes = _packs.Bytes,
+            Records = _download ? _packs.Records : null,
+            Findings = await RemoveExpiredAsync(cancellationToken),
+        };
+    }
+
+    private async Task CheckAsync(IReadOnlyList<SegmentSource> sources, CancellationToken cancellationToken)
+    {
+        var byPresence = sources.ToLookup(source => source.IsCatalog || _stored.Contains(source.First));
+        ReportMissing(byPresence[false].Select(source => source.First), []);
+
+        var unread = byPresence[true].Where(source => source.IsCatalog).ToDictionary(source => source.Key);
+        await foreach (var segment in _timeline.ReadAsync(byPresence[true], Report, cancellationToken))
+        {
+            unread.Remove(segment.Key);
+            var checkpoints = segment.Checkpoints.Where(checkpoint => checkpoint.Sequence >= First).ToList();
+            _hashes.UnionWith(checkpoints.Select(checkpoint => checkpoint.Hash));
+            if (segment.IsCatalog)
+                await CheckFoldedAsync(segment, checkpoints, cancellationToken);
+            await _packs.CheckAsync(segment, cancellationToken);
+        }
+
+        // The checkpoints of a damaged catalog still describe their packs, unless they have expired.
+        foreach (var catalog in unread.Values)
+        {
+            var singles = new List<SegmentSource>();
+            for (var sequence = Math.Max(catalog.First, First); sequence <= catalog.Last; sequence++)
+                singles.Add(new SegmentSource(sequence, sequence, IsCatalog: false));
+            await CheckAsync(singles, cancellationToken);
+        }
+    }
+
+    private void Report(BackupException exception) => _findings.Add(Damage.Of(exception)!, []);
+
+    /// <summary>Reports each series of missing checkpoints once, because a lost horizon causes thousands.</summary>
+    private void ReportMissing(IEnumerable<long> sequences, IEnumerable<string> topics)
+    {
+        foreach (var series in sequences.Index().GroupBy(item => item.Item - item.Index, item => item.Item))
+        {
+            var problem = "is missing";
+            if (series.Count() > 1)
+                problem += $", as are all checkpoints up to {series.Last()}";
+            if (series.First() == 1)
+                problem += $"; if it has expired, the object in {ObjectKeys.Horizons} is missing instead";
+            _findings.Add(ObjectKeys.Checkpoint(series.First()), problem, topics);
+        }
+    }
+
+    /// <summary>Compares the checkpoint objects with their catalog, which is much cheaper than parsing them.</summary>
+    private async Task CheckFoldedAsync(
+        Segment catalog,
+        List<CheckpointInfo> checkpoints,
+        CancellationToken cancellationToken
+    )
+    {
+        var topics = catalog.Topics.Select(topic => topic.Name);
+        var byPresence = checkpoints.ToLookup(checkpoint => _stored.Contains(checkpoint.Sequence));
+        ReportMissing(byPresence[false].Select(checkpoint => checkpoint.Sequence), topics);
+        if (!_download)
+            return;
+
+        var stored = byPresence[true].ToAsyncEnumerable();
+        await foreach (var damage in Prefetch.SelectAsync(stored, CheckpointsInFlight, CompareAsync, cancellationToken))
+        {
+            if (damage is not null)
+                _findings.Add(damage, topics);
+        }
+    }
+
+    private async Task<DamagedObject?> CompareAsync(CheckpointInfo checkpoint, CancellationToken cancellationToken)
+    {
+        var key = ObjectKeys.Checkpoint(checkpoint.Sequence);
+        var document = await _repository.Store.GetAsync(key, cancellationToken);
+        if (document is null)
+            return new DamagedObject(key, "is missing");
+        var isIntact = Documents.IsIntact(document) && Documents.HashOf(document) == checkpoint.Hash;
+        return isIntact ? null : new DamagedObject(key, "is corrupt: its hash does not match");
+    }
+
+    private async Task CheckDocumentsAsync(string folder, CancellationToken cancellationToken)
+    {
+        await foreach (var item in _repository.Store.ListAsync(folder, cancellationToken))
+        {
+            // A restore that ends deletes some of its documents.
+            var document = await _repository.Store.GetAsync(item.Key, cancellationToken);
+            if (document is not null && !Documents.IsIntact(document))
+                _findings.Add(item.Key, "is corrupt: its hash does not match", []);
+        }
+    }
+
+    /// <summary>A pack for checkpoint N proves that checkpoint N - 1 was stored.</summary>
+    private async Task CheckTailAsync(CancellationToken cancellationToken)
+    {
+        var next = _timeline.Last + 1;
+        if (!_packSizes.Keys.Any(key => ObjectKeys.SequenceOfPack(key) > next))
+            return;
+        if (await _repository.Store.GetAsync(ObjectKeys.Checkpoint(next), cancellationToken) is null)
+            _findings.Add(ObjectKeys.Checkpoint(next), "is missing, although packs of later checkpoints exist", []);
+    }
+
+    /// <summary>Returns the findings, except those about objects that retention has deleted meanwhile.</summary>
+    private async Task<List<BackupFinding>> RemoveExpiredAsync(CancellationToken cancellationToken)
+    {
+        if (_findings.All.Count == 0)
+            return [];
+        var current = await Timeline.LoadAsync(_repository, cancellationToken);
+        if (current.Horizon.FirstCheckpoint == First)
+            return [.. _findings.All];
+
+        var liveness = new PackLiveness();
+        var remaining = new List<BackupFinding>();
+        foreach (var finding in _findings.All)
+        {
+            if (!await HasExpiredAsync(finding.Key, current, liveness, cancellationToken))
+                remaining.Add(finding);
+        }
+
+        return remaining;
+    }
+
+    private static async Task<bool> HasExpiredAsync(
+        string key,
+        Timeline current,
+        PackLiveness liveness,
+        CancellationToken cancellationToken
+    )
+    {
+        var first = current.Horizon.FirstCheckpoint;
+        if (key.StartsWith(ObjectKeys.Catalogs, StringComparison.Ordinal))
+            return ObjectKeys.RangeOfCatalog(key)?.First < first && !current.Horizon.Catalogs.Contains(key);
+        if (ObjectKeys.SequenceOfPack(key) is not { } sequence || sequence >= first)
+            return ObjectKeys.NumberOf(key) < first;
+
+        var source = current.Sources.FirstOrDefault(source => source.First <= sequence && sequence <= source.Last);
+        if (!source.IsCatalog)
+            return true;
+        var catalog = await current.ReadAsync(source, cancellationToken);
+        var live = await liveness.FindAsync(catalog, new RetainedBlocks(current.Horizon), cancellationToken);
+        return !live.Contains(key);
+    }
+}

@@ -1,0 +1,136 @@
+using GitOpsKafka.Backup.Format;
+
+namespace GitOpsKafka.Backup.Verification;
+
+/// <summary>Checks the retained packs of each segment. Not thread-safe.</summary>
+/// <param name="sizes">The size of each stored pack by its key.</param>
+/// <param name="download">Whether all indexes and blocks are read.</param>
+internal sealed class PackVerifier(
+    BackupRepository repository,
+    RetainedBlocks retained,
+    IReadOnlyDictionary<string, long> sizes,
+    bool download,
+    FindingList findings
+)
+{
+    private readonly BlockReader _blocks = new(repository);
+
+    public int Packs { get; private set; }
+
+    public long Bytes { get; private set; }
+
+    public long Records { get; private set; }
+
+    public async Task CheckAsync(Segment segment, CancellationToken cancellationToken)
+    {
+        var names = segment.Topics.DistinctBy(topic => topic.Id).ToDictionary(topic => topic.Id, topic => topic.Name);
+        var folded = await ReadFoldedEntriesAsync(segment, cancellationToken);
+        foreach (var pack in segment.Packs)
+        {
+            if (retained.IsOld(pack.Key) && folded?.Contains(pack.Key) != true)
+                continue;
+            Packs++;
+            Bytes += pack.Size;
+
+            var entries = folded?[pack.Key].ToList();
+            var topics = NamesOf(entries?.Select(entry => entry.History.TopicId) ?? pack.TopicIds, names);
+            if (!sizes.TryGetValue(pack.Key, out var size))
+                findings.Add(pack.Key, "is missing", topics);
+            else if (size != pack.Size)
+                findings.Add(pack.Key, $"is corrupt: it has {size} bytes instead of {pack.Size}", topics);
+            else if (download)
+                await CheckContentAsync(pack, entries, topics, names, cancellationToken);
+        }
+    }
+
+    // A history that its checkpoint omits has no name, and is never restored.
+    private static IEnumerable<string> NamesOf(IEnumerable<string> topicIds, Dictionary<string, string> names) =>
+        topicIds.Where(names.ContainsKey).Select(id => names[id]);
+
+    /// <summary>Returns a catalog's retained entries by pack, or null if they are unneeded or unreadable.</summary>
+    private async Task<ILookup<string, BlockEntry>?> ReadFoldedEntriesAsync(
+        Segment segment,
+        CancellationToken cancellationToken
+    )
+    {
+        var isNeeded =
+            download
+            || segment.Packs.Any(pack => retained.IsOld(pack.Key) || sizes.GetValueOrDefault(pack.Key) != pack.Size);
+        if (!segment.IsCatalog || !isNeeded)
+            return null;
+        try
+        {
+            return await segment
+                .ReadEntriesAsync(topicIds: null, cancellationToken)
+                .Where(retained.Contains)
+                .ToLookupAsync(entry => entry.PackKey, cancellationToken: cancellationToken);
+        }
+        catch (BackupException exception) when (Damage.Of(exception) is { } damage)
+        {
+            findings.Add(damage, segment.Topics.Select(topic => topic.Name));
+            return null;
+        }
+    }
+
+    /// <param name="entries">The entries that a restore would use, or null if it would use the pack's index.</param>
+    private async Task CheckContentAsync(
+        PackReference pack,
+        List<BlockEntry>? entries,
+        IEnumerable<string> topics,
+        Dictionary<string, string> names,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var index = await PackIndex.ReadAsync(repository, pack, cancellationToken);
+            entries ??= index;
+        }
+        catch (BackupException exception) when (Damage.Of(exception) is { } damage)
+        {
+            findings.Add(damage, topics);
+        }
+
+        // Reading continues after a damaged block, so that the finding names exactly the affected topics.
+        for (var next = 0; next < entries?.Count; next++)
+        {
+            try
+            {
+                var rest = entries.Skip(next).ToAsyncEnumerable();
+                await foreach (var block in _blocks.ReadAsync(rest, cancellationToken))
+                {
+                    using (block)
+                        Records += CountRecords(block);
+                    next++;
+                }
+            }
+            catch (BackupException exception) when (Damage.Of(exception) is { } damage)
+            {
+                findings.Add(damage, NamesOf([entries[next].History.TopicId], names));
+            }
+        }
+    }
+
+    private int CountRecords(DecodedBlock block)
+    {
+        var entry = block.Entry;
+        try
+        {
+            var count = 0;
+            var endOffset = 0L;
+            foreach (var record in block)
+            {
+                count++;
+                endOffset = record.Offset + 1;
+            }
+
+            if (count != entry.RecordCount || endOffset != entry.EndOffset)
+                throw new InvalidDataException($"the block at byte {entry.Position} does not match its index entry");
+            return count;
+        }
+        catch (InvalidDataException exception)
+        {
+            throw Damage.Corrupt(repository.Location, entry.PackKey, exception.Message, exception);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+using System.CommandLine;
+using System.Text.Json;
+using GitOpsKafka.Adapters.AuditCheckpoints;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Queries.Audit;
+
+namespace GitOpsKafka.Cli.Audit;
+
+/// <summary>The flags that select the audit checkpoint and the keys that may have signed it.</summary>
+internal sealed class CheckpointOptions
+{
+    private readonly Option<string?> _checkpoint = CommonOptions.Text(
+        "--checkpoint",
+        $"Path to a saved audit checkpoint, which is the ConfigMap {SignedCheckpoint.ConfigMapName} as JSON. "
+            + "Defaults to the audit checkpoint of the installation.",
+        "FILE"
+    );
+    private readonly Option<string?> _publicKey = CommonOptions.Text(
+        "--public-key",
+        "Path to one or more PEM public keys. Requires an audit checkpoint that one of them has signed.",
+        "FILE"
+    );
+
+    public void AddTo(Command command)
+    {
+        command.Add(_checkpoint);
+        command.Add(_publicKey);
+    }
+
+    /// <returns>Null if the log was not selected through an installation and no checkpoint is given.</returns>
+    /// <exception cref="CliException">A file is unusable, or a key is pinned without a checkpoint.</exception>
+    public async Task<CheckpointEvidence?> ReadAsync(
+        ParseResult parsed,
+        CliServices services,
+        OpenAuditLog auditLog,
+        CancellationToken cancellationToken
+    )
+    {
+        IReadOnlyCollection<AuditPublicKey>? keys = null;
+        if (parsed.GetValue(_publicKey) is { } keyFile)
+            keys = await ReadKeysAsync(services.FullPath(keyFile), cancellationToken);
+
+        if (parsed.GetValue(_checkpoint) is { } file)
+        {
+            var signed = await ReadCheckpointAsync(services.FullPath(file), cancellationToken);
+            return new CheckpointEvidence(signed, null)
+            {
+                PinnedKeys = keys,
+                IsForExport = auditLog.Source is FileAuditLogSource,
+            };
+        }
+
+        if (auditLog.ReadCheckpointAsync is { } read)
+            return await read(cancellationToken) with { PinnedKeys = keys };
+        if (keys is not null)
+            throw new CliException(
+                "--public-key needs an audit checkpoint; pass --checkpoint, or read the event topic of an installation"
+            );
+        return null;
+    }
+
+    private static async Task<IReadOnlyCollection<AuditPublicKey>> ReadKeysAsync(
+        string path,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!File.Exists(path))
+            throw new CliException($"--public-key {path}: no such file");
+        var keys = AuditPublicKey.ParseAll(await File.ReadAllTextAsync(path, cancellationToken));
+        if (keys.IsEmpty)
+            throw new CliException($"--public-key {path}: expected an ECDSA key that starts with BEGIN PUBLIC KEY");
+        return keys;
+    }
+
+    private static async Task<SignedCheckpoint> ReadCheckpointAsync(string path, CancellationToken cancellationToken)
+    {
+        if (!File.Exists(path))
+            throw new CliException($"--checkpoint {path}: no such file");
+        try
+        {
+            var json = JsonElement.Parse(await File.ReadAllTextAsync(path, cancellationToken));
+            return SignedCheckpoint.Read(KubeObject.Of(ResourceType.ConfigMaps, json));
+        }
+        catch (Exception failure) when (failure is JsonException or FormatException)
+        {
+            throw new CliException(
+                $"--checkpoint {path}: expected the output of "
+                    + $"'kubectl get configmap {SignedCheckpoint.ConfigMapName} -o json'",
+                failure
+            );
+        }
+    }
+}

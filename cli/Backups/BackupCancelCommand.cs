@@ -1,0 +1,83 @@
+using System.CommandLine;
+using GitOpsKafka.Backup.Restore;
+using GitOpsKafka.Backup.Restore.Journal;
+using GitOpsKafka.Platform.Backups;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace GitOpsKafka.Cli.Backups;
+
+/// <summary><c>gitopskafka backup cancel</c> removes what an unfinished restore has left in a cluster.</summary>
+internal static class BackupCancelCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # Remove the fence of a restore that has stopped, and keep the records that it wrote
+        gitopskafka backup cancel --from s3://backups/production --bootstrap-servers kafka:9092 --id undo-orders
+
+        # Also delete its topics, so that the restore can start over
+        gitopskafka backup cancel --from /mnt/backup --bootstrap-servers kafka:9092 --id undo-orders --delete-topics
+        """,
+        """
+        0  The restore was canceled
+        1  The backup has no unfinished restore with this ID
+        2  Invalid usage, or a request failed
+        """
+    );
+
+    public static Command Create(CliServices services, BackupOptions options)
+    {
+        var target = new TargetClusterOptions();
+        var idOption = RestoreOptions.CreateId("Required.");
+        var deleteTopics = CommonOptions.Flag(
+            "--delete-topics",
+            "Delete the topics that the restore has begun to write, with any records of other clients."
+        );
+        var command = new DocumentedCommand(
+            "cancel",
+            "Remove the fence and the temporary topic configuration of a restore that has failed or was interrupted.",
+            Help
+        );
+        target.AddTo(command);
+        command.Add(idOption);
+        command.Add(deleteTopics);
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                var id = RestoreOptions.ReadRequiredId(idOption, parsed);
+                using var client = target.CreateClient(parsed, services) ?? throw TargetClusterOptions.Missing();
+                using var backup = await options.OpenAsync(parsed, services, cancellationToken);
+                var journal = new RestoreJournal(backup.Repository, id);
+                if (await journal.ReadReportAsync(cancellationToken) is not null)
+                    return NothingToCancel(services, $"restore {id} has completed, so it cannot be canceled");
+                if (await journal.ReadPlanAsync(cancellationToken) is null)
+                    return NothingToCancel(services, $"{backup.Repository.Location} has no unfinished restore {id}");
+
+                // This request is not retried, so that a wrong address or password fails immediately.
+                await client.DescribeAsync([], cancellationToken);
+                using var runner = new RestoreRunner(
+                    _ => Task.FromResult(backup.Repository),
+                    client,
+                    new RestoreSettings { Id = id },
+                    services.Time,
+                    NullLogger.Instance
+                )
+                {
+                    RetryTimeout = RestoreWatcher.RetryTimeout,
+                };
+                var cancellation = runner.CancelAsync(parsed.GetValue(deleteTopics), cancellationToken);
+                await new RestoreWatcher(runner, services.Console, services.Time).WatchAsync(cancellation);
+                if (runner.Report.Fault is { Reason: not BackupReasons.RestoreCanceled } fault)
+                    throw new CliException(fault.Message);
+                services.Console.Note($"restore {id} canceled");
+                return ExitCode.Success;
+            }
+        );
+        return command;
+    }
+
+    private static int NothingToCancel(CliServices services, string message)
+    {
+        services.Console.NoteError(message);
+        return ExitCode.Findings;
+    }
+}

@@ -1,0 +1,93 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Backup.Verification;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Cli.Backups;
+
+/// <summary>Formats the results of <c>backup list</c> and <c>backup verify</c> as text. Pure.</summary>
+internal static class BackupLines
+{
+    private const int MaxTopicsInLine = 10;
+
+    public static IEnumerable<StyledLine> Checkpoints(IEnumerable<ListedCheckpoint> checkpoints) =>
+        new TextTable("Checkpoint", "Time", "Commit", "State", "Topics", "Records", "Size").Lines([
+            .. checkpoints.Select(Row),
+        ]);
+
+    public static IEnumerable<StyledLine> Topics(IEnumerable<ListedTopic> topics) =>
+        new TextTable("Topic", "Id", "First", "Last", "State").Lines([.. topics.Select(Row)]);
+
+    public static string Summary(BackupListDocument backup)
+    {
+        var count = Print.Count(backup.TotalCheckpoints, "checkpoint");
+        if (backup.Checkpoints.Count < backup.TotalCheckpoints)
+            count = $"{backup.Checkpoints.Count} of {count}";
+        return backup is { FirstRecoverablePoint: { } first, LastRecoverablePoint: { } last }
+            ? $"{count}, recoverable from {Time(first.Time)} to {Time(last.Time)}"
+            : $"{count}, no recovery point yet";
+    }
+
+    public static string Gap(BackupGap gap) =>
+        $"Kafka deleted offsets {gap.FromOffset} to {gap.ToOffset - 1} of partition {gap.Partition} of {gap.Topic} "
+        + "before the backup copied them";
+
+    public static StyledLine Finding(BackupFinding finding)
+    {
+        var topics = string.Join(", ", finding.Topics.Take(MaxTopicsInLine));
+        if (finding.Topics.Count > MaxTopicsInLine)
+            topics += $" and {finding.Topics.Count - MaxTopicsInLine} more";
+        return StyledLine.Of(
+            ($"{finding.Key} {finding.Problem}", Tone.Error),
+            (topics.Length == 0 ? "" : $"; it affects {topics}", Tone.Plain)
+        );
+    }
+
+    /// <summary>Returns a line such as <c>2 checkpoints, 1 pack (1.1 MiB, records read: 50): intact</c>.</summary>
+    public static StyledLine Summary(VerificationReport report)
+    {
+        var counts = $"{Print.Count(report.Checkpoints, "checkpoint")}, {Print.Count(report.Packs, "pack")}";
+        var depth = report.Records is { } records ? $"records read: {records}" : "records not read";
+        var result = report.IsIntact ? "intact" : $"NOT intact, {Print.Count(report.Findings.Count, "finding")}";
+        return StyledLine.Of(
+            ($"{counts} ({Size(report.Bytes)}, {depth}): ", Tone.Plain),
+            (result, report.IsIntact ? Tone.Success : Tone.Error)
+        );
+    }
+
+    /// <summary>Formats a size, such as <c>512 B</c> or <c>1.5 GiB</c>.</summary>
+    public static string Size(long bytes) =>
+        bytes switch
+        {
+            < 1L << 10 => $"{bytes} B",
+            < 1L << 20 => $"{bytes / (double)(1L << 10):0.0} KiB",
+            < 1L << 30 => $"{bytes / (double)(1L << 20):0.0} MiB",
+            < 1L << 40 => $"{bytes / (double)(1L << 30):0.0} GiB",
+            _ => $"{bytes / (double)(1L << 40):0.0} TiB",
+        };
+
+    private static string Time(DateTimeOffset time) => $"{time.UtcDateTime:yyyy-MM-ddTHH:mm:ssZ}";
+
+    private static string Point(CheckpointSummary point) => $"{point.Sequence} ({Time(point.Time)})";
+
+    private static ImmutableArray<StyledText> Row(ListedCheckpoint checkpoint) =>
+        [
+            checkpoint.Sequence.ToString(),
+            Time(checkpoint.Time),
+            checkpoint.Commit is { } commit ? commit[..Math.Min(commit.Length, 8)] : "<none>",
+            checkpoint.Complete ? new StyledText("complete", Tone.Success) : new StyledText("incomplete", Tone.Faint),
+            checkpoint.Topics.ToString(),
+            checkpoint.Records.ToString(),
+            Size(checkpoint.Bytes),
+        ];
+
+    private static ImmutableArray<StyledText> Row(ListedTopic topic) =>
+        [
+            topic.Name,
+            new StyledText(topic.Id, Tone.Faint),
+            Point(topic.FirstRecoverablePoint),
+            Point(topic.LastRecoverablePoint),
+            topic.Current ? new StyledText("current", Tone.Success) : new StyledText("removed", Tone.Warning),
+        ];
+}

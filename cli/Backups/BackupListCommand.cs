@@ -1,0 +1,143 @@
+using System.CommandLine;
+using GitOpsKafka.Backup;
+using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Backups;
+
+namespace GitOpsKafka.Cli.Backups;
+
+/// <summary><c>gitopskafka backup list</c> shows the points to which a backup can be restored.</summary>
+internal static class BackupListCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # List the latest checkpoints in an S3-compatible store
+        gitopskafka backup list --from s3://backups/production --endpoint https://s3.example.com
+
+        # List the topics that can be restored, including deleted topics
+        gitopskafka backup list --from s3://backups/production --topics
+
+        # List all checkpoints with their hashes
+        gitopskafka backup list --from /mnt/backup --limit 0 -o json
+        """,
+        """
+        0  The backup has a recovery point
+        1  The backup has no recovery point yet, or a damaged object was skipped
+        2  Invalid usage, or the backup could not be read
+        """
+    );
+
+    public static Command Create(CliServices services, BackupOptions options)
+    {
+        var topics = CommonOptions.Flag("--topics", "Show the topics instead of the checkpoints in the table.");
+        var limit = new Option<int>("--limit")
+        {
+            Description = "The number of latest checkpoints to show, or 0 for all.",
+            HelpName = "COUNT",
+            DefaultValueFactory = _ => 20,
+        };
+        var output = CommonOptions.Output("table", "json", "yaml");
+        var command = new DocumentedCommand("list", "List the checkpoints and the topics of a backup.", Help)
+        {
+            topics,
+            limit,
+            output,
+        };
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                if (parsed.GetValue(limit) < 0)
+                    throw new CliException("--limit must not be negative; pass 0 to show all checkpoints");
+                using var backup = await options.OpenAsync(parsed, services, cancellationToken);
+                var damage = new List<BackupException>();
+                var document = await ReadAsync(backup.Repository, parsed.GetValue(limit), damage, cancellationToken);
+                Write(services.Console, document, parsed.GetRequiredValue(output), parsed.GetValue(topics), damage);
+                return damage.Count == 0 && document.LastRecoverablePoint is not null
+                    ? ExitCode.Success
+                    : ExitCode.Findings;
+            }
+        );
+        return command;
+    }
+
+    private static async Task<BackupListDocument> ReadAsync(
+        BackupRepository repository,
+        int limit,
+        List<BackupException> damage,
+        CancellationToken cancellationToken
+    )
+    {
+        var reader = await BackupReader.OpenAsync(repository, cancellationToken);
+        var listing = await reader.ListAsync(damage.Add, cancellationToken);
+        var shown = limit == 0 ? listing.Checkpoints : listing.Checkpoints.TakeLast(limit);
+        return new BackupListDocument
+        {
+            Location = repository.Location,
+            Format = repository.Format.Version,
+            Owner = repository.Format.Owner,
+            KeyId = repository.Format.KeyId,
+            FirstRecoverablePoint = listing.FirstComplete?.ToSummary(),
+            LastRecoverablePoint = listing.LastComplete?.ToSummary(),
+            TotalCheckpoints = listing.Checkpoints.Count,
+            Checkpoints = [.. shown.Select(ListedCheckpoint.Of)],
+            Topics = [.. TopicsOf(listing).OrderBy(topic => topic.Name, StringComparer.Ordinal)],
+            Gaps = await ReadGapsAsync(reader, listing, damage, cancellationToken),
+        };
+    }
+
+    private static async Task<IReadOnlyList<BackupGap>> ReadGapsAsync(
+        BackupReader reader,
+        BackupListing listing,
+        List<BackupException> damage,
+        CancellationToken cancellationToken
+    )
+    {
+        if (listing.LastComplete is not { Gaps: > 0 } last)
+            return [];
+        try
+        {
+            var checkpoint = await reader.ReadCheckpointAsync(last.Sequence, cancellationToken);
+            return checkpoint.Gaps;
+        }
+        catch (BackupException exception) when (Damage.Of(exception) is not null)
+        {
+            damage.Add(exception);
+            return [];
+        }
+    }
+
+    private static IEnumerable<ListedTopic> TopicsOf(BackupListing listing)
+    {
+        foreach (var span in listing.Topics)
+        {
+            if (listing.FirstCompleteIn(span) is not { } first || listing.LastCompleteIn(span) is not { } last)
+                continue;
+            var isCurrent = last.Sequence == listing.LastComplete?.Sequence;
+            yield return new ListedTopic(span.Name, span.Id, first.ToSummary(), last.ToSummary(), isCurrent);
+        }
+    }
+
+    private static void Write(
+        CliConsole console,
+        BackupListDocument document,
+        string format,
+        bool showTopics,
+        List<BackupException> damage
+    )
+    {
+        const int MaxWarnings = 10;
+        if (format != "table")
+            console.WriteData(DocumentSerializer.Serialize(format, document));
+        else if (showTopics)
+            console.Write(BackupLines.Topics(document.Topics));
+        else
+            console.Write(BackupLines.Checkpoints(document.Checkpoints));
+
+        var warnings = damage.Select(error => error.Message).Concat(document.Gaps.Select(BackupLines.Gap)).ToList();
+        foreach (var warning in warnings.Take(MaxWarnings))
+            console.Warn(warning);
+        if (warnings.Count > MaxWarnings)
+            console.Warn($"{warnings.Count - MaxWarnings} more warnings are not shown");
+        console.Note(BackupLines.Summary(document));
+    }
+}

@@ -1,0 +1,69 @@
+using System.CommandLine;
+using GitOpsKafka.Backup.Restore.Journal;
+using GitOpsKafka.Cli.Output;
+
+namespace GitOpsKafka.Cli.Backups;
+
+/// <summary><c>gitopskafka backup offsets</c> prints the offset map of a completed restore.</summary>
+internal static class BackupOffsetsCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # Print one line of JSON for each run of records. An offset between runs maps to the start of the next run
+        gitopskafka backup offsets --from s3://backups/production --id undo-orders > offsets.jsonl
+        """,
+        """
+        0  Success
+        1  The backup has no completed restore with this ID
+        2  Invalid usage, or the backup could not be read
+        """
+    );
+
+    public static Command Create(CliServices services, BackupOptions options)
+    {
+        var idOption = RestoreOptions.CreateId("Required.");
+        var command = new DocumentedCommand(
+            "offsets",
+            "Print how a restore mapped offsets, for applications that store offsets outside Kafka.",
+            Help
+        )
+        {
+            idOption,
+        };
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                var id = RestoreOptions.ReadRequiredId(idOption, parsed);
+                using var backup = await options.OpenAsync(parsed, services, cancellationToken);
+                var journal = new RestoreJournal(backup.Repository, id);
+                if (await journal.ReadReportAsync(cancellationToken) is null)
+                {
+                    services.Console.NoteError($"{backup.Repository.Location} has no completed restore {id}");
+                    return ExitCode.Findings;
+                }
+
+                await journal.ReadOffsetsAsync(map => Write(services.Console, map), cancellationToken);
+                return ExitCode.Success;
+            }
+        );
+        return command;
+    }
+
+    private static void Write(CliConsole console, PartitionOffsetMap map)
+    {
+        foreach (var (source, target, count) in map.EnumerateRuns())
+            console.WriteData(
+                DocumentSerializer.JsonLine(new Run(map.Topic, map.TargetTopic, map.Partition, source, target, count))
+            );
+    }
+
+    /// <param name="Count">The number of records. It is 0 in the line with the end offsets of a partition.</param>
+    private sealed record Run(
+        string Topic,
+        string TargetTopic,
+        int Partition,
+        long SourceOffset,
+        long TargetOffset,
+        long Count
+    );
+}

@@ -1,0 +1,137 @@
+using System.CommandLine;
+using GitOpsKafka.Backup;
+using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Storage;
+using GitOpsKafka.Platform.Backups;
+
+namespace GitOpsKafka.Cli.Backups;
+
+/// <summary>The flags that locate a backup and give access to it.</summary>
+internal sealed class BackupOptions
+{
+    private const string S3Scheme = "s3://";
+
+    private readonly Option<string?> _from = CommonOptions.Text(
+        "--from",
+        "The location of the backup: s3://BUCKET/PREFIX, or a folder. Required.",
+        "LOCATION"
+    );
+    private readonly Option<string?> _endpoint = CommonOptions.Text(
+        "--endpoint",
+        "The URL of an S3-compatible server. Defaults to Amazon S3.",
+        "URL"
+    );
+    private readonly Option<string?> _region = CommonOptions.Text(
+        "--region",
+        "The region of the bucket. Defaults to us-east-1 with --endpoint, or else to that of your AWS configuration.",
+        "REGION"
+    );
+    private readonly Option<bool> _virtualHosted = CommonOptions.Flag(
+        "--virtual-hosted-style",
+        "Put the bucket in the host name of --endpoint instead of the path."
+    );
+    private readonly Option<string?> _caFile = CommonOptions.Text(
+        "--endpoint-ca-file",
+        "Path to the PEM file with the CA certificates that verify the S3 server.",
+        "FILE"
+    );
+    private readonly Option<string?> _accessKeyId = CommonOptions.Text(
+        "--access-key-id-file",
+        "Path to a file with the S3 access key ID. Defaults to the credentials of the AWS SDK, such as "
+            + "$AWS_ACCESS_KEY_ID or $AWS_PROFILE.",
+        "FILE"
+    );
+    private readonly Option<string?> _secretAccessKey = CommonOptions.Text(
+        "--secret-access-key-file",
+        "Path to a file with the S3 secret access key.",
+        "FILE"
+    );
+    private readonly Option<string?> _encryptionKey = CommonOptions.Text(
+        "--encryption-key-file",
+        "Path to the file with the key of an encrypted backup.",
+        "FILE"
+    );
+
+    private Option[] S3Options => [_endpoint, _region, _virtualHosted, _caFile, _accessKeyId, _secretAccessKey];
+
+    /// <summary>Adds the flags to the command and all its subcommands.</summary>
+    public void AddTo(Command command)
+    {
+        foreach (var option in S3Options.Prepend(_from).Append(_encryptionKey))
+        {
+            option.Recursive = true;
+            command.Add(option);
+        }
+    }
+
+    /// <exception cref="CliException">The flags are invalid.</exception>
+    /// <exception cref="BackupException">The location has no backup that this release and key can read.</exception>
+    public async Task<OpenBackup> OpenAsync(
+        ParseResult parsed,
+        CliServices services,
+        CancellationToken cancellationToken
+    )
+    {
+        var location = ReadLocation(parsed, services);
+        var key = EncryptionKey.Load(ReadPath(_encryptionKey, parsed, services));
+        var store = ObjectStores.Open(location, services.Time);
+        try
+        {
+            return new OpenBackup(await BackupRepository.OpenAsync(store, key, cancellationToken));
+        }
+        catch
+        {
+            store.Dispose();
+            throw;
+        }
+    }
+
+    // The message omits the value, because a user may have passed the secret itself instead of its file.
+    private static string? ReadPath(Option<string?> option, ParseResult parsed, CliServices services)
+    {
+        if (parsed.GetValue(option) is not { } value)
+            return null;
+        var path = services.FullPath(value);
+        return File.Exists(path)
+            ? path
+            : throw new CliException($"{option.Name}: no such file; pass the path of a file");
+    }
+
+    private StorageLocation ReadLocation(ParseResult parsed, CliServices services)
+    {
+        if (parsed.GetValue(_from) is not { Length: > 0 } from)
+            throw new CliException("no backup is specified; pass --from s3://BUCKET/PREFIX or --from FOLDER");
+        if (from.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase))
+            return new StorageLocation { S3 = ReadS3(from[S3Scheme.Length..], parsed, services) };
+        if (from.Contains("://", StringComparison.Ordinal))
+            throw new CliException(
+                "--from: expected s3://BUCKET/PREFIX or a folder; pass a server's URL in --endpoint"
+            );
+        if (Array.Find(S3Options, option => parsed.GetResult(option) is { Implicit: false }) is { } unused)
+            throw new CliException($"{unused.Name} needs a bucket; pass --from s3://BUCKET/PREFIX");
+
+        var folder = services.FullPath(from);
+        return Directory.Exists(folder)
+            ? new StorageLocation { Path = folder }
+            : throw new CliException($"--from {folder}: no such folder");
+    }
+
+    private S3Location ReadS3(string bucketAndPrefix, ParseResult parsed, CliServices services)
+    {
+        var parts = bucketAndPrefix.Split('/', 2);
+        var hasCredentials = parts[0].Contains(':', StringComparison.Ordinal);
+        if (parts[0].Length == 0 || hasCredentials || parts[0].Contains('@', StringComparison.Ordinal))
+            throw new CliException("--from: expected s3://BUCKET/PREFIX, without a server or credentials");
+        return new S3Location
+        {
+            Bucket = parts[0],
+            Prefix = parts.ElementAtOrDefault(1) ?? "",
+            Endpoint = parsed.GetValue(_endpoint),
+            Region = parsed.GetValue(_region),
+            ForcePathStyle = parsed.GetValue(_virtualHosted) ? false : null,
+            CaFile = ReadPath(_caFile, parsed, services),
+            AccessKeyIdFile = ReadPath(_accessKeyId, parsed, services),
+            SecretAccessKeyFile = ReadPath(_secretAccessKey, parsed, services),
+        };
+    }
+}

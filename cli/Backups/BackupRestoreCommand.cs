@@ -1,0 +1,178 @@
+using System.CommandLine;
+using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Backup.Restore;
+using GitOpsKafka.Backup.Restore.Journal;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Queries;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace GitOpsKafka.Cli.Backups;
+
+/// <summary><c>gitopskafka backup restore</c> restores topics from a backup without Kubernetes.</summary>
+internal static class BackupRestoreCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # Show what the latest checkpoints would restore
+        gitopskafka backup restore --from s3://backups/production --dry-run
+
+        # Restore all topics and group offsets. Repeat the command to resume it
+        gitopskafka backup restore --from s3://backups/production --bootstrap-servers kafka:9092
+
+        # Restore one topic as it was at a Git commit, under another name
+        gitopskafka backup restore --from /mnt/backup --bootstrap-servers kafka:9092 --at-commit 4f2a91c \
+          --include-topic orders --rename orders=orders-restored
+        """,
+        """
+        0  The restore has completed, now or earlier, or the dry run found no problem
+        2  Invalid usage, or the restore failed
+        """
+    );
+
+    public static Command Create(CliServices services, BackupOptions options)
+    {
+        var target = new TargetClusterOptions();
+        var restore = new RestoreOptions();
+        var dryRun = CommonOptions.Flag(
+            "--dry-run",
+            "Print what would change, and change nothing. With --bootstrap-servers, also check the target cluster."
+        );
+        var output = CommonOptions.Output("text", "json", "yaml");
+        var command = new DocumentedCommand(
+            "restore",
+            "Restore topics and the offsets of their consumer groups into missing or empty topics.",
+            Help
+        );
+        target.AddTo(command);
+        restore.AddTo(command);
+        command.Add(dryRun);
+        command.Add(output);
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                var settings = restore.Read(parsed);
+                using var client = target.CreateClient(parsed, services);
+                if (client is null && !parsed.GetValue(dryRun))
+                    throw TargetClusterOptions.Missing();
+                using var backup = await options.OpenAsync(parsed, services, cancellationToken);
+
+                // This request is not retried, so that a wrong address or password fails immediately.
+                var cluster = client is null ? null : await client.DescribeAsync([], cancellationToken);
+                if (settings.Id.Length == 0 && cluster is not null)
+                    settings = settings with { Id = RestoreIds.Derive(settings, cluster.ClusterId) };
+                var format = parsed.GetRequiredValue(output);
+                return client is null || parsed.GetValue(dryRun)
+                    ? await PreviewAsync(services, backup.Repository, client, settings, format, cancellationToken)
+                    : await RestoreAsync(services, backup.Repository, client, settings, format, cancellationToken);
+            }
+        );
+        return command;
+    }
+
+    private static async Task<int> PreviewAsync(
+        CliServices services,
+        BackupRepository repository,
+        ClusterClient? client,
+        RestoreSettings settings,
+        string format,
+        CancellationToken cancellationToken
+    )
+    {
+        var plan = await PlanAsync(repository, client, settings, services.Time, cancellationToken);
+        var document = RestorePlanDocument.Of(settings.Id, plan);
+        if (format == "text")
+            services.Console.Write(RestoreLines.Topics(document));
+        else
+            services.Console.WriteData(DocumentSerializer.Serialize(format, document));
+        foreach (var warning in RestoreStatus.Limit(plan.Warnings))
+            services.Console.Warn(warning);
+        services.Console.Note(RestoreLines.Summary(document));
+        return ExitCode.Success;
+    }
+
+    /// <param name="client">Null to plan from the store alone.</param>
+    private static async Task<RestorePlan> PlanAsync(
+        BackupRepository repository,
+        ClusterClient? client,
+        RestoreSettings settings,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
+    {
+        var reader = await BackupReader.OpenAsync(repository, cancellationToken);
+        var journal = settings.Id.Length == 0 ? null : new RestoreJournal(repository, settings.Id);
+        var report = journal is null ? null : await journal.ReadReportAsync(cancellationToken);
+        var stored = journal is null || report is not null ? null : await journal.ReadPlanAsync(cancellationToken);
+        var plan = await RestorePlanner.PlanAsync(reader, settings, stored, time.GetUtcNow(), cancellationToken);
+        if (report is not null)
+            return plan with { Warnings = [AlreadyCompleted(settings.Id, report), .. plan.Warnings] };
+
+        List<string> warnings = [];
+        if (stored is not null)
+            warnings.Add(
+                $"Restore {settings.Id} started at {Durations.FormatTime(stored.StartedAt)}, and would resume."
+            );
+        else if (client is not null)
+            stored = await new TargetCheck(reader, client, time).CheckAsync(plan, settings, cancellationToken);
+        return stored is null
+            ? plan
+            : plan with
+            {
+                Topics = stored.SelectWritten(plan),
+                Warnings = [.. warnings, .. stored.Warnings],
+            };
+    }
+
+    private static string AlreadyCompleted(string id, RestoreReport report) =>
+        $"Restore {id} already completed at {Durations.FormatTime(report.FinishedAt.GetValueOrDefault())}, and does "
+        + "not run again. To restore the topics again, pass a new --id.";
+
+    private static async Task<int> RestoreAsync(
+        CliServices services,
+        BackupRepository repository,
+        ClusterClient client,
+        RestoreSettings settings,
+        string format,
+        CancellationToken cancellationToken
+    )
+    {
+        var console = services.Console;
+        using var runner = new RestoreRunner(
+            _ => Task.FromResult(repository),
+            client,
+            settings,
+            services.Time,
+            NullLogger.Instance
+        )
+        {
+            RetryTimeout = RestoreWatcher.RetryTimeout,
+        };
+        console.Note($"running restore {settings.Id}; if it is interrupted, repeat the command to resume it");
+        await new RestoreWatcher(runner, console, services.Time).WatchAsync(runner.RunAsync(cancellationToken));
+
+        var result = new RestoreResultDocument(settings.Id, runner.Report.Restore!, runner.Report.Fault);
+        if (format != "text")
+            console.WriteData(DocumentSerializer.Serialize(format, result));
+        if (result.Fault is { } fault)
+        {
+            console.NoteError(fault.Message);
+            if (result.Restore.IsFenced)
+            {
+                console.Note(
+                    "The fence still denies clients access to the topics. Repeat the command to resume, or run "
+                        + $"'gitopskafka backup cancel --id {settings.Id}' to remove it."
+                );
+            }
+
+            return ExitCode.Error;
+        }
+
+        if (result.Restore.WasAlreadyCompleted)
+            console.Warn(AlreadyCompleted(settings.Id, result.Restore));
+        else if (format == "text")
+            console.Write(RestoreLines.Completed(settings.Id, result.Restore));
+        return ExitCode.Success;
+    }
+}

@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Queries;
+
+namespace GitOpsKafka.Cli.Backups;
+
+/// <summary>Formats the plan, the progress and the result of a restore as text. Pure.</summary>
+internal static class RestoreLines
+{
+    public static IEnumerable<StyledLine> Topics(RestorePlanDocument plan) =>
+        new TextTable(
+            "Topic",
+            "Target",
+            "Checkpoint",
+            "Partitions",
+            "Records",
+            "Size",
+            "Expiring",
+            "Gaps",
+            "Groups"
+        ).Lines([.. plan.Topics.Select(Row)]);
+
+    public static string Summary(RestorePlanDocument plan)
+    {
+        var acls = plan.Acls > 0 ? $", {Print.Count(plan.Acls, "ACL")}" : "";
+        var quotas = plan.Quotas > 0 ? $", {Print.Count(plan.Quotas, "quota")}" : "";
+        return $"would restore {Amounts(plan.Topics.Count, plan.Records, plan.Bytes, plan.Groups.Count)}{acls}{quotas}";
+    }
+
+    /// <summary>Returns null in a phase that has nothing to show.</summary>
+    public static string? Progress(RestoreReport report) =>
+        report.Phase switch
+        {
+            RestorePhase.Restoring => $"restoring: {report.RestoredRecords} of {report.TotalRecords} records "
+                + $"({100 * report.RestoredRecords / Math.Max(report.TotalRecords, 1)}%)",
+            RestorePhase.Verifying => "verifying the restored records",
+            RestorePhase.Committing => "committing the offsets of consumer groups",
+            _ => null,
+        };
+
+    public static StyledLine Completed(string id, RestoreReport report)
+    {
+        var amounts = Amounts(report.Topics, report.TotalRecords, report.TotalBytes, report.Groups);
+        var duration = Durations.Format(report.FinishedAt - report.StartedAt ?? TimeSpan.Zero);
+        return StyledLine.Of(
+            ($"restore {id} completed", Tone.Success),
+            ($" in {duration}: {amounts}, from checkpoint {report.Checkpoint?.Sequence}", Tone.Plain)
+        );
+    }
+
+    private static string Amounts(int topics, long records, long bytes, int groups) =>
+        $"{Print.Count(topics, "topic")}, {records} {(records == 1 ? "record" : "records")} "
+        + $"({BackupLines.Size(bytes)}), {Print.Count(groups, "group")}";
+
+    private static ImmutableArray<StyledText> Row(RestoredTopicDocument topic) =>
+        [
+            topic.Name,
+            topic.Target,
+            $"{topic.Checkpoint}",
+            $"{topic.Partitions}",
+            $"{topic.Records}",
+            BackupLines.Size(topic.Bytes),
+            new StyledText($"{topic.ExpiringRecords}", topic.ExpiringRecords > 0 ? Tone.Warning : Tone.Plain),
+            new StyledText($"{topic.Gaps.Count}", topic.Gaps.Count > 0 ? Tone.Warning : Tone.Plain),
+            $"{topic.Groups.Count}",
+        ];
+}

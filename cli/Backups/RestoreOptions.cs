@@ -1,0 +1,160 @@
+using System.CommandLine;
+using System.Globalization;
+using GitOpsKafka.Backup.Restore;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Cli.Backups;
+
+/// <summary>The flags that say what a restore writes.</summary>
+internal sealed class RestoreOptions
+{
+    private const string RemoveMembers = "remove-members";
+
+    private readonly Option<string[]> _includeTopics = Names(
+        "--include-topic",
+        "Restore only these topics. An asterisk (*) matches any text. Can be repeated."
+    );
+    private readonly Option<string[]> _excludeTopics = Names(
+        "--exclude-topic",
+        "Do not restore these topics. Can be repeated."
+    );
+    private readonly Option<string[]> _rename = new("--rename")
+    {
+        Description = "Restore a topic under another name. Both names can have one asterisk (*). Can be repeated.",
+        HelpName = "FROM=TO",
+    };
+    private readonly Option<string?> _time = CommonOptions.Text(
+        "--at-time",
+        "Restore the last checkpoint at or before this time, such as 2026-03-01T12:00:00Z.",
+        "TIME"
+    );
+    private readonly Option<long?> _checkpoint = new("--at-checkpoint")
+    {
+        Description = "Restore the checkpoint with this number.",
+        HelpName = "NUMBER",
+    };
+    private readonly Option<string?> _commit = CommonOptions.Text(
+        "--at-commit",
+        "Restore the last checkpoint that was taken while this Git commit was active.",
+        "SHA"
+    );
+    private readonly Option<string[]> _includeGroups = Names(
+        "--include-group",
+        "Commit the offsets of only these consumer groups. Can be repeated."
+    );
+    private readonly Option<string[]> _excludeGroups = Names(
+        "--exclude-group",
+        "Do not commit the offsets of these consumer groups. Can be repeated."
+    );
+    private readonly Option<string> _activeGroups = new Option<string>("--active-groups")
+    {
+        Description = "Whether to wait for a consumer group that has members, or to remove them.",
+        HelpName = $"wait|{RemoveMembers}",
+        DefaultValueFactory = _ => "wait",
+    }.AcceptOnlyFromAmong("wait", RemoveMembers);
+    private readonly Option<bool> _acls = CommonOptions.Flag("--acls", "Also create all ACLs of the checkpoint.");
+    private readonly Option<bool> _quotas = CommonOptions.Flag("--quotas", "Also set all quotas of the checkpoint.");
+    private readonly Option<bool> _noSchemas = CommonOptions.Flag(
+        "--no-schemas",
+        "Neither restore nor check the topics of schema registries."
+    );
+    private readonly Option<bool> _noFence = CommonOptions.Flag(
+        "--no-fence",
+        "Add no ACLs that keep clients away from the topics. Required if you are not a super user."
+    );
+    private readonly Option<string?> _compression = CommonOptions
+        .Text(
+            "--compression",
+            "Let the brokers compress the records. Defaults to the compression.type of each topic.",
+            string.Join('|', TopicConfigs.Codecs)
+        )
+        .AcceptOnlyFromAmong(TopicConfigs.Codecs);
+    private readonly Option<string?> _rate = CommonOptions.Text(
+        "--max-bytes-per-second",
+        "Limit the rate at which records are written and read back, such as 50Mi.",
+        "QUANTITY"
+    );
+    private readonly Option<string?> _id = CreateId("Defaults to a hash of the selection and the cluster ID.");
+
+    /// <param name="note">A sentence that follows the general description.</param>
+    public static Option<string?> CreateId(string note) =>
+        CommonOptions.Text("--id", $"The ID of the restore. {note}", "ID");
+
+    /// <exception cref="CliException">The flag is missing.</exception>
+    public static string ReadRequiredId(Option<string?> option, ParseResult parsed)
+    {
+        var id = parsed.GetValue(option) ?? throw new CliException("no restore is specified; pass --id");
+        RestoreIds.Check(id);
+        return id;
+    }
+
+    public void AddTo(Command command)
+    {
+        Option[] selection = [_includeTopics, _excludeTopics, _rename, _time, _checkpoint, _commit];
+        Option[] metadata = [_includeGroups, _excludeGroups, _activeGroups, _acls, _quotas, _noSchemas];
+        foreach (var option in selection.Concat(metadata).Concat([_noFence, _compression, _rate, _id]))
+            command.Add(option);
+    }
+
+    /// <summary>Returns the settings. Their id is empty unless the flag gives one.</summary>
+    /// <exception cref="CliException">A flag is invalid.</exception>
+    public RestoreSettings Read(ParseResult parsed)
+    {
+        return new RestoreSettings
+        {
+            Id = parsed.GetValue(_id) is null ? "" : ReadRequiredId(_id, parsed),
+            Point = ReadPoint(parsed),
+            Topics = new NameSelection { Include = Split(_includeTopics), Exclude = Split(_excludeTopics) },
+            Rename = [.. Split(_rename).Select(ParseRename)],
+            Groups = new NameSelection
+            {
+                Include = parsed.GetValue(_includeGroups) ?? [],
+                Exclude = parsed.GetValue(_excludeGroups) ?? [],
+            },
+            ActiveGroups =
+                parsed.GetValue(_activeGroups) == RemoveMembers ? ActiveGroups.RemoveMembers : ActiveGroups.Wait,
+            Acls = parsed.GetValue(_acls),
+            Quotas = parsed.GetValue(_quotas),
+            Schemas = !parsed.GetValue(_noSchemas),
+            Fence = !parsed.GetValue(_noFence),
+            Compression = parsed.GetValue(_compression),
+            MaxBytesPerSecond = parsed.GetValue(_rate) is { } rate ? ParseRate(rate) : null,
+        };
+
+        // A topic name has no comma, but a group name can.
+        string[] Split(Option<string[]> option) =>
+            [.. (parsed.GetValue(option) ?? []).SelectMany(value => value.Split(','))];
+    }
+
+    private static Option<string[]> Names(string name, string description) =>
+        new(name) { Description = description, HelpName = "PATTERN" };
+
+    private static TopicRename ParseRename(string text) =>
+        text.Split('=') is [{ Length: > 0 } from, { Length: > 0 } to]
+            ? new TopicRename { From = from, To = to }
+            : throw new CliException($"--rename {text}: expected FROM=TO, such as orders=orders-restored");
+
+    private static long ParseRate(string text) =>
+        Quantity.TryParse(text, out var rate) && rate.Value is >= 1 and <= long.MaxValue
+            ? (long)rate.Value
+            : throw new CliException($"--max-bytes-per-second {text}: expected a positive quantity, such as 50Mi");
+
+    // A relative time is not accepted, because the repeated command would not resume the same restore.
+    private static DateTimeOffset ParseTime(string text) =>
+        DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
+            ? time
+            : throw new CliException($"--at-time {text}: expected a timestamp such as 2026-03-01T12:00:00Z");
+
+    private RestorePoint ReadPoint(ParseResult parsed)
+    {
+        if (new Option[] { _time, _checkpoint, _commit }.Count(option => parsed.GetResult(option) is not null) > 1)
+            throw new CliException("pass only one of --at-time, --at-checkpoint and --at-commit");
+        return new RestorePoint
+        {
+            Time = parsed.GetValue(_time) is { } time ? ParseTime(time) : null,
+            Checkpoint = parsed.GetValue(_checkpoint),
+            Commit = parsed.GetValue(_commit),
+        };
+    }
+}

@@ -1,0 +1,58 @@
+using GitOpsKafka.Backup.Restore;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Backups;
+
+namespace GitOpsKafka.Cli.Backups;
+
+/// <summary>Prints the warnings, the progress and the faults of a running restore. Not thread-safe.</summary>
+internal sealed class RestoreWatcher(RestoreRunner runner, CliConsole console, TimeProvider time)
+{
+    /// <summary>How long temporary failures may prevent progress before a command fails.</summary>
+    public static readonly TimeSpan RetryTimeout = TimeSpan.FromMinutes(5);
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(5);
+
+    private bool _hasShownWarnings;
+    private JobFault? _fault;
+    private RestorePhase _phase;
+    private string? _progress;
+    private long _progressShownAt;
+
+    /// <summary>Waits for an operation of the runner.</summary>
+    public async Task WatchAsync(Task operation)
+    {
+        while (!operation.IsCompleted)
+        {
+            await Task.WhenAny(operation, Task.Delay(PollInterval, time, CancellationToken.None));
+            Show(runner.Report);
+        }
+
+        await operation.WaitAsync(CancellationToken.None);
+    }
+
+    private void Show(JobReport current)
+    {
+        if (current.Restore is not { } report)
+            return;
+        if (!_hasShownWarnings && report is { Warnings.Count: > 0, WasAlreadyCompleted: false })
+        {
+            foreach (var warning in report.Warnings)
+                console.Warn(warning);
+            _hasShownWarnings = true;
+        }
+
+        var isDue = report.Phase != _phase || time.GetElapsedTime(_progressShownAt) >= ProgressInterval;
+        if (isDue && RestoreLines.Progress(report) is { } progress && progress != _progress)
+        {
+            console.Note(progress);
+            _phase = report.Phase;
+            _progress = progress;
+            _progressShownAt = time.GetTimestamp();
+        }
+
+        if (current.Fault is { } fault && fault != _fault && report.Phase != RestorePhase.Failed)
+            console.Warn(fault.Message);
+        _fault = current.Fault;
+    }
+}

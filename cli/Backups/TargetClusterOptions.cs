@@ -1,0 +1,38 @@
+using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Cli.Audit;
+using GitOpsKafka.Platform.Backups;
+
+namespace GitOpsKafka.Cli.Backups;
+
+/// <summary>The flags that connect to the cluster that a restore writes to.</summary>
+internal sealed class TargetClusterOptions
+{
+    // There is no environment variable, because that of the audit commands names the cluster of the event topic.
+    private readonly Option<string?> _bootstrap = CommonOptions.Text(
+        SharedSwitches.BootstrapServers.Name,
+        "The bootstrap servers of a Kafka cluster. Pass those of the cluster to restore to.",
+        "HOST:PORT"
+    );
+    private readonly Option<string?> _config = KafkaProperties.CreateOption();
+
+    public static CliException Missing() => new("no target cluster is specified; pass --bootstrap-servers");
+
+    public void AddTo(Command command)
+    {
+        command.Add(_bootstrap);
+        command.Add(_config);
+    }
+
+    /// <summary>Creates the client, or returns null if no cluster is specified. It connects on first use.</summary>
+    public ClusterClient? CreateClient(ParseResult parsed, CliServices services)
+    {
+        var properties = parsed.GetValue(_config) is { } config ? KafkaProperties.Read(config, services) : [];
+        var bootstrap = parsed.GetValue(_bootstrap) ?? properties.GetValueOrDefault(KafkaProperties.BootstrapServers);
+        if (string.IsNullOrEmpty(bootstrap))
+            return null;
+        var connection = new KafkaConnection { Bootstrap = bootstrap };
+        return ClusterClientFactory.Create(connection, services.Time, properties);
+    }
+}

@@ -1,0 +1,49 @@
+namespace GitOpsKafka.Cli.Output;
+
+/// <summary>
+/// Puts users' text into Markdown as code, where GitHub, GitLab and Gitea render no markup, HTML, link or mention. A
+/// delimiter is longer than every run of backticks in the text, so the text cannot end it
+/// (https://spec.commonmark.org/0.31.2/#code-spans). Pure.
+/// </summary>
+internal static class MarkdownText
+{
+    private const int MaxLineLength = 500;
+
+    public static string Span(string text)
+    {
+        var line = ToLine(text);
+        var delimiter = new string('`', LongestRun(line) + 1);
+        var padding = delimiter.Length > 1 || line.Length == 0 ? " " : "";
+        return $"{delimiter}{padding}{line}{padding}{delimiter}";
+    }
+
+    /// <summary>Returns a fenced block that ends with a line break.</summary>
+    public static string Block(string language, IEnumerable<string> lines)
+    {
+        var content = string.Join('\n', lines.Select(ToLine));
+        var fence = new string('`', Math.Max(3, LongestRun(content) + 1));
+        return $"{fence}{language}\n{content}\n{fence}\n";
+    }
+
+    /// <summary>Escapes line breaks and control characters, and truncates a long line.</summary>
+    private static string ToLine(string text)
+    {
+        var line = TerminalText.Escape(text).Replace("\n", "\\u000a", StringComparison.Ordinal);
+        if (line.Length <= MaxLineLength)
+            return line;
+        return line[..(char.IsLowSurrogate(line[MaxLineLength]) ? MaxLineLength - 1 : MaxLineLength)] + "…";
+    }
+
+    private static int LongestRun(string text)
+    {
+        var longest = 0;
+        var run = 0;
+        foreach (var character in text)
+        {
+            run = character == '`' ? run + 1 : 0;
+            longest = Math.Max(longest, run);
+        }
+
+        return longest;
+    }
+}

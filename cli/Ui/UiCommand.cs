@@ -1,0 +1,153 @@
+using System.CommandLine;
+using System.Net;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Cli.Audit;
+using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Cli.Run;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Queries.History;
+using GitOpsKafka.Ui.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Console;
+
+namespace GitOpsKafka.Cli.Ui;
+
+/// <summary><c>gitopskafka ui</c> serves the console on loopback, with the permissions of the user's kubeconfig.</summary>
+internal sealed class UiCommand(CliServices services)
+{
+    private const int DefaultPort = 8492;
+
+    private static readonly HelpSections Help = new(
+        """
+        # Serve the console for the current context
+        gitopskafka ui
+
+        # Show two namespaces, on any free port
+        gitopskafka ui -n streaming,payments --port 0
+        """,
+        """
+        0  Stopped with Ctrl+C
+        2  Invalid usage, the API server is unreachable, or you may not list any GitOpsKafka resource
+        """
+    );
+
+    private readonly Option<int> _port = new("--port")
+    {
+        Description = "The port on 127.0.0.1. 0 selects a free port.",
+        HelpName = "PORT",
+        DefaultValueFactory = _ => DefaultPort,
+    };
+    private readonly Option<string?> _namespace = CommonOptions.Namespace(
+        "Show the resources of only this namespace, or of these comma-separated namespaces. Defaults to all "
+            + "namespaces that you may read."
+    );
+    private readonly AuditLogOptions _auditLog = new();
+    private readonly KubernetesOptions _kubernetes = new();
+    private readonly PortForwardOption _portForward = new();
+    private readonly ServerAddressOption _addresses = new();
+
+    public static Command Create(CliServices services)
+    {
+        var ui = new UiCommand(services);
+        var command = new DocumentedCommand(
+            "ui",
+            "Serve the read-only web console on this machine, with the permissions of your kubeconfig.",
+            Help
+        )
+        {
+            ui._port,
+            ui._namespace,
+        };
+        ui._auditLog.AddTopicFlagsTo(command);
+        ui._addresses.AddTo(command);
+        ui._kubernetes.AddTo(command);
+        ui._portForward.AddTo(command);
+        command.SetAction(ui.RunAsync);
+        return command;
+    }
+
+    private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
+    {
+        var port = parsed.GetValue(_port);
+        if (port is < 0 or > IPEndPoint.MaxPort)
+            throw new CliException($"--port {port}: expected a number from 0 to 65535");
+        var addresses = _addresses.Read(parsed);
+        using var kubernetes = services.Kubernetes(_kubernetes.Read(parsed, services));
+        var watches = await new WatchPermissions(kubernetes).FindAsync(parsed.GetValue(_namespace), cancellationToken);
+        foreach (var problem in watches.Problems)
+            services.Console.Warn($"{problem.Message} {problem.Remedy}");
+
+        using var forwarder = services.Forwarder(() => kubernetes.Api, _portForward.Read(parsed));
+        var kafka = services.Kafka(kubernetes.Api, new ServerRoutes(addresses, forwarder));
+        using var kafkaConnections = kafka as IDisposable;
+        var auditLog = new DiscoveredAuditLog(_auditLog, parsed, services, kubernetes, forwarder);
+        await using var console = await StartAsync(
+            port,
+            sources =>
+            {
+                AddLogging(sources, parsed.GetValue<bool>(CommonOptions.VerboseName));
+                AddKubernetes(sources, kubernetes.Api, watches);
+                sources.AddSingleton(kafka);
+                sources.AddAuditIndex(_ => auditLog.CreateIndexOptions());
+            },
+            cancellationToken
+        );
+
+        services.Console.Note("The console is running. Open this URL, and press Ctrl+C to stop:");
+        services.Console.WriteData($"{console.LoginUrl}\n");
+        await services.Console.Output.FlushAsync(cancellationToken);
+        await console.WaitForShutdownAsync(cancellationToken);
+        return cancellationToken.IsCancellationRequested
+            ? ExitCode.Success
+            : throw new CliException("the console has stopped after the failure above");
+    }
+
+    private void AddKubernetes(IServiceCollection sources, IKubernetesApi api, PermittedWatches watches)
+    {
+        sources.AddSingleton(services.Time);
+        sources.AddSingleton(api);
+        sources.AddSingleton(provider => new WatchCaches(
+            watches.Scopes,
+            api,
+            services.Time,
+            new Random(),
+            provider.GetRequiredService<ILoggerFactory>()
+        ));
+        sources.AddKubernetesWatches();
+        foreach (var problem in watches.Problems)
+            sources.AddSingleton(problem);
+    }
+
+    /// <summary>The pages report unavailable data sources, so the terminal gets only the errors by default.</summary>
+    private static void AddLogging(IServiceCollection sources, bool isVerbose) =>
+        sources.AddLogging(logging =>
+            logging
+                .SetMinimumLevel(isVerbose ? LogLevel.Warning : LogLevel.Error)
+                .AddConsoleFormatter<TerseFormatter, ConsoleFormatterOptions>()
+                .AddConsole(console =>
+                {
+                    console.FormatterName = TerseFormatter.Id;
+                    console.LogToStandardErrorThreshold = LogLevel.Trace;
+                })
+        );
+
+    private static async Task<LoopbackConsole> StartAsync(
+        int port,
+        Action<IServiceCollection> addSources,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await LoopbackConsole.StartAsync(port, requiresToken: true, addSources, cancellationToken);
+        }
+        catch (Exception failure) when (failure is IOException or System.Net.Sockets.SocketException)
+        {
+            throw new CliException(
+                $"cannot listen on port {port}: {failure.GetBaseException().Message}; choose another with --port",
+                failure
+            );
+        }
+    }
+}

@@ -1,0 +1,25 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.Backups;
+
+internal static partial class BackupLog
+{
+    [LoggerMessage(
+        2080,
+        LogLevel.Warning,
+        "Failed to monitor {ResourceKey}; retrying (a repeated error is logged once per hour)"
+    )]
+    public static partial void BackupMonitorFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
+
+    [LoggerMessage(
+        2081,
+        LogLevel.Warning,
+        "Failed to read the worker's image from {StatefulSet}; backup pods keep their image"
+    )]
+    public static partial void WorkerImageUnreadable(this ILogger logger, Exception exception, ObjectKey statefulSet);
+
+    [LoggerMessage(2082, LogLevel.Error, "Deleted {ResourceKey}, but {Explanation}")]
+    public static partial void RestoreFenceRemains(this ILogger logger, ResourceKey resourceKey, string explanation);
+}

@@ -1,0 +1,105 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Kinds.Backups;
+using GitOpsKafka.Platform.Kinds.Backups.Rendering;
+using GitOpsKafka.Platform.Kinds.Backups.Status;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Backups;
+
+/// <summary>Polls the first pod of a backup or a restore, and finds out why it does not respond. Thread-safe.</summary>
+internal sealed class BackupPodObserver(
+    BackupPodClient client,
+    WorkerImageReader images,
+    WorkTracker workTracker,
+    IKubernetesApi kubernetes,
+    TimeProvider time
+)
+{
+    /// <summary>
+    /// The time for which the last report stands in for a failed request, so that Ready does not flap.
+    /// </summary>
+    private static readonly TimeSpan ReportLifetime = TimeSpan.FromSeconds(20);
+
+    /// <summary>Observes the pods. The request to the pod of a terminating restore cancels that restore.</summary>
+    /// <exception cref="KubernetesApiException">The API server did not respond.</exception>
+    public async Task<PodObservation> ObserveAsync(
+        KubeObject live,
+        Resource resource,
+        MonitorState state,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        if (resource is KafkaRestore { NeedsPod: false })
+            return new PodObservation();
+
+        var pods = new PodObservation
+        {
+            WorkerImage = await images.ReadAsync(cancellationToken),
+            Work = workTracker.Get(resource.Key),
+        };
+
+        // The pod of a deleted resource with the same name may still be running, and its report is not about this one.
+        var statefulSet = observed.Find(BackupRenderer.StatefulSetKeyOf(resource.Key));
+        var pod = observed.Find(BackupRenderer.PodKeyOf(resource.Key));
+        if (
+            statefulSet?.IsOwnedBy(live.Uid) != true
+            || pod?.IsOwnedBy(statefulSet.Uid) == false
+            || resource is KafkaBackup { Spec.Suspend: true }
+        )
+            return pods;
+
+        string error;
+        try
+        {
+            var report = await client.SyncAsync(
+                live,
+                new SyncRequest { Cancel = live.IsTerminating },
+                cancellationToken
+            );
+            state.LastReport = (report, time.GetTimestamp());
+            return pods with { Report = report };
+        }
+        catch (KafkaAdminException failure)
+        {
+            error = failure.Message;
+        }
+        catch (KubernetesApiException rejection) when (rejection.IsRejection)
+        {
+            error = rejection.Message;
+        }
+
+        if (!live.IsTerminating && state.LastReport is { } last && time.GetElapsedTime(last.At) < ReportLifetime)
+            return pods with { Report = last.Report };
+        return pods with
+        {
+            Error = error,
+            MissingSecret = await FindMissingSecretAsync(resource, observed, cancellationToken),
+        };
+    }
+
+    /// <summary>
+    /// The status of a pod does not say which Secret keeps it from starting, so the Secrets are read.
+    /// </summary>
+    private async Task<string?> FindMissingSecretAsync(
+        Resource resource,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var references in BackupRenderer.SecretsOf(resource, observed).GroupBy(reference => reference.Name))
+        {
+            var key = new ObjectKey(ResourceType.Secrets, resource.Metadata.Namespace, references.Key);
+            if (await kubernetes.GetAsync(key, cancellationToken) is not { } secret)
+                return $"Secret {key.Name} does not exist in namespace {key.Namespace}; create it";
+            if (references.FirstOrDefault(reference => secret.At("data", reference.Key) is null) is { } missing)
+                return $"Secret {key.Name} has no key {missing.Key}; add the key, or correct the reference";
+        }
+
+        return null;
+    }
+}

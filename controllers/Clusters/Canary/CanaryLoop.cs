@@ -1,0 +1,115 @@
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Clusters.Canary;
+
+/// <summary>
+/// Runs the canary of each cluster that this worker owns, and removes the topic of a disabled canary. The clusters are
+/// independent, so one that does not respond delays no other.
+/// </summary>
+internal sealed class CanaryLoop(
+    WatchCaches caches,
+    WorkerAssignment assignment,
+    CanaryProber prober,
+    CanaryTopicReconciler topics,
+    LoopSupervisor supervisor,
+    TimeProvider time
+) : ILoop
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        await caches.WaitForSyncAsync(cancellationToken);
+        var runs = new Dictionary<string, Run>(StringComparer.Ordinal);
+        try
+        {
+            while (true)
+            {
+                await ReconcileAsync(runs, cancellationToken);
+                await Task.Delay(Interval, time, cancellationToken);
+            }
+        }
+        finally
+        {
+            foreach (var run in runs.Values)
+                await run.Tasks.DisposeAsync();
+        }
+    }
+
+    /// <param name="runs">The runs by the UID of their cluster.</param>
+    private async Task ReconcileAsync(Dictionary<string, Run> runs, CancellationToken cancellationToken)
+    {
+        var owned = ReadableClusters
+            .Of(Observe())
+            .Where(live => !live.IsTerminating && assignment.Owns(ResourceKinds.ResourceOf(live.Key)))
+            .OrderBy(live => live.Uid, StringComparer.Ordinal)
+            .ToList();
+        foreach (var uid in runs.Keys.Except(owned.Select(live => live.Uid), StringComparer.Ordinal).ToList())
+            await StopAsync(runs, uid);
+        foreach (var live in owned)
+        {
+            var run = runs.GetValueOrDefault(live.Uid);
+            if (run is not null && run.Generation == live.Generation)
+                continue;
+            var settings = ResourceJson.Read<KafkaCluster>(live.Json).Canary();
+            if (run is not null && run.Settings == settings)
+            {
+                runs[live.Uid] = run with { Generation = live.Generation };
+                continue;
+            }
+
+            await StopAsync(runs, live.Uid);
+            runs[live.Uid] = new Run(live.Generation, settings, Start(live, settings, cancellationToken));
+        }
+    }
+
+    private ConcurrentTasks Start(KubeObject live, CanarySettings? settings, CancellationToken cancellationToken)
+    {
+        var cluster = ResourceKinds.ResourceOf(live.Key);
+        var tasks = new ConcurrentTasks(cancellationToken);
+        if (settings is null)
+        {
+            Supervise(token => topics.RemoveAsync(cluster, FindTarget, token));
+        }
+        else
+        {
+            Supervise(token => topics.MaintainAsync(cluster, FindTarget, token));
+            Supervise(token => prober.RunAsync(cluster, settings, FindTarget, token));
+        }
+
+        return tasks;
+
+        void Supervise(Func<CancellationToken, Task> loop) =>
+            tasks.Start(token => supervisor.RunAsync(nameof(CanaryLoop), loop, token));
+
+        CanaryTarget? FindTarget()
+        {
+            var observed = Observe();
+            return
+                observed.Find(live.Key) is { IsTerminating: false } current
+                && current.Uid == live.Uid
+                && ReadableClusters.Contains(current)
+                ? CanaryTargets.Of(current, observed)
+                : null;
+        }
+    }
+
+    private static async Task StopAsync(Dictionary<string, Run> runs, string uid)
+    {
+        if (runs.Remove(uid, out var run))
+            await run.Tasks.DisposeAsync();
+    }
+
+    private ObservedState Observe() => ObservedState.Unknown with { Objects = caches.Observe() };
+
+    /// <param name="Settings">Null if the canary is disabled.</param>
+    private sealed record Run(long Generation, CanarySettings? Settings, ConcurrentTasks Tasks);
+}

@@ -1,0 +1,202 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.Clusters.Canary;
+
+/// <summary>
+/// Creates, repairs and deletes the canary topic of a cluster. <see cref="CanaryTopicPlanner"/> decides each step.
+/// Thread-safe.
+/// </summary>
+internal sealed class CanaryTopicReconciler(
+    IKafkaAdminProvider kafka,
+    TimeProvider time,
+    ILogger<CanaryTopicReconciler> logger
+)
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    /// <summary>The delay after a step, which is often followed by another step.</summary>
+    private static readonly TimeSpan StepDelay = TimeSpan.FromSeconds(1);
+
+    /// <summary>A previous owner of the cluster may create the topic just after this worker has deleted it.</summary>
+    private static readonly TimeSpan RemovalInterval = TimeSpan.FromMinutes(10);
+
+    private static readonly TimeSpan RemovalRetryDelay = TimeSpan.FromSeconds(30);
+
+    /// <summary>How long brokers count as unused, because finding them requires the metadata of all topics.</summary>
+    private static readonly TimeSpan UnusedBrokersLifetime = TimeSpan.FromMinutes(1);
+
+    private readonly MessageDeduplicator _failures = new(time);
+
+    /// <summary>Keeps the topic in its desired state until it is canceled.</summary>
+    /// <param name="findTarget">Returns the current state of the cluster, or null if it is being deleted.</param>
+    public async Task MaintainAsync(
+        ResourceKey cluster,
+        Func<CanaryTarget?> findTarget,
+        CancellationToken cancellationToken
+    )
+    {
+        long? postponedAt = null;
+        var unused = new UnusedBrokers();
+        while (true)
+        {
+            var isOverdue =
+                postponedAt is { } start && time.GetElapsedTime(start) >= CanaryTopicPlanner.MaxPostponement;
+            var step = await TakeStepAsync(cluster, findTarget, unused, isOverdue, cancellationToken);
+            if (step is CanaryTopicStep.None)
+                postponedAt = null;
+            else if (step is CanaryTopicStep.Postpone)
+                postponedAt ??= time.GetTimestamp();
+            var isIdle = step is CanaryTopicStep.None or CanaryTopicStep.Postpone;
+            await Task.Delay(isIdle ? Interval : StepDelay, time, cancellationToken);
+        }
+    }
+
+    /// <summary>Deletes the topic whenever it exists, until it is canceled.</summary>
+    /// <inheritdoc cref="MaintainAsync"/>
+    public async Task RemoveAsync(
+        ResourceKey cluster,
+        Func<CanaryTarget?> findTarget,
+        CancellationToken cancellationToken
+    )
+    {
+        while (true)
+        {
+            var isRemoved =
+                findTarget() is { HasReadyBroker: true, IsSuspended: false }
+                && await TryRemoveAsync(cluster, cancellationToken);
+            await Task.Delay(isRemoved ? RemovalInterval : RemovalRetryDelay, time, cancellationToken);
+        }
+    }
+
+    private async Task<CanaryTopicStep> TakeStepAsync(
+        ResourceKey cluster,
+        Func<CanaryTarget?> findTarget,
+        UnusedBrokers unused,
+        bool isOverdue,
+        CancellationToken cancellationToken
+    )
+    {
+        if (findTarget() is not { HasReadyBroker: true, IsSuspended: false })
+            return new CanaryTopicStep.None();
+        try
+        {
+            var admin = kafka.For(cluster);
+            var brokers = (await admin.DescribeClusterAsync(cancellationToken)).Brokers;
+            var topic = await FindTopicAsync(admin, cancellationToken);
+            if (time.GetElapsedTime(unused.ReadAt) >= UnusedBrokersLifetime)
+                unused.Ids = [];
+            var step = Plan(findTarget(), brokers, topic, unused, isOverdue);
+            if (step is CanaryTopicStep.AddPartitions or CanaryTopicStep.Reassign)
+            {
+                unused.Ids = CanaryTopicPlanner.FindUnusedBrokers(
+                    await admin.DescribePlacementAsync(cancellationToken)
+                );
+                unused.ReadAt = time.GetTimestamp();
+                // Kafka may have taken long to respond, and a drain may have started in that time.
+                step = Plan(findTarget(), brokers, topic, unused, isOverdue);
+            }
+
+            if (await ApplyAsync(admin, step, cancellationToken) is { } description)
+                logger.CanaryTopicChanged(cluster, description);
+            _failures.Clear(ResourceKinds.ObjectOf(cluster));
+            return step;
+        }
+        catch (KafkaAdminException failure)
+        {
+            ReportFailure(cluster, failure);
+            return new CanaryTopicStep.None();
+        }
+    }
+
+    private static CanaryTopicStep Plan(
+        CanaryTarget? target,
+        ImmutableArray<BrokerView> brokers,
+        TopicView? topic,
+        UnusedBrokers unused,
+        bool isOverdue
+    ) =>
+        target is null
+            ? new CanaryTopicStep.None()
+            : CanaryTopicPlanner.Next(target with { UnusedBrokers = unused.Ids }, brokers, topic, isOverdue);
+
+    /// <returns>What was changed; null if the step changes nothing.</returns>
+    private static async Task<string?> ApplyAsync(
+        IKafkaAdmin admin,
+        CanaryTopicStep step,
+        CancellationToken cancellationToken
+    )
+    {
+        switch (step)
+        {
+            case CanaryTopicStep.Create(var partitions, var replicas, var config):
+                await admin.CreateTopicAsync(CanaryTopic.Name, partitions, replicas, config, cancellationToken);
+                return $"created it with {Print.Count(partitions, "partition")}";
+            case CanaryTopicStep.Configure(var changes):
+                await admin.AlterTopicConfigAsync(CanaryTopic.Name, changes, cancellationToken);
+                return $"set {string.Join(", ", changes.Select(change => $"{change.Key}={change.Value}"))}";
+            case CanaryTopicStep.AddPartitions(var count):
+                await admin.IncreasePartitionsAsync(CanaryTopic.Name, count, cancellationToken);
+                return $"increased the partition count to {count}";
+            case CanaryTopicStep.Reassign(var placements):
+                ThrowIfAny(await admin.ReassignAsync(placements, cancellationToken));
+                return $"reassigned {Print.Count(placements.Length, "partition")}";
+            case CanaryTopicStep.ElectLeaders(var partitions):
+                ThrowIfAny(await admin.ElectPreferredLeadersAsync(partitions, cancellationToken));
+                return $"elected the preferred leaders of {Print.Count(partitions.Length, "partition")}";
+            default:
+                return null;
+        }
+    }
+
+    private async Task<bool> TryRemoveAsync(ResourceKey cluster, CancellationToken cancellationToken)
+    {
+        var exists = false;
+        try
+        {
+            var admin = kafka.For(cluster);
+            exists = await FindTopicAsync(admin, cancellationToken) is not null;
+            if (exists && await admin.DeleteTopicAsync(CanaryTopic.Name, cancellationToken))
+                logger.CanaryTopicChanged(cluster, "deleted it, because the canary is disabled");
+            return true;
+        }
+        catch (KafkaAdminException failure) when (exists)
+        {
+            ReportFailure(cluster, failure);
+            return false;
+        }
+        catch (KafkaAdminException failure)
+        {
+            // Most clusters never had a canary, and the health check reports that Kafka is unreachable.
+            logger.CanaryRequestFailed(cluster, failure.Message);
+            return false;
+        }
+    }
+
+    private static async Task<TopicView?> FindTopicAsync(IKafkaAdmin admin, CancellationToken cancellationToken) =>
+        (await admin.DescribeTopicsAsync([CanaryTopic.Name], cancellationToken)).GetValueOrDefault(CanaryTopic.Name);
+
+    private static void ThrowIfAny(ImmutableArray<PartitionError> errors)
+    {
+        if (errors is [var first, ..])
+            throw new KafkaAdminException(isRejection: false, $"{first.Partition}: {first.Message}");
+    }
+
+    private void ReportFailure(ResourceKey cluster, KafkaAdminException failure)
+    {
+        if (_failures.IsNew(ResourceKinds.ObjectOf(cluster), failure.Message))
+            logger.CanaryTopicFailed(cluster, failure.Message);
+    }
+
+    private sealed class UnusedBrokers
+    {
+        public ImmutableSortedSet<int> Ids { get; set; } = [];
+
+        public long ReadAt { get; set; }
+    }
+}

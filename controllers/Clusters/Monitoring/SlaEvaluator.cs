@@ -1,0 +1,83 @@
+using System.Collections.Concurrent;
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Clusters.Monitoring;
+
+/// <summary>
+/// Compares the history of a cluster with its objectives, for the condition, the metrics and the figures in the status.
+/// Thread-safe.
+/// </summary>
+internal sealed class SlaEvaluator(SlaHistoryStore store, WorkerAssignment assignment, TimeProvider time)
+{
+    /// <summary>The figures change with almost every probe, and each status update makes the reconciler plan.</summary>
+    private static readonly TimeSpan StatusInterval = TimeSpan.FromMinutes(5);
+
+    private readonly ConcurrentDictionary<string, Figures> _figures = new(StringComparer.Ordinal);
+
+    /// <summary>Raised when the figures for the status have changed, on the thread that evaluated them.</summary>
+    public event Action? Changed;
+
+    /// <returns>Null if this worker has no figures for the cluster.</returns>
+    public SlaStatus? GetStatus(string uid) => _figures.GetValueOrDefault(uid)?.Status;
+
+    /// <summary>Removes the figures of all other clusters, which were deleted.</summary>
+    public void RetainOnly(IReadOnlySet<string> uids)
+    {
+        foreach (var removed in _figures.Keys.Where(uid => !uids.Contains(uid)))
+            _figures.TryRemove(removed, out _);
+    }
+
+    /// <returns>
+    /// The result for the condition; null if the cluster has no objectives or another worker owns it.
+    /// </returns>
+    public async Task<CheckResult?> EvaluateAsync(
+        KubeObject live,
+        KafkaCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        if (cluster.Objectives() is not { } objectives || !assignment.Owns(cluster.Key))
+        {
+            _figures.TryRemove(live.Uid, out _);
+            return null;
+        }
+
+        var probes = await store.LoadAsync(live, cancellationToken);
+        // Without the stored history, the error budget would seem to be unused.
+        if (probes.Uid is null)
+            return SlaCheck.Evaluate(objectives, report: null);
+
+        var report = SlaReport.Of(probes.GetHistory(), objectives, time.GetUtcNow());
+        probes.Report = report;
+        var result = SlaCheck.Evaluate(objectives, report);
+        if (report.Totals.Probes > 0)
+        {
+            var lastChange = probes.LastChange ?? cluster.Status?.Sla?.LastChange;
+            Update(live.Uid, new Figures(SlaStatus.Of(report, lastChange), objectives, result, time.GetTimestamp()));
+        }
+
+        return result;
+    }
+
+    private void Update(string uid, Figures figures)
+    {
+        if (
+            _figures.TryGetValue(uid, out var previous)
+            && previous.Objectives == figures.Objectives
+            && previous.Result == figures.Result
+            && previous.Status.LastChange == figures.Status.LastChange
+            && time.GetElapsedTime(previous.Timestamp) < StatusInterval
+        )
+            return;
+        _figures[uid] = figures;
+        Changed?.Invoke();
+    }
+
+    private sealed record Figures(SlaStatus Status, Objectives Objectives, CheckResult? Result, long Timestamp);
+}

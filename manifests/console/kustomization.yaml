@@ -1,0 +1,7 @@
+# A Kustomize component that adds the console to manifests/install. The console does not start until you add its OIDC
+# configuration and its Secret. See docs/guides/console-access.md.
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+resources:
+  - rbac.yaml
+  - deployment.yaml

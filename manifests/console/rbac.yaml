@@ -1,0 +1,66 @@
+# The console changes nothing, and cannot impersonate users.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: gitopskafka-console
+  namespace: gitopskafka
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: gitopskafka-console
+rules:
+  # The pages show the resources, and the pods and SLA history of clusters.
+  # BEGIN generated: console-rules
+  - apiGroups: [gitopskafka.io]
+    resources: [gitsources, kafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores]
+    verbs: [list, watch]
+  - apiGroups: [""]
+    resources: [configmaps, pods]
+    verbs: [list, watch]
+  - apiGroups: [apps]
+    resources: [statefulsets]
+    verbs: [list, watch]
+  # END generated
+  # The Kafka clients read from the KafkaCluster whether it uses internal TLS.
+  - apiGroups: [gitopskafka.io]
+    resources: [kafkaclusters]
+    verbs: [get]
+  # The API server decides which namespaces each user can see.
+  - apiGroups: [authorization.k8s.io]
+    resources: [subjectaccessreviews]
+    verbs: [create]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: gitopskafka-console
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: gitopskafka-console}
+subjects:
+  - {kind: ServiceAccount, name: gitopskafka-console, namespace: gitopskafka}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: gitopskafka-console-audit
+  namespace: gitopskafka
+rules:
+  # The console verifies the audit log against the signed checkpoint.
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [gitopskafka-audit-checkpoint]
+    verbs: [get]
+  # These credentials can only read the topic of the event cluster.
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: [gitopskafka-events-reader]
+    verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: gitopskafka-console-audit
+  namespace: gitopskafka
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: gitopskafka-console-audit}
+subjects:
+  - {kind: ServiceAccount, name: gitopskafka-console, namespace: gitopskafka}

@@ -1,0 +1,32 @@
+namespace GitOpsKafka.Platform.Backups;
+
+/// <summary>The state of a continuous backup. Immutable.</summary>
+public sealed record BackupReport
+{
+    /// <summary>The oldest complete checkpoint that is retained. Null if there is none yet.</summary>
+    public CheckpointSummary? First { get; init; }
+
+    /// <summary>The latest complete checkpoints, oldest first. At most 100.</summary>
+    public IReadOnlyList<CheckpointSummary> Recent { get; init; } = [];
+
+    /// <summary>The latest values of <see cref="SyncRequest.CheckpointRequest"/> that have been fulfilled.</summary>
+    public IReadOnlyList<string> CompletedRequests { get; init; } = [];
+
+    public int Topics { get; init; }
+
+    public int Partitions { get; init; }
+
+    /// <summary>The number of offsets that were in Kafka but not in the backup when the pod last checked.</summary>
+    public long LagRecords { get; init; }
+
+    /// <summary>The number of gaps within the retention period.</summary>
+    public int GapCount { get; init; }
+
+    /// <summary>The latest gaps. At most 20.</summary>
+    public IReadOnlyList<BackupGap> Gaps { get; init; } = [];
+
+    /// <summary>Problems that do not stop the backup, such as a transaction that stays open. At most 20.</summary>
+    public IReadOnlyList<JobFault> Warnings { get; init; } = [];
+
+    public DrillReport? LastDrill { get; init; }
+}

@@ -1,0 +1,17 @@
+namespace GitOpsKafka.Platform.Backups;
+
+/// <summary>What the worker sends to a pod each time it requests the <see cref="JobReport"/>. Immutable.</summary>
+public sealed record SyncRequest
+{
+    /// <summary>The Git commit that is active. Null if it is unknown, in which case the pod keeps the last one.</summary>
+    public string? Commit { get; init; }
+
+    /// <summary>
+    /// Requests a checkpoint now. The pod takes one for each new value, and reports the value in
+    /// <see cref="BackupReport.CompletedRequests"/> when a complete checkpoint that began afterward is stored.
+    /// </summary>
+    public string? CheckpointRequest { get; init; }
+
+    /// <summary>Stops a restore and removes its fence, because its resource is being deleted.</summary>
+    public bool Cancel { get; init; }
+}

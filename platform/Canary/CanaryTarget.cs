@@ -1,0 +1,37 @@
+using System.Collections.Immutable;
+
+namespace GitOpsKafka.Platform.Canary;
+
+/// <summary>What the canary needs to know about a cluster. Immutable.</summary>
+/// <param name="Brokers">The desired number of brokers.</param>
+/// <param name="MinInSyncReplicas">The <c>min.insync.replicas</c> of the cluster.</param>
+public sealed record CanaryTarget(int Brokers, int MinInSyncReplicas)
+{
+    private const int UsualReplicationFactor = 3;
+
+    /// <summary>The replication factor of the canary topic.</summary>
+    public int ReplicationFactor => Math.Min(Brokers, Math.Max(UsualReplicationFactor, MinInSyncReplicas + 1));
+
+    /// <summary>Whether a broker has ever responded. Otherwise the cluster is still being created.</summary>
+    public bool HasStarted { get; init; }
+
+    /// <summary>Whether at least one broker pod is ready.</summary>
+    public bool HasReadyBroker { get; init; }
+
+    /// <summary>Whether exactly the desired pods exist, and all are ready.</summary>
+    public bool AreNodesReady { get; init; }
+
+    /// <summary>Whether a pod must still restart.</summary>
+    public bool HasOutdatedNodes { get; init; }
+
+    /// <summary>Whether a change is adding or removing brokers.</summary>
+    public bool IsScaling { get; init; }
+
+    /// <summary>Whether a requested rebalance or drain is not complete.</summary>
+    public bool IsRebalancing { get; init; }
+
+    /// <summary>The brokers that must not receive replicas, because they have none.</summary>
+    public ImmutableSortedSet<int> UnusedBrokers { get; init; } = [];
+
+    public bool IsSuspended { get; init; }
+}

@@ -1,0 +1,54 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Backups.Rules;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Backups;
+
+/// <summary>The definition of <see cref="KafkaBackup"/>, a continuous backup of a cluster.</summary>
+public sealed class BackupKind : BackupPodsKind<KafkaBackup>
+{
+    private BackupKind()
+        : base("kafkabackups") { }
+
+    public static BackupKind Instance { get; } = new();
+
+    public override ImmutableArray<string> ShortNames { get; } = ["gkbk"];
+
+    public override ImmutableArray<PrinterColumn> Columns { get; } =
+    [
+        new("Cluster", "string", ".spec.clusterRef.name"),
+        new("Topics", "integer", ".status.topics"),
+        new("Last point", "date", ".status.lastRecoverablePoint.time"),
+        new("Lag", "integer", ".status.lagRecords"),
+        new("Gaps", "integer", ".status.gapCount"),
+        .. PrinterColumn.Common,
+    ];
+
+    public override ReferenceField? Parent { get; } =
+        ReferenceField.Of<KafkaBackup>("clusterRef", KafkaCluster.KindName, backup => backup.Spec.ClusterRef?.Name);
+
+    public override ImmutableArray<ReferenceField> OtherReferences => [];
+
+    public override DeletionPolicy Deletion { get; } =
+        new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: false);
+
+    internal override IEnumerable<Rule> Rules =>
+        [.. BackupStorageRules.All, .. BackupPodRules.All, .. SelectionRules.All, .. BackupScheduleRules.All];
+
+    internal override Change CheckAgainstDeletions(
+        Change change,
+        IReadOnlyList<Change> deletions,
+        ObservedState observed
+    ) => BackupCoverage.BlockIfCheckpointIsPending(change, deletions, observed);
+
+    protected override bool IsDeletionProtected(KafkaBackup resource) => resource.Spec.DeletionProtection;
+
+    /// <summary>Takes a final checkpoint, unless the backup is suspended or has never worked.</summary>
+    protected override IEnumerable<Effect> PlanDeletion(KafkaBackup resource, ObservedState observed) =>
+        resource is { Spec.Suspend: false, Status.LastRecoverablePoint: not null }
+            ? [new TakeFinalCheckpoint(resource.Key)]
+            : [];
+}

@@ -1,0 +1,76 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Backups;
+
+/// <summary>
+/// The spec fields that a <see cref="KafkaBackup"/> and a <see cref="KafkaRestore"/> share. Immutable.
+/// </summary>
+public abstract record BackupPods
+{
+    [Required, Description("The KafkaCluster to connect to, in the same namespace. Immutable.")]
+    public ClusterRef ClusterRef { get; init; } = new();
+
+    [MaxLength(32)]
+    [Description("Limit on the record bytes per second, for example 50Mi. Unlimited by default.")]
+    public Quantity? MaxBytesPerSecond { get; init; }
+
+    [MinLength(1), MaxLength(512)]
+    [Description("GitOpsKafka image with a fixed tag or digest. Defaults to the image of the worker.")]
+    public string? Image { get; init; }
+
+    [Description(
+        "CPU and memory requests and limits of each pod. "
+            + "If omitted, a pod requests 100m CPU and 256Mi memory, and is limited to 512Mi memory."
+    )]
+    public ComputeResources? Resources { get; init; }
+
+    [Description(
+        "Customizes the pods. For cloud workload identity, set serviceAccountName and omit the S3 credentials."
+    )]
+    public PodTemplate? Template { get; init; }
+
+    [Description("Exempts fields of the generated Kubernetes objects from drift detection.")]
+    public DriftDetection? DriftDetection { get; init; }
+}
+
+/// <summary>The status fields that a <see cref="KafkaBackup"/> and a <see cref="KafkaRestore"/> share.</summary>
+public abstract record BackupPodsStatus : ResourceStatus
+{
+    [Description("The image of the worker, which the pods run unless spec.image is set.")]
+    public WorkerImage? WorkerImage { get; init; }
+}
+
+/// <summary>
+/// The image of the GitOpsKafka installation. The worker records it in the status, from which every process renders the
+/// same pods. Immutable.
+/// </summary>
+public sealed record WorkerImage
+{
+    [Required, Description("Name of the image, with its tag or digest.")]
+    public string Name { get; init; } = "";
+
+    [Description("Pull policy of the image.")]
+    public string? PullPolicy { get; init; }
+
+    [Description(
+        "Names of the worker's image pull Secrets. The pods use the Secrets of these names in their namespace."
+    )]
+    public IReadOnlyList<string> PullSecrets { get; init; } = [];
+}
+
+public sealed record RecoveryPoint
+{
+    [Required, Description("Sequence number of the checkpoint.")]
+    public long Checkpoint { get; init; }
+
+    [Required, Description("Time of the checkpoint. It covers the records that were committed before this time.")]
+    public DateTimeOffset Time { get; init; }
+
+    [Required, Description("SHA-256 hash of the stored checkpoint.")]
+    public string Hash { get; init; } = "";
+
+    [Description("The Git commit that was active at that time.")]
+    public string? Commit { get; init; }
+}

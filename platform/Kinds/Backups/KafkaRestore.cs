@@ -1,0 +1,172 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Backups;
+
+/// <summary>A restore from a backup, which runs once. Immutable.</summary>
+[Description("A restore of topics and consumer group offsets from a backup. It runs once.")]
+public sealed record KafkaRestore : Resource
+{
+    public const string KindName = "KafkaRestore";
+
+    [Required]
+    public KafkaRestoreSpec Spec { get; init; } = new();
+
+    public KafkaRestoreStatus? Status { get; init; }
+
+    /// <summary>Whether the status records that the restore has completed or failed.</summary>
+    public bool IsFinished => Status?.Phase is RestorePhase.Completed or RestorePhase.Failed;
+
+    /// <summary>
+    /// Whether the pod must exist. A restore that failed after it had begun keeps its pod until it is canceled, because
+    /// only the pod can remove the fence and revert the temporary topic configuration.
+    /// </summary>
+    public bool NeedsPod =>
+        !IsFinished
+        || Status is { Fenced: true }
+        || Status is { Point: not null, Failure.Reason: not (null or BackupReasons.RestoreCanceled) };
+}
+
+public sealed record KafkaRestoreSpec : BackupPods
+{
+    [Description(
+        "The KafkaBackup to restore from, in the same namespace. Set either backupRef or storage. "
+            + "Its image and its pod template are the defaults of the restore. Immutable."
+    )]
+    public ObjectRef? BackupRef { get; init; }
+
+    [Description("The location of a backup that has no KafkaBackup in this namespace. Set either s3 or volume.")]
+    public BackupStorage? Storage { get; init; }
+
+    [Description("The key of the backup in storage, if that backup is encrypted.")]
+    public BackupEncryption? Encryption { get; init; }
+
+    [Description(
+        "The checkpoint to restore. Set at most one field. "
+            + "If omitted, each topic is restored from the last checkpoint that contains it. Immutable."
+    )]
+    public RestorePointSelector? Point { get; init; }
+
+    [Description("The topics to restore, by their names in the backup. Defaults to all topics. Immutable.")]
+    public NameSelection Topics { get; init; } = new();
+
+    [MaxLength(256), Description("New names for restored topics. The first matching entry applies. Immutable.")]
+    public IReadOnlyList<TopicRename> Rename { get; init; } = [];
+
+    [Description(
+        "The consumer groups whose offsets in the restored topics are set. Defaults to all groups. Immutable."
+    )]
+    public NameSelection Groups { get; init; } = new();
+
+    [DefaultValue(ActiveGroups.Wait)]
+    [Description(
+        "What to do about a consumer group that has members. Wait waits until its consumers have stopped. "
+            + "RemoveMembers removes them from the group, and sets the offsets before they rejoin."
+    )]
+    public ActiveGroups ActiveGroups { get; init; }
+
+    [DefaultValue(false), Description("If true, the backed-up ACLs are created. No ACL is removed. Immutable.")]
+    public bool Acls { get; init; }
+
+    [DefaultValue(false), Description("If true, the backed-up quotas are set. Immutable.")]
+    public bool Quotas { get; init; }
+
+    [DefaultValue(true)]
+    [Description(
+        "If true, a schema topic that is missing or empty is restored first. "
+            + "If it has records, its schema IDs must match the backup. Immutable."
+    )]
+    public bool Schemas { get; init; } = true;
+
+    [AllowedValues("gzip", "snappy", "lz4", "zstd")]
+    [Description(
+        "Codec with which the brokers compress the restored records: gzip, snappy, lz4 or zstd. "
+            + "If omitted, they are stored uncompressed unless the topic's compression.type is a codec."
+    )]
+    public string? Compression { get; init; }
+}
+
+public sealed record RestorePointSelector
+{
+    [Description("Selects the last checkpoint at or before this time, such as 2027-03-01T12:00:00Z.")]
+    public DateTimeOffset? Time { get; init; }
+
+    [Range(0, int.MaxValue), Description("Sequence number of the checkpoint, as gitopskafka backup list shows it.")]
+    public long? Checkpoint { get; init; }
+
+    [MaxLength(64)]
+    [RegularExpression("^[0-9a-f]{7,64}$", ErrorMessage = "must be a commit hash of at least 7 lower-case hex digits")]
+    [Description("Selects the last checkpoint that was taken while this Git commit was active. A prefix is enough.")]
+    public string? Commit { get; init; }
+}
+
+public sealed record KafkaRestoreStatus : BackupPodsStatus
+{
+    [Description("Current step: Pending, Restoring, Verifying, Committing, Completed or Failed.")]
+    public RestorePhase? Phase { get; init; }
+
+    [Description(
+        "Whether an earlier resource with the same name and spec had completed the restore, "
+            + "so that nothing was written."
+    )]
+    public bool? WasAlreadyCompleted { get; init; }
+
+    [Description("The location that spec.backupRef had when the restore was created. The restore keeps reading it.")]
+    public RecordedSource? Source { get; init; }
+
+    [Description("The newest checkpoint that is restored.")]
+    public RecoveryPoint? Point { get; init; }
+
+    [Description("Number of topics that are restored.")]
+    public int? Topics { get; init; }
+
+    [Description("Number of records to restore.")]
+    public long? TotalRecords { get; init; }
+
+    [Description("Number of bytes to restore.")]
+    public long? TotalBytes { get; init; }
+
+    [Description("Number of records that have been restored.")]
+    public long? RestoredRecords { get; init; }
+
+    [Description("Share of the records that have been restored, such as 40%.")]
+    public string? Progress { get; init; }
+
+    [Description("Number of consumer groups whose offsets have been set.")]
+    public int? Groups { get; init; }
+
+    [Description("Whether the restore's ACLs deny clients access to the topics. Deleting the resource removes them.")]
+    public bool? Fenced { get; init; }
+
+    [Description("Time when the restore started.")]
+    public DateTimeOffset? StartedAt { get; init; }
+
+    [Description("Time when the restore ended.")]
+    public DateTimeOffset? FinishedAt { get; init; }
+
+    [Description("Why the restore failed.")]
+    public RestoreFailure? Failure { get; init; }
+
+    [Description("Notes about the result, such as gaps in the backup.")]
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+}
+
+public sealed record RecordedSource
+{
+    [Required, Description("The location of the backup.")]
+    public BackupStorage Storage { get; init; } = new();
+
+    [Description("The reference to the key of the backup.")]
+    public BackupEncryption? Encryption { get; init; }
+}
+
+public sealed record RestoreFailure
+{
+    [Required, Description("Machine-readable reason, in CamelCase.")]
+    public string Reason { get; init; } = "";
+
+    [Required, Description("What is wrong, and the remedy.")]
+    public string Message { get; init; } = "";
+}

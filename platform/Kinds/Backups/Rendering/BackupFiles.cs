@@ -1,0 +1,67 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Resources;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Backups.Rendering;
+
+/// <summary>
+/// The files that the pods read from Secrets. They are projected into one folder, so no secret value passes through
+/// GitOpsKafka, and a rotated value reaches the pods without a restart.
+/// </summary>
+internal static class BackupFiles
+{
+    public const string Folder = "/etc/kafka-certs";
+    public const string Token = "token";
+    public const string ClusterTrust = "cluster-ca.crt";
+    public const string ClientCertificate = "client.crt";
+    public const string ClientKey = "client.pem";
+    public const string StorageTrust = "s3-ca.crt";
+    public const string AccessKeyId = "access-key-id";
+    public const string SecretAccessKey = "secret-access-key";
+    public const string EncryptionKey = "encryption-key";
+
+    public static string PathOf(string file) => $"{Folder}/{file}";
+
+    /// <summary>Returns the files that come from the user's Secrets.</summary>
+    public static IEnumerable<(string File, SecretKeyRef Source)> UserProvided(BackupInputs inputs)
+    {
+        if (inputs.Storage.S3?.Ca is { } ca)
+            yield return (StorageTrust, ca.SecretKeyRef);
+        if (inputs.Storage.S3?.Credentials is { } credentials)
+        {
+            yield return (AccessKeyId, credentials.AccessKeyId.SecretKeyRef);
+            yield return (SecretAccessKey, credentials.SecretAccessKey.SecretKeyRef);
+        }
+
+        if (inputs.Encryption is { } encryption)
+            yield return (EncryptionKey, encryption.Key.SecretKeyRef);
+    }
+
+    public static IEnumerable<V1VolumeProjection> Projections(BackupIdentity identity, BackupInputs inputs)
+    {
+        yield return Projection(BackupToken.KeyOf(identity.Key).Name, (BackupToken.DataKey, Token));
+        if (inputs.Cluster.Spec.InternalTls)
+        {
+            yield return Projection(
+                CertificateSecrets.OperatorSecretName(inputs.Cluster.Metadata.Name),
+                (CertificateSecrets.ClusterTrustFile, ClusterTrust),
+                (CertificateSecrets.ChainFile(Principals.Operator), ClientCertificate),
+                (CertificateSecrets.KeystoreFile(Principals.Operator), ClientKey)
+            );
+        }
+
+        foreach (var (file, source) in UserProvided(inputs))
+            yield return Projection(source.Name, (source.Key, file));
+    }
+
+    private static V1VolumeProjection Projection(string secret, params (string Key, string File)[] files) =>
+        new()
+        {
+            Secret = new V1SecretProjection
+            {
+                Name = secret,
+                Items = [.. files.Select(file => new V1KeyToPath { Key = file.Key, Path = file.File })],
+            },
+        };
+}

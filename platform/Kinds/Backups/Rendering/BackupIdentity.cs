@@ -1,0 +1,112 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Resources;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Backups.Rendering;
+
+/// <summary>The names and labels that all objects of one backup or restore share. Immutable.</summary>
+/// <param name="Uid">The UID of the live resource, which owns the objects. Empty if it does not exist yet.</param>
+internal sealed record BackupIdentity(Resource Resource, BackupPods Spec, string Uid)
+{
+    /// <summary>The source in the live status of a restore. Null for a backup, and if none is recorded.</summary>
+    public RecordedSource? RecordedSource { get; init; } = (Resource as KafkaRestore)?.Status?.Source;
+
+    public ResourceKey Key => ResourceKey.Of(Resource.GetType().Name, Namespace, Resource.Metadata.Name);
+
+    public string Name => NameOf(Key);
+
+    public string Namespace => Resource.Metadata.Namespace;
+
+    public ResourceKey ClusterKey => ResourceKey.Of(KafkaCluster.KindName, Namespace, Spec.ClusterRef.Name);
+
+    public int Replicas =>
+        Spec switch
+        {
+            KafkaBackupSpec { Suspend: true } => 0,
+            KafkaBackupSpec backup => backup.Shards,
+            _ => 1,
+        };
+
+    public Dictionary<string, string> Selector => SelectorOf(Key);
+
+    /// <exception cref="ArgumentException">The resource is not a KafkaBackup or a KafkaRestore.</exception>
+    public static BackupIdentity Of(Resource resource, string uid = "") =>
+        resource switch
+        {
+            KafkaBackup backup => new BackupIdentity(backup, backup.Spec, uid),
+            KafkaRestore restore => new BackupIdentity(restore, restore.Spec, uid),
+            _ => throw new ArgumentException($"{resource.Key} is not a backup or a restore.", nameof(resource)),
+        };
+
+    /// <summary>
+    /// Returns the identity of a restore with the image and the pod template of its backup as defaults. They can hold
+    /// what gives access to the store, such as a workload identity, a proxy or the user that owns a volume's files.
+    /// </summary>
+    /// <param name="source">The KafkaBackup that a restore references. Null inherits nothing.</param>
+    public BackupIdentity InheritFrom(KafkaBackup? source)
+    {
+        if (source is null)
+            return this;
+
+        var template = source.Spec.Template;
+        if (Spec.Template is { } own)
+        {
+            template = own with
+            {
+                ServiceAccountName = own.ServiceAccountName ?? template?.ServiceAccountName,
+                ImagePullSecrets =
+                    own.ImagePullSecrets.Count > 0 ? own.ImagePullSecrets : template?.ImagePullSecrets ?? [],
+            };
+        }
+
+        return this with
+        {
+            Spec = Spec with { Image = Spec.Image ?? source.Spec.Image, Template = template },
+        };
+    }
+
+    /// <summary>Returns the name of the StatefulSet, the Service and the ConfigMap.</summary>
+    public static string NameOf(ResourceKey key) => $"{key.Name}-{RoleOf(key)}";
+
+    /// <summary>
+    /// Returns the value of the label <see cref="MetadataKeys.Cluster"/>. It contains a dot, which no KafkaCluster name
+    /// can.
+    /// </summary>
+    public static string LabelOf(ResourceKey key) => $"{RoleOf(key)}.{key.Name}";
+
+    public static Dictionary<string, string> SelectorOf(ResourceKey key) =>
+        new(StringComparer.Ordinal) { [MetadataKeys.Cluster] = LabelOf(key) };
+
+    /// <summary>
+    /// Returns the labels of the objects and pods. The name differs from that of the installation's pods, which the
+    /// NetworkPolicies of all clusters admit.
+    /// </summary>
+    public Dictionary<string, string> Labels() =>
+        new(Selector, StringComparer.Ordinal)
+        {
+            ["app.kubernetes.io/name"] = $"gitopskafka-{RoleOf(Key)}",
+            ["app.kubernetes.io/instance"] = Resource.Metadata.Name,
+            ["app.kubernetes.io/managed-by"] = MetadataKeys.FieldManager,
+        };
+
+    public V1ObjectMeta Metadata(string name)
+    {
+        var owner = new V1OwnerReference
+        {
+            ApiVersion = ResourceKinds.ApiVersion,
+            Kind = Key.Kind,
+            Name = Key.Name,
+            Uid = Uid,
+            Controller = true,
+        };
+        return new V1ObjectMeta
+        {
+            Name = name,
+            NamespaceProperty = Namespace,
+            Labels = Labels(),
+            OwnerReferences = Uid.Length == 0 ? null : [owner],
+        };
+    }
+
+    private static string RoleOf(ResourceKey key) => key.Kind == KafkaBackup.KindName ? "backup" : "restore";
+}

@@ -1,0 +1,77 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Backups.Rules;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Backups.Rendering;
+
+/// <summary>
+/// What the pods of a backup or a restore need from the resource and its related resources. Immutable.
+/// </summary>
+/// <param name="Source">The KafkaBackup that a restore references. Null otherwise.</param>
+/// <param name="SchemaTopics">The topics of the cluster's schema registries, sorted. Empty for a restore.</param>
+internal sealed record BackupInputs(
+    KafkaCluster Cluster,
+    BackupStorage Storage,
+    BackupEncryption? Encryption,
+    KafkaBackup? Source,
+    ImmutableArray<string> SchemaTopics
+)
+{
+    /// <summary>Returns the resources that must exist before the pods can be rendered, the cluster first.</summary>
+    public static ImmutableArray<ResourceKey> ReferencedKeys(BackupIdentity identity) =>
+        identity.Spec is KafkaRestoreSpec { BackupRef: { } backup }
+            ? [identity.ClusterKey, ResourceKey.Of(KafkaBackup.KindName, identity.Namespace, backup.Name)]
+            : [identity.ClusterKey];
+
+    /// <returns>Null while a related resource does not exist, cannot be read or was not observed.</returns>
+    public static BackupInputs? Find(BackupIdentity identity, ObservedState observed)
+    {
+        if (Read<KafkaCluster>(identity.ClusterKey, observed) is not { } cluster)
+            return null;
+
+        if (identity.Spec is KafkaBackupSpec backup)
+        {
+            return observed.Objects.ContainsKey(ResourceKinds.Registries)
+                ? new BackupInputs(cluster, backup.Storage, backup.Encryption, null, SchemaTopicsOf(identity, observed))
+                : null;
+        }
+
+        var restore = (KafkaRestoreSpec)identity.Spec;
+        if (restore.BackupRef is null)
+            return new BackupInputs(cluster, restore.Storage ?? new BackupStorage(), restore.Encryption, null, []);
+
+        if (Read<KafkaBackup>(ReferencedKeys(identity)[1], observed) is not { } source)
+            return null;
+
+        // The restore's journal and its fence are recorded in the location where it began. It follows new credentials
+        // of its backup, but not a new location.
+        return
+            identity.RecordedSource is { } recorded
+            && StorageField.LocationOf(recorded.Storage) != StorageField.LocationOf(source.Spec.Storage)
+            ? new BackupInputs(cluster, recorded.Storage, recorded.Encryption, source, [])
+            : new BackupInputs(cluster, source.Spec.Storage, source.Spec.Encryption, source, []);
+    }
+
+    private static ImmutableArray<string> SchemaTopicsOf(BackupIdentity identity, ObservedState observed) =>
+        [
+            .. observed
+                .OfType(ResourceKinds.Registries)
+                .Values.Where(live => ResourceKinds.ParentOf(live) == identity.ClusterKey)
+                .Select(live => ResourceJson.TryRead<SchemaRegistry>(live.Json)?.Spec.Topic)
+                .OfType<string>()
+                .Distinct(StringComparer.Ordinal)
+                .Order(StringComparer.Ordinal),
+        ];
+
+    private static T? Read<T>(ResourceKey key, ObservedState observed)
+        where T : Resource
+    {
+        var objectKey = ResourceKinds.ObjectOf(key);
+        return observed.Objects.GetValueOrDefault(objectKey.Type)?.GetValueOrDefault(objectKey) is { } live
+            ? ResourceJson.TryRead<T>(live.Json)
+            : null;
+    }
+}

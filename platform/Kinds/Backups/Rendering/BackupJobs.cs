@@ -1,0 +1,135 @@
+using System.Globalization;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds.Backups.Rendering;
+
+/// <summary>Converts a KafkaBackup or a KafkaRestore to the <see cref="BackupJob"/> that its pods run. Pure.</summary>
+public static class BackupJobs
+{
+    /// <summary>The folder at which the pods mount a storage volume.</summary>
+    internal const string VolumeFolder = "/var/lib/kafka";
+
+    /// <summary>Returns what a restore writes.</summary>
+    public static RestoreSettings RestoreSettingsOf(KafkaRestore restore)
+    {
+        var spec = restore.Spec;
+        return new RestoreSettings
+        {
+            Id = RestoreIdOf(restore),
+            Point = new RestorePoint
+            {
+                Time = spec.Point?.Time,
+                Checkpoint = spec.Point?.Checkpoint,
+                Commit = spec.Point?.Commit,
+            },
+            Topics = spec.Topics,
+            Rename = spec.Rename,
+            Groups = spec.Groups,
+            ActiveGroups = spec.ActiveGroups,
+            Acls = spec.Acls,
+            Quotas = spec.Quotas,
+            Schemas = spec.Schemas,
+            Compression = spec.Compression,
+            MaxBytesPerSecond = RateOf(spec),
+        };
+    }
+
+    internal static BackupJob Of(BackupIdentity identity, BackupInputs inputs) =>
+        new()
+        {
+            Kafka = ConnectionOf(identity, inputs.Cluster),
+            Storage = LocationOf(inputs.Storage),
+            EncryptionKeyFile = PathIfSet(inputs.Encryption, BackupFiles.EncryptionKey),
+            TokenFile = BackupFiles.PathOf(BackupFiles.Token),
+            Backup = identity.Spec is KafkaBackupSpec backup ? BackupSettingsOf(identity, backup, inputs) : null,
+            Restore = identity.Resource is KafkaRestore restore ? RestoreSettingsOf(restore) : null,
+        };
+
+    /// <summary>Returns a prefix or a folder without the slashes at its ends.</summary>
+    internal static string Normalize(string? path) => path?.Trim('/') ?? "";
+
+    /// <summary>
+    /// Returns the ID under which the store records a restore. It covers the fields that determine the result. The ID
+    /// is stored, so its inputs must stay the same in every release: otherwise a completed restore would run again.
+    /// </summary>
+    private static string RestoreIdOf(KafkaRestore restore)
+    {
+        var spec = restore.Spec;
+        var hash = Planner.Hash([
+            spec.ClusterRef.Name,
+            spec.Point?.Time?.UtcDateTime.ToString("O", CultureInfo.InvariantCulture) ?? "",
+            spec.Point?.Checkpoint?.ToString(CultureInfo.InvariantCulture) ?? "",
+            spec.Point?.Commit ?? "",
+            Planner.Hash(spec.Topics.Include),
+            Planner.Hash(spec.Topics.Exclude),
+            Planner.Hash(spec.Rename.SelectMany(rename => new[] { rename.From, rename.To })),
+            Planner.Hash(spec.Groups.Include),
+            Planner.Hash(spec.Groups.Exclude),
+            $"{spec.Acls} {spec.Quotas} {spec.Schemas}",
+        ]);
+        return $"{restore.Metadata.Namespace}.{restore.Metadata.Name}.{hash[..16]}";
+    }
+
+    private static BackupSettings BackupSettingsOf(BackupIdentity identity, KafkaBackupSpec spec, BackupInputs inputs)
+    {
+        var shards = Enumerable.Range(0, spec.Shards).Select(shard => BackupRenderer.UrlOf(identity.Key, shard));
+        return new BackupSettings
+        {
+            Owner = $"{identity.Namespace}/{identity.Key.Name}/{inputs.Cluster.Metadata.Uid}",
+            Topics = spec.Topics,
+            Groups = spec.Groups,
+            SchemaTopics = inputs.SchemaTopics,
+            Interval = BackupSchedule.IntervalOf(spec),
+            Retention = LongDuration.TryParse(spec.Retention),
+            Compress = spec.Compression == BackupCompression.Zstd,
+            MaxBytesPerSecond = RateOf(spec),
+            Shards = spec.Shards > 1 ? [.. shards] : [],
+            Drill = LongDuration.TryParse(spec.Drill?.Interval) is { } drillInterval
+                ? new DrillSettings { Interval = drillInterval, Topics = spec.Drill!.Topics }
+                : null,
+        };
+    }
+
+    private static KafkaConnection ConnectionOf(BackupIdentity identity, KafkaCluster cluster)
+    {
+        var plaintext = new KafkaConnection { Bootstrap = ClusterRenderer.BrokersAddress(identity.ClusterKey) };
+        if (!cluster.Spec.InternalTls)
+            return plaintext;
+
+        return plaintext with
+        {
+            CaFile = BackupFiles.PathOf(BackupFiles.ClusterTrust),
+            CertificateFile = BackupFiles.PathOf(BackupFiles.ClientCertificate),
+            KeyFile = BackupFiles.PathOf(BackupFiles.ClientKey),
+        };
+    }
+
+    private static StorageLocation LocationOf(BackupStorage storage)
+    {
+        if (storage.S3 is not { } s3)
+            return new StorageLocation { Path = $"{VolumeFolder}/{Normalize(storage.Volume?.Path)}".TrimEnd('/') };
+
+        return new StorageLocation
+        {
+            S3 = new S3Location
+            {
+                Bucket = s3.Bucket,
+                Prefix = Normalize(s3.Prefix),
+                Endpoint = s3.Endpoint,
+                Region = s3.Region,
+                ForcePathStyle = s3.ForcePathStyle,
+                CaFile = PathIfSet(s3.Ca, BackupFiles.StorageTrust),
+                AccessKeyIdFile = PathIfSet(s3.Credentials, BackupFiles.AccessKeyId),
+                SecretAccessKeyFile = PathIfSet(s3.Credentials, BackupFiles.SecretAccessKey),
+            },
+        };
+    }
+
+    private static string? PathIfSet(object? source, string file) => source is null ? null : BackupFiles.PathOf(file);
+
+    private static long? RateOf(BackupPods spec) =>
+        spec.MaxBytesPerSecond is { } rate ? (long)Math.Clamp(rate.Value, 1, long.MaxValue) : null;
+}

@@ -1,0 +1,194 @@
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Backups.Rendering;
+
+/// <summary>
+/// Renders the StatefulSet of a backup or a restore. Its pods have no Kubernetes credentials and meet the restricted
+/// Pod Security Standard.
+/// </summary>
+internal static class BackupPodRenderer
+{
+    private const string Program = "/app/GitOpsKafka.Backup.dll";
+    private const string ConfigFolder = "/etc/kafka-config";
+
+    private static readonly ComputeResources DefaultResources = new()
+    {
+        Requests = new ResourceAmounts { Cpu = Quantity.Parse("100m"), Memory = Quantity.Parse("256Mi") },
+        Limits = new ResourceAmounts { Memory = Quantity.Parse("512Mi") },
+    };
+
+    /// <param name="jobHash">
+    /// The hash of the job file. The pods read the file once, so a new hash restarts them.
+    /// </param>
+    public static KubeObject StatefulSet(
+        BackupIdentity identity,
+        BackupInputs inputs,
+        WorkerImage image,
+        string jobHash
+    )
+    {
+        var statefulSet = new V1StatefulSet
+        {
+            ApiVersion = ResourceType.StatefulSets.ApiVersion,
+            Kind = ResourceType.StatefulSets.Kind,
+            Metadata = identity.Metadata(identity.Name),
+            Spec = new V1StatefulSetSpec
+            {
+                Replicas = identity.Replicas,
+                ServiceName = identity.Name,
+                // A pod that never became ready must not block the rollout of the next template.
+                PodManagementPolicy = "Parallel",
+                UpdateStrategy = new V1StatefulSetUpdateStrategy
+                {
+                    Type = "RollingUpdate",
+                    RollingUpdate = new V1RollingUpdateStatefulSetStrategy { Partition = 0 },
+                },
+                Selector = new V1LabelSelector { MatchLabels = identity.Selector },
+                Template = new V1PodTemplateSpec
+                {
+                    Metadata = new V1ObjectMeta
+                    {
+                        Labels = identity.Labels(),
+                        Annotations = new Dictionary<string, string>(StringComparer.Ordinal)
+                        {
+                            [NodeAnnotations.ConfigHash] = jobHash,
+                        },
+                    },
+                    Spec = Pod(identity, inputs, image),
+                },
+            },
+        };
+        return PodOverrides.Add(Rendered.Object(ResourceType.StatefulSets, statefulSet), identity.Spec.Template);
+    }
+
+    private static V1PodSpec Pod(BackupIdentity identity, BackupInputs inputs, WorkerImage image)
+    {
+        // The pull Secrets of the template replace those of the worker, which may not exist in this namespace.
+        var inheritsSecrets =
+            image.PullSecrets.Count > 0 && identity.Spec.Template?.ImagePullSecrets.Count is null or 0;
+        return new V1PodSpec
+        {
+            AutomountServiceAccountToken = false,
+            EnableServiceLinks = false,
+            SecurityContext = PodSecurity.PodContext(),
+            Affinity = Affinity(identity, inputs),
+            ImagePullSecrets = inheritsSecrets
+                ? [.. image.PullSecrets.Select(name => new V1LocalObjectReference { Name = name })]
+                : null,
+            Containers = [Container(identity, inputs, image)],
+            Volumes = [.. Volumes(identity, inputs)],
+        };
+    }
+
+    /// <summary>A restore joins the pod of its backup if only one Kubernetes node can mount their volume.</summary>
+    private static V1Affinity Affinity(BackupIdentity identity, BackupInputs inputs)
+    {
+        var affinity = PodRenderer.SpreadOverNodes(identity.Selector);
+        if (
+            inputs
+                is {
+                    Source: { Spec.Suspend: false } source,
+                    Storage.Volume: { AccessMode: VolumeAccessMode.ReadWriteOnce } volume
+                }
+            && source.Spec.Storage.Volume?.ClaimName == volume.ClaimName
+        )
+        {
+            var backupPod = new V1PodAffinityTerm
+            {
+                TopologyKey = "kubernetes.io/hostname",
+                LabelSelector = new V1LabelSelector { MatchLabels = BackupIdentity.Of(source).Selector },
+            };
+            affinity.PodAffinity = new V1PodAffinity { RequiredDuringSchedulingIgnoredDuringExecution = [backupPod] };
+        }
+
+        return affinity;
+    }
+
+    private static V1Container Container(BackupIdentity identity, BackupInputs inputs, WorkerImage image) =>
+        new()
+        {
+            Name = ReservedPodNames.Container,
+            Image = image.Name,
+            ImagePullPolicy = image.PullPolicy,
+            // The entry point of the image is dotnet.
+            Args =
+            [
+                Program,
+                "--job",
+                $"{ConfigFolder}/{BackupRenderer.JobFile}",
+                "--urls",
+                $"http://*:{BackupJob.Port}",
+            ],
+            Ports =
+            [
+                new V1ContainerPort
+                {
+                    Name = BackupRenderer.PortName,
+                    ContainerPort = BackupJob.Port,
+                    Protocol = "TCP",
+                },
+            ],
+            Resources = PodRenderer.Resources(identity.Spec.Resources ?? DefaultResources),
+            StartupProbe = Probe("/healthz", periodSeconds: 1, failureThreshold: 120),
+            ReadinessProbe = Probe("/readyz", periodSeconds: 5, failureThreshold: 3),
+            LivenessProbe = Probe("/healthz", periodSeconds: 10, failureThreshold: 6),
+            SecurityContext = PodSecurity.ContainerContext(),
+            VolumeMounts = [.. Mounts(inputs)],
+        };
+
+    private static V1Probe Probe(string path, int periodSeconds, int failureThreshold) =>
+        new()
+        {
+            HttpGet = new V1HTTPGetAction { Path = path, Port = BackupJob.Port },
+            PeriodSeconds = periodSeconds,
+            TimeoutSeconds = 5,
+            FailureThreshold = failureThreshold,
+        };
+
+    private static IEnumerable<V1Volume> Volumes(BackupIdentity identity, BackupInputs inputs)
+    {
+        yield return new V1Volume
+        {
+            Name = "config",
+            ConfigMap = new V1ConfigMapVolumeSource { Name = identity.Name },
+        };
+        yield return new V1Volume
+        {
+            Name = "certificates",
+            Projected = new V1ProjectedVolumeSource { Sources = [.. BackupFiles.Projections(identity, inputs)] },
+        };
+        yield return new V1Volume { Name = "tmp", EmptyDir = new V1EmptyDirVolumeSource() };
+        if (inputs.Storage.Volume is { } volume)
+        {
+            yield return new V1Volume
+            {
+                Name = "data",
+                PersistentVolumeClaim = new V1PersistentVolumeClaimVolumeSource { ClaimName = volume.ClaimName },
+            };
+        }
+    }
+
+    private static IEnumerable<V1VolumeMount> Mounts(BackupInputs inputs)
+    {
+        yield return ReadOnlyMount("config", ConfigFolder);
+        yield return ReadOnlyMount("certificates", BackupFiles.Folder);
+        yield return new V1VolumeMount { Name = "tmp", MountPath = "/tmp" };
+        // A restore also writes to the store, where it records its progress.
+        if (inputs.Storage.Volume is not null)
+            yield return new V1VolumeMount { Name = "data", MountPath = BackupJobs.VolumeFolder };
+    }
+
+    private static V1VolumeMount ReadOnlyMount(string name, string path) =>
+        new()
+        {
+            Name = name,
+            MountPath = path,
+            ReadOnlyProperty = true,
+        };
+}

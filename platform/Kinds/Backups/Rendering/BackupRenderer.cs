@@ -1,0 +1,137 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Backups.Rendering;
+
+/// <summary>Renders the Kubernetes objects of a KafkaBackup or a KafkaRestore. Pure.</summary>
+public static class BackupRenderer
+{
+    internal const string JobFile = "job.json";
+    internal const string PortName = "http";
+
+    private static readonly JsonSerializerOptions JobOptions = new(ResourceJson.Options)
+    {
+        WriteIndented = true,
+        NewLine = "\n",
+    };
+
+    /// <summary>Every type that is rendered.</summary>
+    public static ImmutableArray<ResourceType> Types { get; } =
+    [ResourceType.ConfigMaps, ResourceType.Services, ResourceType.NetworkPolicies, ResourceType.StatefulSets];
+
+    /// <summary>Returns the label selector for the objects that are rendered from the resource.</summary>
+    public static string SelectorOf(ResourceKey resource) =>
+        $"{MetadataKeys.Cluster}={BackupIdentity.LabelOf(resource)}";
+
+    /// <summary>Returns the resources that must exist before the resource can be rendered, the cluster first.</summary>
+    public static ImmutableArray<ResourceKey> ReferencedBy(Resource resource) =>
+        BackupInputs.ReferencedKeys(BackupIdentity.Of(resource));
+
+    /// <summary>Returns the keys in the user's Secrets that the pods mount.</summary>
+    /// <returns>Empty while a related resource is missing.</returns>
+    public static ImmutableArray<SecretKeyRef> SecretsOf(Resource resource, ObservedState observed) =>
+        BackupInputs.Find(BackupIdentity.Of(resource), observed) is { } inputs
+            ? [.. BackupFiles.UserProvided(inputs).Select(file => file.Source)]
+            : [];
+
+    public static ObjectKey StatefulSetKeyOf(ResourceKey resource) =>
+        new(ResourceType.StatefulSets, resource.Namespace, BackupIdentity.NameOf(resource));
+
+    public static ObjectKey PodKeyOf(ResourceKey resource, int shard = 0) =>
+        new(ResourceType.Pods, resource.Namespace, $"{BackupIdentity.NameOf(resource)}-{shard}");
+
+    /// <summary>Returns the URL of a pod's HTTP API inside the Kubernetes cluster.</summary>
+    public static string UrlOf(ResourceKey resource, int shard = 0)
+    {
+        var host = $"{PodKeyOf(resource, shard).Name}.{BackupIdentity.NameOf(resource)}.{resource.Namespace}.svc";
+        return $"http://{host}:{BackupJob.Port}";
+    }
+
+    /// <summary>Returns the objects in apply order, with the StatefulSet last.</summary>
+    internal static ImmutableArray<KubeObject> Render(BackupIdentity identity, BackupInputs inputs, WorkerImage image)
+    {
+        var job = JsonSerializer.Serialize(BackupJobs.Of(identity, inputs), JobOptions) + "\n";
+        return
+        [
+            ConfigMap(identity, job),
+            HeadlessService(identity),
+            PodPolicy(identity),
+            BrokerPolicy(identity, inputs.Cluster),
+            BackupPodRenderer.StatefulSet(identity, inputs, image, Planner.Hash([job])[..16]),
+        ];
+    }
+
+    private static KubeObject ConfigMap(BackupIdentity identity, string job) =>
+        Rendered.Object(
+            ResourceType.ConfigMaps,
+            new V1ConfigMap
+            {
+                ApiVersion = ResourceType.ConfigMaps.ApiVersion,
+                Kind = ResourceType.ConfigMaps.Kind,
+                Metadata = identity.Metadata(identity.Name),
+                Data = new Dictionary<string, string>(StringComparer.Ordinal) { [JobFile] = job },
+            }
+        );
+
+    private static KubeObject HeadlessService(BackupIdentity identity) =>
+        Rendered.Object(
+            ResourceType.Services,
+            new V1Service
+            {
+                ApiVersion = ResourceType.Services.ApiVersion,
+                Kind = ResourceType.Services.Kind,
+                Metadata = identity.Metadata(identity.Name),
+                Spec = new V1ServiceSpec
+                {
+                    Type = "ClusterIP",
+                    ClusterIP = "None",
+                    PublishNotReadyAddresses = true,
+                    Selector = identity.Selector,
+                    Ports =
+                    [
+                        new V1ServicePort
+                        {
+                            Name = PortName,
+                            Port = BackupJob.Port,
+                            TargetPort = BackupJob.Port,
+                            Protocol = "TCP",
+                        },
+                    ],
+                },
+            }
+        );
+
+    /// <summary>Opens the port to all sources, because it serves the metrics. The API requires the token.</summary>
+    private static KubeObject PodPolicy(BackupIdentity identity)
+    {
+        var ports = NetworkPolicyRenderer.SidecarPorts(identity.Spec.Template).Prepend(BackupJob.Port).Distinct();
+        return NetworkPolicyRenderer.Render(
+            identity.Metadata(identity.Name),
+            identity.Selector,
+            [NetworkPolicyRenderer.Rule(ports)]
+        );
+    }
+
+    /// <summary>
+    /// Admits the pods to the brokers' internal listener. NetworkPolicies are additive, so the cluster's own policy
+    /// stays as it is, and the access ends with this resource.
+    /// </summary>
+    private static KubeObject BrokerPolicy(BackupIdentity identity, KafkaCluster cluster)
+    {
+        var kafka = new ClusterIdentity(cluster, "");
+        var pods = new V1NetworkPolicyPeer { PodSelector = new V1LabelSelector { MatchLabels = identity.Selector } };
+        return NetworkPolicyRenderer.Render(
+            identity.Metadata($"{identity.Name}-kafka"),
+            kafka.Selector(kafka.Brokers.Label),
+            [NetworkPolicyRenderer.Rule([NodeRoleView.ReplicationPort], pods)]
+        );
+    }
+}

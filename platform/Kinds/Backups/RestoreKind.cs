@@ -1,0 +1,51 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Backups.Rules;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Backups;
+
+/// <summary>The definition of <see cref="KafkaRestore"/>, a restore that runs once.</summary>
+public sealed class RestoreKind : BackupPodsKind<KafkaRestore>, IHoldingKind
+{
+    private RestoreKind()
+        : base("kafkarestores") { }
+
+    public static RestoreKind Instance { get; } = new();
+
+    public override ImmutableArray<string> ShortNames { get; } = ["gkrs"];
+
+    public override ImmutableArray<PrinterColumn> Columns { get; } =
+    [
+        new("Cluster", "string", ".spec.clusterRef.name"),
+        new("Phase", "string", ".status.phase"),
+        new("Topics", "integer", ".status.topics"),
+        new("Progress", "string", ".status.progress"),
+        .. PrinterColumn.Common,
+    ];
+
+    public override ReferenceField? Parent { get; } =
+        ReferenceField.Of<KafkaRestore>("clusterRef", KafkaCluster.KindName, restore => restore.Spec.ClusterRef?.Name);
+
+    public override ImmutableArray<ReferenceField> OtherReferences { get; } =
+    [ReferenceField.Of<KafkaRestore>("backupRef", KafkaBackup.KindName, restore => restore.Spec.BackupRef?.Name)];
+
+    /// <summary>The finalizer keeps the pod until it has removed the ACLs that fence the topics.</summary>
+    public override DeletionPolicy Deletion { get; } =
+        new(RiskClass.Safe, ProtectionRule.None, NeedsTeardown: true)
+        {
+            ForegroundWarning =
+                "a foreground deletion stops the pod of an unfinished restore before it can remove the ACLs that "
+                + "deny access to its topics; use --cascade=background",
+        };
+
+    internal override IEnumerable<Rule> Rules =>
+        [.. BackupStorageRules.All, .. BackupPodRules.All, .. SelectionRules.All, .. RestoreRules.All];
+
+    public IEnumerable<TopicClaim> ClaimsOf(Resource? manifest, Resource? live) =>
+        RestoreClaims.Of((KafkaRestore?)manifest, (KafkaRestore?)live);
+
+    protected override bool IsDeletionProtected(KafkaRestore resource) => false;
+}

@@ -1,0 +1,236 @@
+using GitOpsKafka.Platform.Kinds.Backups.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Backups.Rules;
+
+/// <summary>KB-01 to KB-08: validates where a backup is stored.</summary>
+internal static class BackupStorageRules
+{
+    private static readonly FieldPath S3Path = StorageField.Path.Field("s3");
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<Resource>(
+                "KB-01",
+                Severity.Deny,
+                "The storage is either a bucket or a volume",
+                "A backup has exactly one location.",
+                CheckExactlyOne
+            )
+            .ForBackupsAndRestores(),
+        Rule.State<Resource>(
+                "KB-02",
+                Severity.Deny,
+                "The bucket, prefix and folder are plain names",
+                "A URL is not a bucket name, and a path with . or .. may name another location than it appears to.",
+                CheckNames
+            )
+            .ForBackupsAndRestores(),
+        Rule.State<Resource>(
+                "KB-03",
+                Severity.Deny,
+                "The endpoint is an HTTP or HTTPS URL without credentials",
+                "Credentials in a URL would be stored in Git, in a ConfigMap and in the audit log.",
+                CheckEndpoint
+            )
+            .ForBackupsAndRestores(),
+        Rule.State<Resource>(
+                "KB-04",
+                Severity.Warn,
+                "The bucket is reached with TLS and an identity",
+                "Plain HTTP exposes the records on the network, and pods without credentials are usually denied.",
+                CheckAccess
+            )
+            .ForBackupsAndRestores(),
+        Rule.State<KafkaBackup>(
+            "KB-05",
+            Severity.Deny,
+            "No two backups share a location",
+            "A location has one writer, so the second backup would store nothing.",
+            CheckLocationIsUnique
+        ),
+        Rule.State<KafkaBackup>(
+            "KB-06",
+            Severity.Deny,
+            "Several shards need a bucket or a ReadWriteMany volume",
+            "Shards run on different Kubernetes nodes, and only one node can mount a ReadWriteOnce volume.",
+            CheckShardsCanShare
+        ),
+        Rule.Transition<KafkaBackup>(
+            "KB-07",
+            Severity.Deny,
+            "Encryption is not added to or removed from a location",
+            "A stored backup is encrypted either completely or not at all, so the backup would stop.",
+            CheckEncryptionUnchanged
+        ),
+        Rule.Transition<KafkaBackup>(
+            "KB-08",
+            Severity.Warn,
+            "The location of a backup does not change",
+            "A new location starts with a full copy, and the old one no longer expires.",
+            CheckLocationUnchanged
+        ),
+    ];
+
+    private static IEnumerable<Finding> CheckExactlyOne(Resource resource, RuleInput input) =>
+        StorageField.Of(resource) switch
+        {
+            { S3: null, Volume: null } => [Finding.Required(StorageField.Path, "set s3 or volume")],
+            { S3: not null, Volume: not null } =>
+            [
+                Finding.Forbidden(
+                    StorageField.Path.Field("volume"),
+                    "cannot be set together with s3; remove one of them"
+                ),
+            ],
+            _ => [],
+        };
+
+    private static IEnumerable<Finding> CheckNames(Resource resource, RuleInput input)
+    {
+        var storage = StorageField.Of(resource);
+        // The value is not printed, because a URL in this field may contain credentials.
+        if (storage?.S3?.Bucket is { } bucket && !bucket.All(IsBucketCharacter))
+        {
+            yield return Finding
+                .InvalidWithoutValue(
+                    S3Path.Field("bucket"),
+                    "must be only the name of the bucket; put the server in endpoint and the path in prefix"
+                )
+                .WithHiddenValue(bucket);
+        }
+
+        if (CheckPath(S3Path.Field("prefix"), storage?.S3?.Prefix) is { } prefix)
+            yield return prefix;
+        if (CheckPath(StorageField.Path.Field("volume").Field("path"), storage?.Volume?.Path) is { } folder)
+            yield return folder;
+    }
+
+    private static bool IsBucketCharacter(char character) =>
+        char.IsAsciiLetterOrDigit(character) || character is '.' or '-' or '_';
+
+    private static Finding? CheckPath(FieldPath field, string? text)
+    {
+        var path = BackupJobs.Normalize(text);
+        if (path.Length == 0)
+            return null;
+
+        var isPlain =
+            !path.Any(character => char.IsControl(character) || character == '\\')
+            && !Array.Exists(path.Split('/'), segment => segment is "" or "." or "..");
+        return isPlain
+            ? null
+            : Finding
+                .InvalidWithoutValue(
+                    field,
+                    "must be names separated by single slashes, such as kafka/orders, without . or .."
+                )
+                .WithHiddenValue(path);
+    }
+
+    private static IEnumerable<Finding> CheckEndpoint(Resource resource, RuleInput input)
+    {
+        if (StorageField.Of(resource)?.S3?.Endpoint is not { } endpoint)
+            yield break;
+
+        var path = S3Path.Field("endpoint");
+        if (endpoint.AsSpan().ContainsAny('@', '?', '#'))
+        {
+            yield return Finding
+                .Forbidden(
+                    path,
+                    "must not contain credentials or a query; put the access key in a Secret, and set credentials"
+                )
+                .WithHiddenValue(endpoint);
+        }
+        else if (!Uri.TryCreate(endpoint, UriKind.Absolute, out var url) || url.Scheme is not ("http" or "https"))
+        {
+            yield return Finding
+                .InvalidWithoutValue(path, "must be a URL such as https://s3.example.com")
+                .WithHiddenValue(endpoint);
+        }
+    }
+
+    private static IEnumerable<Finding> CheckAccess(Resource resource, RuleInput input)
+    {
+        if (StorageField.Of(resource)?.S3 is not { } s3)
+            yield break;
+
+        if (s3.Endpoint?.StartsWith("http://", StringComparison.OrdinalIgnoreCase) == true)
+        {
+            yield return Finding.FieldRemark(
+                S3Path.Field("endpoint"),
+                "uses plain HTTP; use https://, and set ca if the server has a private CA"
+            );
+        }
+
+        if (s3.Credentials is null && BackupIdentity.Of(resource).Spec.Template?.ServiceAccountName is null)
+        {
+            yield return Finding.FieldRemark(
+                S3Path.Field("credentials"),
+                "is not set; set it, or set spec.template.serviceAccountName to an account with a workload identity"
+            );
+        }
+    }
+
+    private static IEnumerable<Finding> CheckLocationIsUnique(KafkaBackup backup, RuleInput input)
+    {
+        if (StorageField.LocationOf(backup.Spec.Storage) is not { } location)
+            return [];
+
+        return input
+            .Related.ActiveSiblings(backup)
+            .Where(other => StorageField.LocationOf(other.Spec.Storage) == location)
+            .Select(other =>
+                Finding.Forbidden(
+                    StorageField.Path,
+                    $"is also the location of KafkaBackup {other.Metadata.Name}; use another prefix or path"
+                )
+            );
+    }
+
+    private static IEnumerable<Finding> CheckShardsCanShare(KafkaBackup backup, RuleInput input)
+    {
+        if (backup.Spec is { Shards: > 1, Storage.Volume.AccessMode: VolumeAccessMode.ReadWriteOnce })
+        {
+            yield return Finding.Invalid(
+                FieldPath.Spec.Field("shards"),
+                backup.Spec.Shards,
+                "must be 1 for a ReadWriteOnce volume; use s3, or a claim with accessMode: ReadWriteMany"
+            );
+        }
+    }
+
+    private static IEnumerable<Finding> CheckEncryptionUnchanged(KafkaBackup old, KafkaBackup backup, RuleInput input)
+    {
+        // A backup that has stored nothing yet, for example because its key was missing, can still be corrected.
+        var hasStoredNothing = old.Status is { LastRecoverablePoint: null };
+        if (
+            !hasStoredNothing
+            && IsSameLocation(old, backup)
+            && (old.Spec.Encryption is null) != (backup.Spec.Encryption is null)
+        )
+        {
+            yield return Finding.Forbidden(
+                FieldPath.Spec.Field("encryption"),
+                "cannot be added to or removed from a stored backup; also change the prefix or path"
+            );
+        }
+    }
+
+    private static IEnumerable<Finding> CheckLocationUnchanged(KafkaBackup old, KafkaBackup backup, RuleInput input)
+    {
+        if (!IsSameLocation(old, backup))
+        {
+            yield return Finding.FieldRemark(
+                StorageField.Path,
+                "an empty location starts a new backup; the old backup is kept, and no longer expires"
+            );
+        }
+    }
+
+    private static bool IsSameLocation(KafkaBackup old, KafkaBackup backup) =>
+        StorageField.LocationOf(old.Spec.Storage) == StorageField.LocationOf(backup.Spec.Storage);
+}

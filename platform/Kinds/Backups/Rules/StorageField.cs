@@ -1,0 +1,36 @@
+using GitOpsKafka.Platform.Kinds.Backups.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Backups.Rules;
+
+/// <summary>Reads <c>spec.storage</c>, which a KafkaBackup and a KafkaRestore share, for the rules.</summary>
+internal static class StorageField
+{
+    public static FieldPath Path { get; } = FieldPath.Spec.Field("storage");
+
+    public static BackupStorage? Of(Resource resource) =>
+        resource switch
+        {
+            KafkaBackup backup => backup.Spec.Storage,
+            KafkaRestore restore => restore.Spec.Storage,
+            _ => null,
+        };
+
+    /// <summary>
+    /// Returns text that is equal for two spellings of the same location, or null if there is no location. The text
+    /// may contain credentials from an invalid endpoint, so it must not be printed.
+    /// </summary>
+    public static string? LocationOf(BackupStorage? storage) =>
+        storage switch
+        {
+            { S3: { } s3 } =>
+                $"s3\n{s3.Endpoint?.TrimEnd('/').ToLowerInvariant()}\n{s3.Bucket}\n{BackupJobs.Normalize(s3.Prefix)}",
+            { Volume: { } volume } => $"volume\n{volume.ClaimName}\n{BackupJobs.Normalize(volume.Path)}",
+            _ => null,
+        };
+
+    /// <summary>Returns a copy of a rule for any resource that is restricted to the two kinds.</summary>
+    public static Rule ForBackupsAndRestores(this Rule rule) => rule.For(KafkaBackup.KindName, KafkaRestore.KindName);
+}

@@ -1,0 +1,189 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Backups.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.Backups.Status;
+
+/// <summary>Computes the status of a KafkaBackup and its audit events from the report of its first pod. Pure.</summary>
+public static class BackupStatus
+{
+    private const string RecoveryPointCheck = "RecoveryPointHealthy";
+    private const string HistoryCheck = "HistoryHealthy";
+    private const string DrillCheck = "DrillHealthy";
+
+    /// <param name="backup">The live resource, with the latest status whose events were published.</param>
+    public static StatusUpdate Next(
+        KubeObject live,
+        KafkaBackup backup,
+        PodObservation pods,
+        ObservedState observed,
+        DateTimeOffset now
+    )
+    {
+        var previous = backup.Status ?? new KafkaBackupStatus();
+        var report = pods.Report?.Backup;
+        var status = (report is null ? previous : WithReport(previous, report)) with
+        {
+            ObservedGeneration = live.Generation,
+            Commit = live.Annotation(MetadataKeys.Commit),
+            WorkerImage = pods.WorkerImage ?? previous.WorkerImage,
+        };
+        var health = PodHealth.Of(live, BackupIdentity.Of(backup, live.Uid), status.WorkerImage, pods, observed, now)
+            ?? HealthOf(backup.Spec, report);
+        ImmutableArray<CheckResult> checks = [.. Checks(backup.Spec, status, report, now)];
+        status = status with
+        {
+            Conditions =
+            [
+                .. Conditions.Next(previous.Conditions, health, live.Generation, now),
+                .. Conditions.Next(previous.Conditions, checks, [], live.Generation, now),
+            ],
+        };
+        return new StatusUpdate(status, report is null ? [] : [.. EventsOf(backup.Key, previous, report)]);
+    }
+
+    private static KafkaBackupStatus WithReport(KafkaBackupStatus status, BackupReport report) =>
+        status with
+        {
+            FirstRecoverablePoint = StatusValues.PointOf(report.First),
+            LastRecoverablePoint = StatusValues.PointOf(report.Recent is [.., var last] ? last : null),
+            Topics = report.Topics,
+            Partitions = report.Partitions,
+            LagRecords = report.LagRecords,
+            GapCount = report.GapCount,
+            Gaps = [.. report.Gaps.Select(GapOf)],
+            LastDrill = report.LastDrill is { } drill ? DrillOf(drill) : status.LastDrill,
+        };
+
+    private static GapStatus GapOf(BackupGap gap) =>
+        new()
+        {
+            Topic = gap.Topic,
+            Partition = gap.Partition,
+            FromOffset = gap.FromOffset,
+            ToOffset = gap.ToOffset,
+            DetectedAt = StatusValues.ToSeconds(gap.DetectedAt),
+        };
+
+    private static DrillStatus DrillOf(DrillReport drill) =>
+        new()
+        {
+            Succeeded = drill.Fault is null,
+            FinishedAt = StatusValues.ToSeconds(drill.FinishedAt),
+            Checkpoint = drill.Checkpoint,
+            DurationMs = (long)drill.Duration.TotalMilliseconds,
+            Records = drill.Records,
+            Bytes = drill.Bytes,
+            Message = drill.Fault is { } fault ? $"{fault.Message} [{fault.Reason}]" : null,
+        };
+
+    private static Health HealthOf(KafkaBackupSpec spec, BackupReport? report)
+    {
+        if (spec.Suspend)
+            return new Health.Ready("Suspended", "nothing is backed up while spec.suspend is true");
+        return report is { Recent.Count: > 0 }
+            ? new Health.Ready("BackupRunning", $"a checkpoint is taken every {spec.Interval}")
+            : new Health.Progressing(ReconcileProgress.JobRunning, "waiting for the first complete checkpoint");
+    }
+
+    private static IEnumerable<CheckResult> Checks(
+        KafkaBackupSpec spec,
+        KafkaBackupStatus status,
+        BackupReport? report,
+        DateTimeOffset now
+    )
+    {
+        if (status.LastRecoverablePoint is { } last)
+            yield return CheckRecoveryPoint(spec, last, report, now);
+        if (status.GapCount is { } gaps)
+        {
+            yield return gaps == 0
+                ? CheckResult.Healthy(HistoryCheck, "NoGaps", "every record was copied before Kafka deleted it")
+                : CheckResult.Unhealthy(
+                    HistoryCheck,
+                    "GapsDetected",
+                    "Kafka deleted records before they were copied (see status.gaps); "
+                        + "raise the retention of those topics, shorten spec.interval or add shards"
+                );
+        }
+
+        if (spec.Drill is not null && status.LastDrill is { } drill)
+        {
+            yield return drill.Message is { } failure
+                ? CheckResult.Unhealthy(DrillCheck, "DrillFailed", failure)
+                : CheckResult.Healthy(DrillCheck, "DrillSucceeded", "the last drill restored and verified its topics");
+        }
+    }
+
+    private static CheckResult CheckRecoveryPoint(
+        KafkaBackupSpec spec,
+        RecoveryPoint last,
+        BackupReport? report,
+        DateTimeOffset now
+    )
+    {
+        if (now - last.Time > BackupSchedule.OverdueAfter(spec))
+        {
+            var time = last.Time.UtcDateTime.ToString("s", CultureInfo.InvariantCulture);
+            return CheckResult.Unhealthy(
+                RecoveryPointCheck,
+                "CheckpointOverdue",
+                $"the last complete checkpoint is from {time}Z; if the Ready condition shows no cause, "
+                    + "add shards or raise spec.maxBytesPerSecond"
+            );
+        }
+
+        return report?.Warnings is [var warning, ..]
+            ? CheckResult.Unhealthy(RecoveryPointCheck, warning.Reason, warning.Message)
+            : CheckResult.Healthy(RecoveryPointCheck, "CheckpointCurrent", "the last checkpoint is recent");
+    }
+
+    private static IEnumerable<PlatformEvent> EventsOf(ResourceKey key, KafkaBackupStatus previous, BackupReport report)
+    {
+        foreach (var checkpoint in CheckpointsAfter(previous.LastRecoverablePoint, report.Recent))
+        {
+            yield return new PlatformEvent.CheckpointStored(
+                key,
+                checkpoint.Sequence,
+                checkpoint.Time,
+                checkpoint.Hash,
+                checkpoint.Commit
+            );
+        }
+
+        if (report.LastDrill is { } drill && StatusValues.ToSeconds(drill.FinishedAt) != previous.LastDrill?.FinishedAt)
+        {
+            yield return new PlatformEvent.DrillFinished(
+                key,
+                drill.FinishedAt,
+                drill.Checkpoint,
+                drill.Records,
+                (long)drill.Duration.TotalMilliseconds,
+                drill.Fault?.Reason,
+                drill.Fault?.Message
+            );
+        }
+    }
+
+    /// <summary>
+    /// Returns the checkpoints that follow the recorded one. It is found by its hash, because the sequence numbers
+    /// start again in a new storage location.
+    /// </summary>
+    private static IEnumerable<CheckpointSummary> CheckpointsAfter(
+        RecoveryPoint? recorded,
+        IReadOnlyList<CheckpointSummary> recent
+    )
+    {
+        if (recorded is null)
+            return recent;
+        return recent.Any(checkpoint => checkpoint.Hash == recorded.Hash)
+            ? recent.SkipWhile(checkpoint => checkpoint.Hash != recorded.Hash).Skip(1)
+            : recent.Where(checkpoint => checkpoint.Time >= recorded.Time);
+    }
+}

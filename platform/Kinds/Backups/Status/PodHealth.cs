@@ -1,0 +1,81 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Backups.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.Backups.Status;
+
+/// <summary>Determines the health of a backup or a restore until its pods run without a fault. Pure.</summary>
+internal static class PodHealth
+{
+    /// <summary>
+    /// Returns what keeps the pods from working, or null if nothing does. Only a change in progress yields a reason
+    /// that implies an active worker, so neither a long restore nor a fault makes the reconciler request anything.
+    /// </summary>
+    /// <param name="image">The image that the status records.</param>
+    public static Health? Of(
+        KubeObject live,
+        BackupIdentity identity,
+        WorkerImage? image,
+        PodObservation pods,
+        ObservedState observed,
+        DateTimeOffset now
+    )
+    {
+        if (MissingParent.HealthOf(live, observed) is { } missingParent)
+            return missingParent;
+        if (CheckObjects(identity, image, pods.Work, observed) is { } pending)
+            return pending;
+        if (identity.Replicas == 0)
+            return null;
+        if (pods.MissingSecret is { } missingSecret)
+            return new Health.Stalled("SecretNotFound", missingSecret);
+
+        var problem = Enumerable
+            .Range(0, identity.Replicas)
+            .Select(shard => PodProblems.Find(observed.Find(BackupRenderer.PodKeyOf(identity.Key, shard)), now))
+            .FirstOrDefault(health => health is not null);
+        if ((problem ?? CheckRollout(identity, observed)) is { } notRunning)
+            return notRunning;
+        if (pods.Report?.Fault is { } fault)
+            return new Health.Stalled(fault.Reason, fault.Message);
+        return pods.Report is null
+            ? new Health.Retrying(ReconcileProgress.NodesNotReady, pods.Error ?? "the pod has not reported yet")
+            : null;
+    }
+
+    private static Health? CheckObjects(BackupIdentity identity, WorkerImage? image, Work? work, ObservedState observed)
+    {
+        var objects = BackupObjects.Of(identity, image, needsPods: true, observed);
+        if (objects.AreUpToDate)
+            return null;
+        if (objects.Pending is { } pending)
+            return pending;
+
+        return work switch
+        {
+            { Failure: { } failure, IsRetried: false } => new Health.Stalled(failure.Code, failure.Explanation),
+            { Failure: null } => new Health.Progressing("Progressing", work.Describe()),
+            _ => new Health.Progressing(
+                ReconcileProgress.NotMadeYet,
+                "the generated objects do not match the spec yet"
+            ),
+        };
+    }
+
+    private static Health.Progressing? CheckRollout(BackupIdentity identity, ObservedState observed)
+    {
+        var statefulSet = observed.Find(BackupRenderer.StatefulSetKeyOf(identity.Key))!;
+        var ready = Count(statefulSet, "readyReplicas");
+        var isRolledOut =
+            Count(statefulSet, "observedGeneration") == statefulSet.Generation
+            && Count(statefulSet, "updatedReplicas") == identity.Replicas;
+        return isRolledOut && ready == identity.Replicas
+            ? null
+            : new Health.Progressing(ReconcileProgress.NodesNotReady, $"{ready} of {identity.Replicas} pods are ready");
+    }
+
+    private static long Count(KubeObject statefulSet, string field) =>
+        statefulSet.At("status", field) is { ValueKind: JsonValueKind.Number } count ? count.GetInt64() : 0;
+}

@@ -1,0 +1,34 @@
+using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Rules;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+
+/// <summary>Derives what the canary needs to know from a live KafkaCluster and its pods. Pure.</summary>
+public static class CanaryTargets
+{
+    public static CanaryTarget Of(KubeObject live, ObservedState observed)
+    {
+        var cluster = ResourceJson.Read<KafkaCluster>(live.Json);
+        var nodes = ClusterNodes.Of(cluster, observed);
+        var minInSync = Math.Clamp(cluster.EffectiveNumber(SafeReplication.MinIsrName) ?? 1, 1, short.MaxValue);
+        return new CanaryTarget(cluster.Spec.Brokers.Replicas, (int)minInSync)
+        {
+            // Only a running broker reports these fields.
+            HasStarted = cluster.Spec.Zookeeper is null
+                ? cluster.Status?.Releases is { Count: > 0 }
+                : !string.IsNullOrEmpty(cluster.Status?.ClusterId),
+            HasReadyBroker = nodes.Roles[^1].Ready > 0,
+            AreNodesReady = nodes.Roles.All(role => role.Existing == role.Desired && role.Ready == role.Desired),
+            HasOutdatedNodes = nodes.Roles.Any(role => !role.IsCurrent),
+            IsScaling =
+                live.Annotation(MetadataKeys.Scaling) is not null
+                || nodes.Roles[^1].Existing > cluster.Spec.Brokers.Replicas,
+            IsRebalancing = RebalancePlanning.RequestOf(live) is not null,
+            IsSuspended = Suspension.IsAnnotated(live),
+        };
+    }
+}

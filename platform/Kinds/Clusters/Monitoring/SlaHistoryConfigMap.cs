@@ -1,0 +1,82 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Sla;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+
+/// <summary>
+/// Reads and renders the ConfigMap that stores the <see cref="SlaHistory"/> of a cluster. It lacks the label
+/// <see cref="MetadataKeys.Cluster"/>, so the default watches do not see it and its updates trigger no planning. Pure.
+/// </summary>
+public static class SlaHistoryConfigMap
+{
+    /// <summary>The label that selects these ConfigMaps. Its value is the name of the cluster.</summary>
+    public const string Label = MetadataKeys.Prefix + "sla-history";
+
+    /// <summary>A format that earlier releases cannot read must use another key.</summary>
+    private const string BucketsKey = "buckets.v1";
+
+    private const string WriteIdKey = "write-id";
+
+    /// <summary>
+    /// The name has a dot, which no cluster name can have, so it never collides with a generated name.
+    /// </summary>
+    public static ObjectKey KeyOf(ResourceKey cluster) =>
+        new(ResourceType.ConfigMaps, cluster.Namespace, $"{cluster.Name}.sla-history");
+
+    /// <summary>
+    /// Returns the stored history. It is empty if the ConfigMap does not exist or belongs to an earlier cluster of the
+    /// same name.
+    /// </summary>
+    public static SlaHistory Read(KubeObject? configMap, string clusterUid) => Read(configMap, clusterUid, out _);
+
+    /// <inheritdoc cref="Read(KubeObject?, string)"/>
+    /// <param name="invalidLines">The number of lines that were skipped.</param>
+    public static SlaHistory Read(KubeObject? configMap, string clusterUid, out int invalidLines)
+    {
+        var text = configMap?.IsOwnedBy(clusterUid) == true ? ValueOf(configMap, BucketsKey) : null;
+        return SlaHistoryText.Read(text ?? "", out invalidLines);
+    }
+
+    /// <summary>
+    /// Returns the ID of the last write, by which a writer that got no response recognizes its write.
+    /// </summary>
+    public static string? WriteIdOf(KubeObject? configMap) => ValueOf(configMap, WriteIdKey);
+
+    /// <param name="cluster">The live KafkaCluster, which owns the ConfigMap.</param>
+    /// <param name="stored">The ConfigMap to replace, or null. The write fails if it was modified since.</param>
+    public static KubeObject Render(KubeObject cluster, SlaHistory history, string writeId, KubeObject? stored)
+    {
+        var key = KeyOf(ResourceKinds.ResourceOf(cluster.Key));
+        var metadata = new JsonObject
+        {
+            ["name"] = key.Name,
+            ["namespace"] = key.Namespace,
+            ["labels"] = new JsonObject { [Label] = cluster.Key.Name },
+            ["ownerReferences"] = new JsonArray(
+                new JsonObject
+                {
+                    ["apiVersion"] = ResourceKinds.ApiVersion,
+                    ["kind"] = KafkaCluster.KindName,
+                    ["name"] = cluster.Key.Name,
+                    ["uid"] = cluster.Uid,
+                }
+            ),
+        };
+        if (stored is not null)
+            metadata["resourceVersion"] = stored.ResourceVersion;
+        var json = new JsonObject
+        {
+            ["apiVersion"] = key.Type.ApiVersion,
+            ["kind"] = key.Type.Kind,
+            ["metadata"] = metadata,
+            ["data"] = new JsonObject { [BucketsKey] = SlaHistoryText.Write(history), [WriteIdKey] = writeId },
+        };
+        return KubeObject.Of(key.Type, json);
+    }
+
+    private static string? ValueOf(KubeObject? configMap, string key) =>
+        configMap?.At("data", key) is { ValueKind: JsonValueKind.String } value ? value.GetString() : null;
+}

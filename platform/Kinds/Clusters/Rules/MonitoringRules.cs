@@ -1,0 +1,130 @@
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+
+/// <summary>KC-150 to KC-153: the canary, the objectives and consumer lag.</summary>
+internal static class MonitoringRules
+{
+    private static readonly FieldPath CanaryPath = FieldPath.Spec.Field("monitoring").Field("canary");
+    private static readonly FieldPath ObjectivesPath = FieldPath.Spec.Field("monitoring").Field("objectives");
+    private static readonly FieldPath LagPath = FieldPath.Spec.Field("monitoring").Field("consumerLag");
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaCluster>(
+            "KC-150",
+            Severity.Deny,
+            "Monitoring durations are within their ranges",
+            "Shorter intervals overload the worker and the brokers, and longer ones measure too little. "
+                + "The history covers 90 days.",
+            CheckDurations
+        ),
+        Rule.State<KafkaCluster>(
+            "KC-151",
+            Severity.Deny,
+            "Objectives require the canary",
+            "Only the canary measures availability and latency. Without it, no alert fires and no change pauses.",
+            CheckCanary
+        ),
+        Rule.State<KafkaCluster>(
+            "KC-152",
+            Severity.Deny,
+            "Objectives can be measured",
+            "An availability of 100% leaves no error budget, a probe that exceeds the timeout has no latency, "
+                + "and a pause window must contain probes.",
+            CheckObjectives
+        ),
+        Rule.State<KafkaCluster>(
+            "KC-153",
+            Severity.Warn,
+            "Consumer lag patterns are not regular expressions",
+            "Patterns that are copied from kafka_exporter match nothing, so the lag of those groups is not reported.",
+            CheckPatterns
+        ),
+    ];
+
+    private static IEnumerable<Finding> CheckDurations(KafkaCluster cluster, RuleInput input)
+    {
+        if (cluster.Spec.Monitoring is not { } spec)
+            yield break;
+        (FieldPath Path, string? Text, MonitoringDuration Range)[] fields =
+        [
+            (CanaryPath.Field("interval"), spec.Canary?.Interval, MonitoringDuration.CanaryInterval),
+            (CanaryPath.Field("timeout"), spec.Canary?.Timeout, MonitoringDuration.CanaryTimeout),
+            (ObjectivesPath.Field("latencyP99"), spec.Objectives?.LatencyP99, MonitoringDuration.Latency),
+            (ObjectivesPath.Field("window"), spec.Objectives?.Window, MonitoringDuration.Window),
+            (ObjectivesPath.Field("pauseWindow"), spec.Objectives?.PauseWindow, MonitoringDuration.PauseWindow),
+            (LagPath.Field("interval"), spec.ConsumerLag?.Interval, MonitoringDuration.LagInterval),
+        ];
+        foreach (var (path, text, range) in fields)
+        {
+            if (MonitoringDuration.TryParse(text) is { } value && !range.Contains(value))
+                yield return Finding.Invalid(path, Print.Value(text!), $"must be from {range.Min} to {range.Max}");
+        }
+    }
+
+    private static IEnumerable<Finding> CheckCanary(KafkaCluster cluster, RuleInput input)
+    {
+        if (cluster.Spec.Monitoring is { Objectives: not null, Canary: null or { Enabled: false } })
+            yield return Finding.Forbidden(
+                ObjectivesPath,
+                "requires the canary; set spec.monitoring.canary.enabled to true, or remove the objectives"
+            );
+    }
+
+    private static IEnumerable<Finding> CheckObjectives(KafkaCluster cluster, RuleInput input)
+    {
+        if (cluster.Spec.Monitoring is not { Objectives: { } objectives } monitoring)
+            yield break;
+        if (objectives is { Availability: null, LatencyP99: null })
+            yield return Finding.Required(ObjectivesPath.Field("availability"), "set availability, latencyP99 or both");
+        if (objectives.Availability is { } value && MonitoringExtensions.ParseAvailability(value) is null)
+            yield return Finding.Invalid(
+                ObjectivesPath.Field("availability"),
+                Print.Value(value.Text),
+                "must be a percentage from 50 to 99.9999 without a percent sign, such as 99.9"
+            );
+
+        var canary = monitoring.Canary ?? new CanarySpec();
+        if (MonitoringDuration.TryParse(objectives.LatencyP99) >= MonitoringDuration.TryParse(canary.Timeout))
+            yield return Finding.Invalid(
+                ObjectivesPath.Field("latencyP99"),
+                Print.Value(objectives.LatencyP99!),
+                $"must be less than spec.monitoring.canary.timeout ({canary.Timeout}), because slower probes fail"
+            );
+        var pauseWindow = MonitoringDuration.TryParse(objectives.PauseWindow);
+        if (objectives.PauseChanges && pauseWindow < 2 * MonitoringDuration.TryParse(canary.Interval))
+            yield return Finding.Invalid(
+                ObjectivesPath.Field("pauseWindow"),
+                Print.Value(objectives.PauseWindow),
+                $"must be at least twice spec.monitoring.canary.interval ({canary.Interval})"
+            );
+    }
+
+    private static IEnumerable<Finding> CheckPatterns(KafkaCluster cluster, RuleInput input)
+    {
+        var lag = cluster.Spec.Monitoring?.ConsumerLag;
+        return
+        [
+            .. CheckSelection(LagPath.Field("groups"), lag?.Groups),
+            .. CheckSelection(LagPath.Field("topics"), lag?.Topics),
+        ];
+    }
+
+    private static IEnumerable<Finding> CheckSelection(FieldPath path, NameSelection? selection) =>
+        [
+            .. CheckList(path.Field("include"), selection?.Include),
+            .. CheckList(path.Field("exclude"), selection?.Exclude),
+        ];
+
+    /// <summary>Before schema validation, the items may be null.</summary>
+    private static IEnumerable<Finding> CheckList(FieldPath path, IReadOnlyList<string>? patterns) =>
+        from pattern in (patterns ?? []).Index()
+        where pattern.Item == ".*" || pattern.Item.AsSpan().ContainsAny("^$[|\\")
+        select Finding.FieldRemark(
+            path.Index(pattern.Index),
+            "is matched literally; * is the only wildcard, and regular expressions are not supported"
+        );
+}

@@ -1,0 +1,14 @@
+using GitOpsKafka.Platform.Backups;
+
+namespace GitOpsKafka.Platform.Lag;
+
+/// <summary>How the consumer lag of one cluster is polled. Immutable.</summary>
+public sealed record LagSettings(TimeSpan Interval)
+{
+    public NameSelection Groups { get; init; } = new();
+
+    public NameSelection Topics { get; init; } = new();
+
+    /// <summary>The maximum number of lag series that the worker exports.</summary>
+    public int MaxSeries { get; init; } = 10_000;
+}

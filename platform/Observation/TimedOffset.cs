@@ -1,0 +1,4 @@
+namespace GitOpsKafka.Platform.Observation;
+
+/// <summary>The offset and the timestamp of a record. Immutable.</summary>
+public sealed record TimedOffset(long Offset, DateTimeOffset Timestamp);

@@ -1,0 +1,29 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>
+/// The reason why a change only applies its Kubernetes resource, and leaves the rest until another resource has
+/// finished. Immutable.
+/// </summary>
+/// <param name="Holder">The resource that the change waits for.</param>
+/// <param name="Message">
+/// The message in the status of the waiting resource. It contains no progress, because each new text requests a change.
+/// </param>
+public sealed record Hold(ResourceKey Holder, string Message)
+{
+    /// <summary>The reason of the conditions of a held resource. No worker is active for such a resource.</summary>
+    public const string WaitingForRestore = nameof(WaitingForRestore);
+
+    public Health ToHealth() => new Health.Retrying(WaitingForRestore, Message);
+
+    /// <summary>Returns the message of the hold that the status reports, or null if it reports none.</summary>
+    public static string? ReportedBy(KubeObject? live) =>
+        live is not null
+        && ReconcileProgress.FindTrueCondition(live, "Reconciling") is { } condition
+        && condition.GetProperty("reason").ValueEquals(WaitingForRestore)
+            ? condition.GetProperty("message").GetString()
+            : null;
+}

@@ -1,0 +1,42 @@
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Platform.Ports;
+
+/// <summary>
+/// Reads the consumer groups of one Kafka cluster, and the offsets and retention that their lag depends on. A call
+/// throws <see cref="KafkaAdminException"/> only if no broker is reachable. Data that an individual broker does not
+/// report is marked as unknown in the result. Implementations are thread-safe.
+/// </summary>
+public interface IKafkaGroups
+{
+    /// <summary>
+    /// Describes the selected groups, including those without members. Share groups and the groups of Kafka Connect
+    /// workers and schema registries are omitted, because they commit no offsets.
+    /// </summary>
+    Task<ConsumerGroupsView> DescribeGroupsAsync(NameSelection groups, CancellationToken cancellationToken);
+
+    /// <summary>Reads the start and end offsets of partitions. A partition that does not exist is omitted.</summary>
+    Task<IReadOnlyDictionary<PartitionId, Observed<OffsetRange>>> ListOffsetsAsync(
+        IReadOnlyCollection<PartitionId> partitions,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>
+    /// Finds the first record of each partition whose timestamp is at or after a time. The value is null if there is
+    /// no such record. A partition that does not exist is omitted.
+    /// </summary>
+    Task<IReadOnlyDictionary<PartitionId, Observed<TimedOffset?>>> FindOffsetsAsync(
+        IReadOnlyCollection<PartitionId> partitions,
+        DateTimeOffset time,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>
+    /// Reads the effective <c>retention.ms</c> of topics. A topic that does not delete records by age is omitted.
+    /// </summary>
+    Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
+        IReadOnlyCollection<string> topics,
+        CancellationToken cancellationToken
+    );
+}

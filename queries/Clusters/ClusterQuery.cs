@@ -1,0 +1,121 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Groups;
+using GitOpsKafka.Queries.History;
+using GitOpsKafka.Queries.KafkaState;
+using GitOpsKafka.Queries.Resources;
+using GitOpsKafka.Queries.Sla;
+
+namespace GitOpsKafka.Queries.Clusters;
+
+/// <summary>Describes one KafkaCluster. Thread-safe.</summary>
+public sealed class ClusterQuery(
+    LiveResources resources,
+    KafkaStatePoller kafka,
+    ConsumerGroups groups,
+    SlaQuery sla,
+    AuditIndex index
+)
+{
+    private const int MaxMarks = 50;
+
+    private readonly ResourceViewQuery _views = new(resources, index);
+
+    /// <param name="range">The period of the charts.</param>
+    /// <returns>Null if the cluster does not exist or the viewer may not read it.</returns>
+    public ResourceView<ClusterDetails>? Run(Viewer viewer, ResourceKey key, ChartRange range) =>
+        _views.Run<KafkaCluster, ClusterDetails>(viewer, key, (cluster, entry) =>
+            Describe(viewer, cluster, entry, range)
+        );
+
+    private static ImmutableArray<NodeRow> NodesOf(KafkaCluster cluster, ClusterState state)
+    {
+        var nodes = (cluster.Status?.Nodes ?? [])
+            .Select(node => new NodeRow(node.Id, node.Pod, node.Role, node.State, node.Version, node.Rack, node.Node))
+            .ToList();
+        var present = nodes.Where(node => node.IsBroker).Select(node => node.Id).ToList();
+        foreach (var id in Enumerable.Range(0, cluster.Spec.Brokers.Replicas).Except(present))
+            nodes.Add(new NodeRow(id, $"{cluster.Metadata.Name}-brokers-{id}", "broker", "Missing", null, null, null));
+        return
+        [
+            .. from node in nodes orderby node.IsBroker, node.Id select node.IsBroker ? WithLoad(node, state) : node,
+        ];
+    }
+
+    private static NodeRow WithLoad(NodeRow broker, ClusterState state)
+    {
+        if (state.Layout.Value is not { } layout)
+            return broker;
+        var disk = state.Disks.Value?.Of(broker.Id);
+        return broker with
+        {
+            Rack = broker.Rack ?? layout.Cluster.Brokers.FirstOrDefault(live => live.Id == broker.Id)?.Rack,
+            Load = new BrokerLoad(
+                layout.ReplicasOn(broker.Id),
+                layout.LeadersOn(broker.Id),
+                layout.OutOfSyncOn(broker.Id),
+                disk?.Bytes,
+                disk?.UsedRatio is { } used ? Math.Round(100 * used, 1) : null,
+                disk?.OfflineLogDirs ?? 0
+            ),
+        };
+    }
+
+    private static ChangeMark MarkOf(ChangeItem change, DateTimeOffset startedAt)
+    {
+        var title = change.CommitSubject ?? (change.Cause == "drift" ? "Drift correction" : null);
+        var fields = string.Join(", ", change.Fields.Take(2).Select(field => field.Path));
+        title ??= fields.Length > 0 ? $"Change of {fields}" : "Change";
+        return new ChangeMark(change.Id, startedAt, change.EndedAt, change.State, title);
+    }
+
+    private ClusterDetails Describe(Viewer viewer, KafkaCluster cluster, ResourceEntry entry, ChartRange range)
+    {
+        var key = entry.Key;
+        var state = kafka.Watch(viewer, key);
+        var problem = kafka.ProblemOf(viewer, key, "Partitions and disks", state.Layout)
+            ?? kafka.ProblemOf(viewer, key, "Disks", state.Disks)
+            ?? kafka.ProblemOf(viewer, key, "Reassignments", state.Reassignments);
+        var pods = resources.Observe(key.Namespace, ResourceType.Pods, ResourceType.StatefulSets);
+        var open = index.Changes(viewer, new ChangeFilter { Resource = key, States = ChangeStates.Open }, 0, MaxMarks);
+        var running = open.Items.FirstOrDefault(change => change.StartedAt is not null);
+        var summary = sla.Summarize(viewer, key, range);
+        return new ClusterDetails(
+            cluster.Status?.Version ?? cluster.Spec.Version,
+            cluster.Spec.Brokers.Replicas,
+            cluster.Status?.ReadyBrokers ?? 0,
+            NodesOf(cluster, state),
+            problem is null ? [] : [problem]
+        )
+        {
+            UsesZooKeeper = cluster.Spec.Zookeeper is not null,
+            MetadataVersion = cluster.Status?.MetadataVersion,
+            ClusterId = cluster.Status?.ClusterId,
+            HasAuthorizer = cluster.Spec.Authorization is not null,
+            Listeners = cluster.Status?.Listeners ?? [],
+            Partitions = state.Layout.Value is { } layout
+                ? new PartitionSummary(layout.Topics, layout.Partitions, layout.UnderReplicated, layout.Offline)
+                : null,
+            Groups = groups.SnapshotOf(viewer, key) is { ObservedAt: not null } lag ? lag.Groups.Count : null,
+            Progress = ClusterProgressReader.Read(cluster, entry.Live, pods, state, running),
+            Sla = summary,
+            Range = range.Name,
+            Changes = summary is null ? [] : MarksSince(viewer, key, summary.Availability.From),
+        };
+    }
+
+    private ImmutableArray<ChangeMark> MarksSince(Viewer viewer, ResourceKey cluster, DateTimeOffset start)
+    {
+        var changes = index.Changes(viewer, new ChangeFilter { Resource = cluster, From = start }, 0, MaxMarks).Items;
+        return
+        [
+            .. changes
+                .Where(change => change.StartedAt is not null && change.State != ChangeState.Unchanged)
+                .Where(change => change.IsOpen || change.EndedAt is not null)
+                .Select(change => MarkOf(change, change.StartedAt!.Value)),
+        ];
+    }
+}

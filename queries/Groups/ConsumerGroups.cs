@@ -1,0 +1,132 @@
+using System.Collections.Concurrent;
+using GitOpsKafka.Adapters.Lag;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Platform.Lag;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.KafkaState;
+using GitOpsKafka.Queries.Live;
+using GitOpsKafka.Queries.Resources;
+
+namespace GitOpsKafka.Queries.Groups;
+
+/// <summary>
+/// Runs the lag poller for the console, and keeps the recent lag of each group. The groups of a cluster are visible to
+/// the viewers who may read its KafkaCluster. Thread-safe, but only one <see cref="RunAsync"/> may run at a time.
+/// </summary>
+public sealed class ConsumerGroups(
+    LiveResources resources,
+    KafkaStatePoller kafka,
+    ConsumerLagPoller poller,
+    LiveUpdates updates,
+    TimeProvider time
+)
+{
+    /// <summary>With many clusters, the intervals grow so that two polls start per second on average.</summary>
+    private static readonly TimeSpan IntervalPerCluster = TimeSpan.FromMilliseconds(500);
+
+    private readonly ConcurrentDictionary<ResourceKey, PolledLag> _clusters = new();
+    private volatile Dictionary<ResourceKey, LagSettings> _settings = [];
+
+    /// <returns>Null if the cluster has not been polled, or the viewer may not read it.</returns>
+    public LagSnapshot? SnapshotOf(Viewer viewer, ResourceKey cluster) =>
+        viewer.CanRead(cluster) && _clusters.TryGetValue(cluster, out var polled) ? polled.Snapshot : null;
+
+    /// <summary>Like the other overload, but also null if the lag in the topic is not measured.</summary>
+    public LagSnapshot? SnapshotOf(Viewer viewer, ResourceKey cluster, string topic) =>
+        viewer.CanRead(cluster)
+        && _clusters.TryGetValue(cluster, out var polled)
+        && polled.Settings.Topics.Matches(topic)
+            ? polled.Snapshot
+            : null;
+
+    /// <summary>Returns why the groups of a cluster are missing or outdated, or null if they are current.</summary>
+    public DataSourceProblem? ProblemOf(Viewer viewer, ResourceKey cluster)
+    {
+        const string Subject = "Consumer groups";
+        var source = $"{Subject} of {cluster.Namespace}/{cluster.Name}";
+        if (resources.Find(viewer, cluster)?.Resource is KafkaCluster live && live.ConsumerLag() is null)
+        {
+            return new DataSourceProblem(source, "Consumer lag is not measured for this cluster.")
+            {
+                Level = StatusLevel.Neutral,
+                Remedy = "To measure it, set spec.monitoring.consumerLag.enabled to true.",
+            };
+        }
+        var snapshot = SnapshotOf(viewer, cluster);
+        if (snapshot is { IsStale: false, Problem: { } problem })
+            return new DataSourceProblem(source, $"The list may be incomplete: {problem.TrimEnd('.')}.");
+        var error = snapshot is null ? kafka.StateOf(viewer, cluster).Layout.Error : snapshot.Problem;
+        var polled = new Polled<LagSnapshot>(snapshot, snapshot?.ObservedAt, error);
+        return kafka.ProblemOf(viewer, cluster, Subject, polled) ?? DescribeSelection(cluster, source);
+    }
+
+    /// <summary>Polls until it is canceled.</summary>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        poller.Changed += OnChanged;
+        try
+        {
+            await poller.RunAsync(SelectClusters, cancellationToken);
+        }
+        finally
+        {
+            poller.Changed -= OnChanged;
+        }
+    }
+
+    internal LagHistory HistoryOf(Viewer viewer, ResourceKey cluster) =>
+        viewer.CanRead(cluster) && _clusters.TryGetValue(cluster, out var polled) ? polled.History : LagHistory.Empty;
+
+    internal void Record(ResourceKey cluster, LagSnapshot snapshot, LagSettings settings)
+    {
+        var history = HistoryOf(Viewer.Unrestricted, cluster).Add(snapshot, settings.Interval, time.GetUtcNow());
+        _clusters[cluster] = new PolledLag(snapshot, history, settings);
+    }
+
+    /// <summary>
+    /// Returns the clusters that the state poller has reached. That poller limits its concurrency, so the first polls
+    /// are spread out, and a cluster that the console cannot connect to causes none.
+    /// </summary>
+    private Dictionary<ResourceKey, LagSettings> SelectClusters()
+    {
+        var clusters = resources.List(Viewer.Unrestricted, KafkaCluster.KindName).ToList();
+        var minInterval = IntervalPerCluster * clusters.Count;
+        var selected = new Dictionary<ResourceKey, LagSettings>();
+        foreach (var entry in clusters)
+        {
+            var isReached = kafka.StateOf(Viewer.Unrestricted, entry.Key).Layout.Value is not null;
+            if (isReached && (entry.Resource as KafkaCluster)?.ConsumerLag() is { } settings)
+                selected[entry.Key] =
+                    settings.Interval < minInterval ? settings with { Interval = minInterval } : settings;
+        }
+        _settings = selected;
+        return selected;
+    }
+
+    private void OnChanged(ResourceKey cluster)
+    {
+        if (poller.Snapshots.TryGetValue(cluster, out var snapshot) && _settings.TryGetValue(cluster, out var settings))
+            Record(cluster, snapshot, settings);
+        else
+            _clusters.TryRemove(cluster, out _);
+        updates.Publish(cluster.Kind, cluster.Namespace);
+    }
+
+    private DataSourceProblem? DescribeSelection(ResourceKey cluster, string source)
+    {
+        if (!_clusters.TryGetValue(cluster, out var polled))
+            return null;
+        NameSelection[] selections = [polled.Settings.Groups, polled.Settings.Topics];
+        if (Array.TrueForAll(selections, selection => selection is { Include.Count: 0, Exclude.Count: 0 }))
+            return null;
+        const string Message =
+            "Only the groups and topics that spec.monitoring.consumerLag selects are measured, "
+            + "so other consumers may exist.";
+        return new DataSourceProblem(source, Message) { Level = StatusLevel.Neutral };
+    }
+
+    private sealed record PolledLag(LagSnapshot Snapshot, LagHistory History, LagSettings Settings);
+}

@@ -1,0 +1,111 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Lag;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Charts;
+using GitOpsKafka.Queries.Lists;
+using GitOpsKafka.Queries.Resources;
+
+namespace GitOpsKafka.Queries.Groups;
+
+/// <summary>Describes one consumer group. Thread-safe.</summary>
+public sealed class GroupQuery(LiveResources resources, ConsumerGroups groups)
+{
+    private const int ShortPageSize = 20;
+
+    private static readonly Dictionary<string, Func<GroupPartition, IComparable?>> SortKeys = new()
+    {
+        ["partition"] = partition => (partition.Topic, partition.Partition),
+        ["lag"] = partition => partition.LagRecords,
+        ["lagSeconds"] = partition => partition.LagSeconds,
+        ["client"] = partition => partition.ClientId,
+    };
+
+    /// <param name="partitions">The order and the page of the partitions.</param>
+    /// <returns>Null if the group does not exist, or the viewer may not read its cluster.</returns>
+    /// <exception cref="InvalidQueryException">The partitions have no such column.</exception>
+    public GroupView? Run(
+        Viewer viewer,
+        ResourceKey cluster,
+        string id,
+        ListRequest partitions,
+        int topicPage = 1,
+        int memberPage = 1
+    )
+    {
+        if (!viewer.CanRead(cluster))
+            return null;
+        if (resources.Find(viewer, cluster) is null)
+            return resources.ProblemOf(KafkaCluster.KindName) is { } unknown ? new(cluster, id, [unknown], null) : null;
+        var problem = groups.ProblemOf(viewer, cluster);
+        var snapshot = groups.SnapshotOf(viewer, cluster);
+        if (snapshot?.Groups.GetValueOrDefault(id) is not { } lag)
+            return problem is null ? null : new GroupView(cluster, id, [problem], null);
+        if (lag.Problem is not null)
+            problem = new DataSourceProblem("Offsets of this group", $"They are unknown: {lag.Problem.TrimEnd('.')}.");
+        var history = groups.HistoryOf(viewer, cluster);
+        var details = new GroupDetails(
+            GroupRow.Of(cluster, lag, history),
+            lag.Protocol,
+            snapshot.ObservedAt,
+            [.. new[] { history.RecordsOf(id), history.SecondsOf(id) }.OfType<TimeChart>()],
+            TopicsOf(viewer, cluster, lag, topicPage),
+            PartitionsOf(lag, partitions),
+            MembersOf(lag, memberPage)
+        );
+        return new GroupView(cluster, id, problem is null ? [] : [problem], details);
+    }
+
+    private static PagedList<GroupPartition> PartitionsOf(GroupLag lag, ListRequest request)
+    {
+        var order = request.Sort ?? new SortOrder("partition");
+        if (!SortKeys.TryGetValue(order.Column, out var key))
+            throw order.UnknownColumn(SortKeys.Keys);
+        var rows =
+            from topic in lag.Topics
+            from partition in topic.Partitions
+            select new GroupPartition(
+                topic.Topic,
+                partition.Number,
+                partition.Committed,
+                partition.Offsets?.End,
+                partition.Records,
+                partition.Seconds,
+                partition.Member?.ClientId
+            );
+        return request.PageOf(order.WithUnknownLast(rows, key));
+    }
+
+    private static PagedList<GroupMemberRow>? MembersOf(GroupLag lag, int page)
+    {
+        if (lag.Members is not { } members)
+            return null;
+        return new ListRequest { Page = page, PageSize = ShortPageSize }
+            .PageOf(members)
+            .Map(member => new GroupMemberRow(
+                member.Id,
+                member.InstanceId,
+                member.ClientId,
+                member.Host,
+                member.Partitions.Length
+            ));
+    }
+
+    private PagedList<GroupTopic> TopicsOf(Viewer viewer, ResourceKey cluster, GroupLag lag, int page)
+    {
+        var managed = resources
+            .ChildrenOf<KafkaTopic>(viewer, cluster)
+            .ToLookup(topic => topic.TopicName, StringComparer.Ordinal);
+        return new ListRequest { Page = page, PageSize = ShortPageSize }
+            .PageOf(lag.Topics)
+            .Map(topic => new GroupTopic(
+                topic.Topic,
+                managed[topic.Topic].FirstOrDefault()?.Key,
+                topic.Records,
+                topic.Seconds,
+                topic.RetentionMarginSeconds,
+                topic.ExpiredRecords
+            ));
+    }
+}

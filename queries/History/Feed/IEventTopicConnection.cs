@@ -1,0 +1,36 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Queries.Audit;
+
+namespace GitOpsKafka.Queries.History.Feed;
+
+/// <summary>Finds the event topic and its current credentials.</summary>
+internal interface IEventTopicConnector
+{
+    Task<IEventTopicConnection> ConnectAsync(CancellationToken cancellationToken);
+}
+
+/// <summary>Reads the event topic with one set of credentials. A caller replaces it after a failure.</summary>
+internal interface IEventTopicConnection : IDisposable
+{
+    /// <summary>The whole log, for verification.</summary>
+    IAuditLogSource Log { get; }
+
+    /// <exception cref="AuditLogException">The topic does not exist or cannot be read.</exception>
+    Task<ImmutableDictionary<int, PartitionRange>> GetRangesAsync(CancellationToken cancellationToken);
+
+    /// <summary>Reads from the offsets to the current end. A partition that is not listed is read completely.</summary>
+    /// <param name="backlog">The expected number of records.</param>
+    IAsyncEnumerable<AuditLogRecord> ReadAsync(
+        ImmutableDictionary<int, long> offsets,
+        long backlog,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>Reads from the offsets until it is canceled.</summary>
+    IAsyncEnumerable<AuditLogRecord> FollowAsync(
+        ImmutableDictionary<int, long> offsets,
+        CancellationToken cancellationToken
+    );
+}

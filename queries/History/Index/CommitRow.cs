@@ -1,0 +1,16 @@
+namespace GitOpsKafka.Queries.History.Index;
+
+/// <summary>One commit of one source in memory. The numbers refer to the tables of an <see cref="AuditTable"/>.</summary>
+internal struct CommitRow
+{
+    public string Sha;
+    public string Subject;
+    public int Source;
+    public int Author;
+
+    /// <summary>The earliest event that names the commit.</summary>
+    public int First;
+
+    /// <summary>The last event that accepted or rejected the commit; 0 if there is none.</summary>
+    public int Revision;
+}

@@ -1,0 +1,169 @@
+using System.Buffers.Binary;
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Audit;
+
+namespace GitOpsKafka.Queries.History.Index;
+
+/// <summary>What an event means for the state of its change or its commit.</summary>
+internal enum EventRole : byte
+{
+    Other,
+    Observed,
+    Rejected,
+    Requested,
+    Blocked,
+    Unblocked,
+    Started,
+    Progressed,
+    Applied,
+    Unchanged,
+    Failed,
+    FailedAndRetried,
+    Superseded,
+
+    /// <summary>A worker discarded the request of a former leader.</summary>
+    Fenced,
+
+    /// <summary>The webhook allowed a deletion.</summary>
+    DeletionAllowed,
+}
+
+/// <summary>The searchable fields of a commit. Immutable.</summary>
+internal sealed record CommitFacts(ResourceKey Source, string Sha, string Author, string Subject);
+
+/// <summary>The searchable fields of a change, which its request or its block provides. Immutable.</summary>
+/// <param name="Cause"><c>commit</c>, <c>kubectl</c> or <c>drift</c>.</param>
+internal sealed record ChangeOrigin(ChangeOperation Operation, RiskClass Risk, string Cause);
+
+/// <summary>The fields of a record that the index keeps in memory. Text is truncated. Immutable.</summary>
+/// <param name="Resource">Null for a record that is not an event.</param>
+internal sealed record EventFacts(ulong Id, DateTimeOffset Time, string Type, ResourceKey? Resource)
+{
+    private const int MaxTextLength = 200;
+
+    /// <summary>A Kubernetes name has at most 253 characters.</summary>
+    private const int MaxKeyLength = 500;
+
+    public EventRole Role { get; init; }
+
+    public string? ChangeId { get; init; }
+
+    public ChangeOrigin? Origin { get; init; }
+
+    public string? Person { get; init; }
+
+    /// <summary>The commit that the event is about or that caused it, but never the one that was merely active.</summary>
+    public CommitFacts? Commit { get; init; }
+
+    /// <summary>Orders changes by their failed probes and lost records, and then by their probes. 0 without probes.</summary>
+    public int ClientImpact { get; init; }
+
+    public static EventFacts Of(AuditLogRecord record, DecodedEvent decoded)
+    {
+        var hash = HashOf(record);
+        return decoded switch
+        {
+            DecodedEvent.Known known when IsPlausible(known.Envelope.Subject) => Of(hash, known.Envelope),
+            DecodedEvent.Unknown unknown when IsPlausible(unknown.Subject) => new EventFacts(
+                hash,
+                record.Timestamp,
+                Truncate(unknown.Type),
+                unknown.Subject
+            ),
+            // Equal unreadable records, such as tombstones, are not copies of one event.
+            _ => new EventFacts(
+                hash ^ ((ulong)record.Partition << 48) ^ (ulong)record.Offset,
+                record.Timestamp,
+                EventItem.UnreadableType,
+                null
+            ),
+        };
+    }
+
+    private static int RankOf(ClientImpactData clients) =>
+        ((int)Math.Clamp(clients.FailedProbes + clients.LostRecords, 0, short.MaxValue) << 16)
+        | (int)Math.Clamp(clients.Probes, 1, ushort.MaxValue);
+
+    /// <summary>Returns the first 64 bits of the SHA-256 hash of the record's value.</summary>
+    private static ulong HashOf(AuditLogRecord record)
+    {
+        Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
+        SHA256.HashData(record.Bytes.Span, hash);
+        return BinaryPrimitives.ReadUInt64BigEndian(hash);
+    }
+
+    private static EventFacts Of(ulong id, EventEnvelope envelope)
+    {
+        var data = envelope.Data;
+        var facts = new EventFacts(id, envelope.Time, EventText.ShortType(data), envelope.Subject)
+        {
+            Role = RoleOf(data),
+            ChangeId = ChangeHistory.IdOf(data) is { } changeId ? Truncate(changeId) : null,
+            ClientImpact = EventText.ClientsOf(data) is { } clients ? RankOf(clients) : 0,
+        };
+        return data switch
+        {
+            PlatformEvent.RevisionObserved revision => facts.CausedBy(revision.Commit),
+            PlatformEvent.RevisionRejected revision => facts.CausedBy(revision.Commit),
+            PlatformEvent.ChangeRequested change => facts.Originating(change.Operation, change.Cause, change.Effects),
+            PlatformEvent.ChangeBlocked change => facts.Originating(change.Operation, change.Cause, change.Effects),
+            PlatformEvent.DriftDetected drift => facts with { Person = Join(drift.Managers) },
+            PlatformEvent.ReconciliationSuspended suspension => facts with { Person = Join(suspension.Managers) },
+            PlatformEvent.AdmissionReviewed review => facts with { Person = Truncate(review.User) },
+            _ => facts,
+        };
+    }
+
+    private static EventRole RoleOf(PlatformEvent data) =>
+        data switch
+        {
+            PlatformEvent.RevisionObserved => EventRole.Observed,
+            PlatformEvent.RevisionRejected => EventRole.Rejected,
+            PlatformEvent.ChangeRequested => EventRole.Requested,
+            PlatformEvent.ChangeBlocked => EventRole.Blocked,
+            PlatformEvent.ChangeUnblocked => EventRole.Unblocked,
+            PlatformEvent.ChangeStarted => EventRole.Started,
+            PlatformEvent.ChangeProgressed => EventRole.Progressed,
+            PlatformEvent.ChangeApplied => EventRole.Applied,
+            PlatformEvent.ChangeUnchanged => EventRole.Unchanged,
+            PlatformEvent.ChangeFailed { IsRetried: true } => EventRole.FailedAndRetried,
+            PlatformEvent.ChangeFailed => EventRole.Failed,
+            PlatformEvent.ChangeSuperseded { FormerLeader: not null } => EventRole.Fenced,
+            PlatformEvent.ChangeSuperseded => EventRole.Superseded,
+            PlatformEvent.AdmissionReviewed { IsAllowed: true, Operation: "DELETE" } => EventRole.DeletionAllowed,
+            _ => EventRole.Other,
+        };
+
+    private EventFacts CausedBy(Commit commit)
+    {
+        var author = Truncate(commit.Author);
+        var subject = Truncate(EventText.FirstLine(commit.Message));
+        return this with
+        {
+            Person = author,
+            Commit = new CommitFacts(commit.Source, Truncate(commit.Sha), author, subject),
+        };
+    }
+
+    private EventFacts Originating(ChangeOperation operation, CauseData cause, ImmutableArray<EffectData> effects)
+    {
+        // The codec does not reject null elements, and any client can write to the topic.
+        var risk = effects.Max(effect => effect?.Risk) ?? RiskClass.Safe;
+        if (cause is { Kind: "commit", IsHandApplied: false })
+            return CausedBy(cause.Commit) with { Origin = new ChangeOrigin(operation, risk, "commit") };
+        var origin = new ChangeOrigin(operation, risk, cause.Kind == "drift" ? "drift" : "kubectl");
+        return this with { Origin = origin, Person = Join(cause.Managers) };
+    }
+
+    private static bool IsPlausible(ResourceKey key) =>
+        key.Kind.Length + key.Namespace.Length + key.Name.Length <= MaxKeyLength;
+
+    private static string? Join(ImmutableArray<string> managers) =>
+        managers.IsEmpty ? null : Truncate(string.Join(", ", managers));
+
+    private static string Truncate(string text) => ShortText.Of(text, MaxTextLength);
+}

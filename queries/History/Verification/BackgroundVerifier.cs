@@ -1,0 +1,102 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Queries.Audit;
+using GitOpsKafka.Queries.History.Feed;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Queries.History.Verification;
+
+/// <summary>
+/// Keeps the verification of the audit log current. It verifies the whole log as <c>audit verify</c> does, and after
+/// that only the new records. Anything irregular makes it verify the whole log again, so its findings are always those
+/// of the command. Not thread-safe.
+/// </summary>
+internal sealed class BackgroundVerifier(
+    IEventTopicConnector connector,
+    AuditIndexOptions options,
+    VerificationMonitor monitor,
+    TimeProvider time,
+    ILogger<BackgroundVerifier> logger
+)
+{
+    /// <summary>Only a read of the whole log finds a record that was modified on the brokers' disks.</summary>
+    public static readonly TimeSpan FullReadInterval = TimeSpan.FromHours(24);
+
+    private const int MaxFindings = 1000;
+
+    /// <summary>A stream of irregular records must not keep the console busy for more than a tenth of the time.</summary>
+    private const int PausePerFullRead = 9;
+
+    private VerifiedTail? _tail;
+    private DateTimeOffset _nextFullRead;
+
+    /// <summary>Verifies what is new, and reports the result or the failure to the monitor.</summary>
+    public async Task RunOnceAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            using var connection = await connector.ConnectAsync(cancellationToken);
+            await VerifyAsync(connection, cancellationToken);
+        }
+        catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
+        {
+            if (failure.Message != monitor.State.Problem)
+                logger.VerificationFailed(failure.Message);
+            monitor.State = monitor.State with { Percent = null, Problem = failure.Message };
+        }
+    }
+
+    private async Task VerifyAsync(IEventTopicConnection connection, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        // A checkpoint that is read after the offsets could have events beyond them.
+        var evidence = options.ReadCheckpointAsync is { } read ? await read(cancellationToken) : null;
+        var ranges = await connection.GetRangesAsync(cancellationToken);
+        if (_tail is not null && now - monitor.State.Result!.FullyReadAt < FullReadInterval)
+        {
+            if (await _tail.AdvanceAsync(connection, ranges, evidence, now, cancellationToken) is { } result)
+            {
+                monitor.State = new VerificationState { Result = result };
+                return;
+            }
+
+            _tail = null;
+            monitor.State = monitor.State with { IsInDoubt = true, Problem = null };
+        }
+
+        if (now >= _nextFullRead)
+            await VerifyFullyAsync(connection, ranges, evidence, now, cancellationToken);
+    }
+
+    private async Task VerifyFullyAsync(
+        IEventTopicConnection connection,
+        ImmutableDictionary<int, PartitionRange> ranges,
+        CheckpointEvidence? evidence,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        var log = new TrackedAuditLog(connection.Log, ranges, percent =>
+            monitor.State = monitor.State with { Percent = percent, Problem = null }
+        );
+        AuditLogReport report;
+        CheckpointResult? checkpoint = null;
+        if (evidence is null)
+            report = await AuditLogVerification.VerifyAsync(log, [], cancellationToken);
+        else
+            (report, checkpoint) = await CheckpointVerification.VerifyAsync(log, [], evidence, now, cancellationToken);
+
+        var kept = report.Findings.OrderByDescending(finding => finding.IsTampering).Take(MaxFindings);
+        var omitted = Math.Max(0, report.Findings.Length - MaxFindings);
+        var result = new VerificationResult(report with { Findings = [.. kept] }, omitted, checkpoint, now, now);
+        _tail = new VerifiedTail(result, evidence, ranges, log.LateRecords);
+        var elapsed = time.GetUtcNow() - now;
+        _nextFullRead = now + elapsed + (elapsed * PausePerFullRead);
+        monitor.State = new VerificationState { Result = result };
+        var elapsedMs = (long)elapsed.TotalMilliseconds;
+        logger.AuditLogVerified(report.Records, elapsedMs);
+        if (!report.IsIntact)
+            logger.AuditLogNotIntact();
+    }
+}

@@ -1,0 +1,44 @@
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Queries.Audit;
+
+namespace GitOpsKafka.Queries.History.Verification;
+
+/// <summary>Reports the progress of a verification, and records which records it has covered. Not thread-safe.</summary>
+/// <param name="ranges">The offsets of the topic before the verification.</param>
+internal sealed class TrackedAuditLog(
+    IAuditLogSource log,
+    ImmutableDictionary<int, PartitionRange> ranges,
+    Action<int> reportPercent
+) : IAuditLogSource
+{
+    private const int RecordsPerProgressReport = 1000;
+
+    /// <summary>The records beyond the ranges that the last snapshot included.</summary>
+    public HashSet<(int Partition, long Offset)> LateRecords { get; } = [];
+
+    public IAsyncEnumerable<AuditLogRecord> ReadAsync(DateTimeOffset? since, CancellationToken cancellationToken) =>
+        log.ReadAsync(since, cancellationToken);
+
+    public IAsyncEnumerable<AuditLogRecord> FollowAsync(DateTimeOffset? since, CancellationToken cancellationToken) =>
+        log.FollowAsync(since, cancellationToken);
+
+    public async IAsyncEnumerable<AuditLogRecord> ReadSnapshotAsync(
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        LateRecords.Clear();
+        var total = Math.Max(1, ranges.Values.Sum(range => range.End - range.Start));
+        var read = 0L;
+        await foreach (var record in log.ReadSnapshotAsync(cancellationToken))
+        {
+            if (read++ % RecordsPerProgressReport == 0)
+                reportPercent((int)Math.Min(99, 100 * read / total));
+            if (record.Offset >= ranges.GetValueOrDefault(record.Partition).End)
+                LateRecords.Add((record.Partition, record.Offset));
+            yield return record;
+        }
+    }
+}

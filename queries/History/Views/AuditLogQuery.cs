@@ -1,0 +1,71 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Audit;
+using GitOpsKafka.Queries.History.Verification;
+using GitOpsKafka.Queries.Lists;
+
+namespace GitOpsKafka.Queries.History.Views;
+
+/// <summary>The parameters of a search in the audit log, as the user typed them. Immutable.</summary>
+/// <param name="From">A timestamp, or a duration before now.</param>
+public sealed record AuditSearch(
+    string? Person,
+    string? Resource,
+    string? Commit,
+    string? Type,
+    string? From,
+    string? To
+);
+
+/// <summary>One page of events, newest first. Immutable.</summary>
+/// <param name="Namespaces">The options of the namespace filter.</param>
+public sealed record AuditLogView(
+    PagedList<EventItem> Events,
+    ImmutableArray<string> Namespaces,
+    VerificationSummary Verification,
+    AuditIndexStatus Index
+);
+
+/// <summary>Searches the audit log. Thread-safe.</summary>
+public sealed class AuditLogQuery(AuditIndex index, VerificationMonitor verification, TimeProvider time)
+{
+    /// <summary>The values of the type filter: the short name of each type, and the groups of several types.</summary>
+    public static ImmutableArray<string> Types { get; } = ListTypes();
+
+    public AuditLogView Run(Viewer viewer, ListRequest list, AuditSearch search)
+    {
+        var now = time.GetUtcNow();
+        var status = index.StatusFor(viewer);
+        var filter = new EventFilter
+        {
+            Text = list.Search,
+            Namespace = list.Namespace,
+            Person = search.Person,
+            Resource = search.Resource,
+            Commit = search.Commit,
+            Type = search.Type,
+            From = QueryParameters.ParseTime("from", search.From, now),
+            To = QueryParameters.ParseTime("to", search.To, now),
+        };
+        if (filter.From > filter.To)
+            throw new InvalidQueryException("from: the time is later than the time in \"to\". Swap the two values.");
+        var events = QueryParameters.PageOf(list, (skip, take) => index.Events(viewer, filter, skip, take));
+        return new AuditLogView(
+            events,
+            index.NamespacesFor(viewer),
+            VerificationSummary.Of(verification.State, status, now),
+            status
+        );
+    }
+
+    private static ImmutableArray<string> ListTypes()
+    {
+        var types = EventCodec.KnownTypes.Select(EventText.ShortType).ToList();
+        var groups = types
+            .CountBy(type => type.Split('.')[0])
+            .Where(group => group.Value > 1)
+            .Select(group => group.Key);
+        return [.. types.Concat(groups).Order(StringComparer.Ordinal), EventItem.UnreadableType];
+    }
+}

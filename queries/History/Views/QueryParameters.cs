@@ -1,0 +1,83 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Lists;
+
+namespace GitOpsKafka.Queries.History.Views;
+
+/// <summary>Parses the URL parameters of the history views. An invalid value causes an error that names it.</summary>
+public static class QueryParameters
+{
+    private const int MinIdLength = 4;
+    private const int MaxIdLength = 64;
+
+    /// <summary>Returns the value of an enum member in a URL, such as <c>in-progress</c>.</summary>
+    public static string NameOf<T>(T value)
+        where T : struct, Enum => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
+
+    public static IEnumerable<string> NamesOf<T>()
+        where T : struct, Enum => Enum.GetValues<T>().Select(NameOf);
+
+    /// <param name="otherNames">Further values that the caller accepts, for the error message.</param>
+    internal static T? ParseEnum<T>(string parameter, string? text, params IEnumerable<string> otherNames)
+        where T : struct, Enum
+    {
+        if (text is null)
+            return null;
+        foreach (var value in Enum.GetValues<T>())
+        {
+            if (NameOf(value).Equals(text, StringComparison.OrdinalIgnoreCase))
+                return value;
+        }
+
+        throw NotOneOf(parameter, text, otherNames.Concat(NamesOf<T>()));
+    }
+
+    internal static InvalidQueryException NotOneOf(string parameter, string text, IEnumerable<string> values) =>
+        new($"{parameter}: \"{text}\" is not valid. Use one of: {string.Join(", ", values)}.");
+
+    internal static DateTimeOffset? ParseTime(string parameter, string? text, DateTimeOffset now)
+    {
+        if (text is null)
+            return null;
+        return Durations.TryParse(text, now)?.ToUniversalTime()
+            ?? throw new InvalidQueryException(
+                $"{parameter}: \"{text}\" is not a time. Use a duration before now, such as 15m or 7d, or a "
+                    + "timestamp, such as 2026-03-01 12:00. Times are in UTC unless they have an offset."
+            );
+    }
+
+    internal static ResourceKey? ParseResource(string parameter, string? text)
+    {
+        if (text is null)
+            return null;
+        if (ResourceKey.TryParse(text, out var key))
+            return key;
+        throw new InvalidQueryException($"{parameter}: \"{text}\" is not a resource. Use Kind/namespace/name.");
+    }
+
+    /// <summary>Checks that the text can be a hash or a prefix of one.</summary>
+    /// <param name="noun">What the hash identifies, such as <c>commit hash</c>.</param>
+    internal static void RequireHash(string text, string noun)
+    {
+        if (text.Length is < MinIdLength or > MaxIdLength || !text.All(char.IsAsciiHexDigit))
+            throw new InvalidQueryException(
+                $"\"{text}\" is not a {noun}. Use {MinIdLength} to {MaxIdLength} hexadecimal digits."
+            );
+    }
+
+    /// <summary>Returns the requested page, or the last page if the number is too high.</summary>
+    /// <param name="find">Takes the number of results to skip, and the number to return.</param>
+    internal static PagedList<T> PageOf<T>(ListRequest list, Func<int, int, Slice<T>> find)
+    {
+        var page = Math.Min(list.Page, int.MaxValue / list.PageSize);
+        var slice = find((page - 1) * list.PageSize, list.PageSize);
+        var lastPage = Math.Max(1, (slice.Total + list.PageSize - 1) / list.PageSize);
+        if (page > lastPage)
+        {
+            page = lastPage;
+            slice = find((page - 1) * list.PageSize, list.PageSize);
+        }
+
+        return new PagedList<T>(slice.Items, page, list.PageSize, slice.Total);
+    }
+}

@@ -1,0 +1,149 @@
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Diagnosis;
+using GitOpsKafka.Queries.History;
+using GitOpsKafka.Queries.Resources;
+
+namespace GitOpsKafka.Queries.Overview;
+
+/// <summary>
+/// Finds the resources that need attention. It reads their conditions, and takes from the audit log what conditions
+/// cannot report: blocked creations, and whether a blocked change would revert drift. Thread-safe.
+/// </summary>
+public sealed partial class AttentionScanner(LiveResources resources, AuditIndex audit, TimeProvider time)
+{
+    /// <summary>Limits the changes that one request reads from the audit log, because each must be decoded.</summary>
+    internal const int MaxChanges = 200;
+
+    /// <summary>A shorter wait for a worker or a finalizer is normal.</summary>
+    internal static readonly TimeSpan NormalWait = TimeSpan.FromMinutes(5);
+
+    private readonly ConditionalWeakTable<KubeObject, List<StatusFinding>> _findings = [];
+
+    /// <returns>The items, most urgent first, and why they may be incomplete.</returns>
+    public (List<AttentionItem> Items, ImmutableArray<DataSourceProblem> Problems) Scan(Viewer viewer)
+    {
+        var blocked = audit.Changes(viewer, new ChangeFilter { States = [ChangeState.Blocked] }, 0, MaxChanges);
+        var blockedChanges = ByResource(blocked);
+        var pending = audit.Changes(
+            viewer,
+            new ChangeFilter { States = [ChangeState.Pending], To = time.GetUtcNow() - NormalWait },
+            0,
+            MaxChanges
+        );
+        var overdueChanges = ByResource(pending);
+
+        var items = new List<AttentionItem>();
+        foreach (var entry in ResourceKinds.All.SelectMany(kind => resources.List(viewer, kind.Name)))
+        {
+            blockedChanges.Remove(entry.Key, out var blockedChange);
+            if (Describe(entry, blockedChange, overdueChanges.GetValueOrDefault(entry.Key)) is { } item)
+                items.Add(item);
+        }
+
+        items.AddRange(
+            blockedChanges.Values.Where(change => IsMissing(viewer, change)).Select(DescribeBlockedCreation)
+        );
+        DataSourceProblem?[] problems =
+        [
+            resources.ProblemOf(ResourceKinds.All.Select(kind => kind.Name)),
+            audit.ProblemFor(viewer),
+            blocked.Total > MaxChanges ? DescribeTruncation(blocked.Total) : null,
+        ];
+        return (
+            [.. items.OrderBy(item => item.Type).ThenBy(item => item.Resource)],
+            [.. problems.OfType<DataSourceProblem>()]
+        );
+    }
+
+    private AttentionItem? Describe(ResourceEntry entry, ChangeItem? blocked, ChangeItem? overdue)
+    {
+        var all = _findings.GetValue(entry.Live, ResourceFindings.Of);
+        if (all.Count == 0)
+            return null;
+        // A resource that has never been applied repeats the reason of its block in its Ready condition.
+        var classified = all.DistinctBy(finding => finding.Reason, StringComparer.Ordinal)
+            .Select(finding => finding with { Since = finding.Since ?? overdue?.RequestedAt })
+            .Select(finding => (Finding: finding, Type: Classify(entry, finding, blocked)))
+            .Where(pair => pair.Type is not null)
+            .OrderBy(pair => pair.Type)
+            .ToList();
+        if (classified is not [{ Type: { } type }, ..])
+            return null;
+        return new AttentionItem(entry.Key, type, [.. classified.Select(pair => pair.Finding)])
+        {
+            BlockedChange = blocked,
+        };
+    }
+
+    /// <returns>Null if the finding describes normal progress.</returns>
+    private AttentionType? Classify(ResourceEntry entry, StatusFinding finding, ChangeItem? blocked)
+    {
+        if (finding.Reason == "Suspended")
+            return AttentionType.Suspended;
+        // Each step of a rolling restart takes replicas offline.
+        if (finding.Reason == "UnderReplicated" && entry.State.Name == "reconciling")
+            return null;
+        var isReasonOfBlock = blocked?.Remark?.EndsWith($"[{finding.Reason}]", StringComparison.Ordinal) == true;
+        if (finding.Condition == ReportedBlock.ConditionType || isReasonOfBlock)
+        {
+            var isDrift = finding.Reason == "DriftReportOnly" || blocked is { Cause: "drift" };
+            return isDrift ? AttentionType.Drifted : AttentionType.Blocked;
+        }
+
+        if (finding.Level == StatusLevel.Error)
+        {
+            var isHealthCheck = finding.Condition?.EndsWith("Healthy", StringComparison.Ordinal) == true;
+            return isHealthCheck ? AttentionType.Unhealthy : AttentionType.Failed;
+        }
+
+        // A change in progress has a deadline, after which it becomes an error.
+        var isInProgress = finding.Condition is not null;
+        return !isInProgress && time.GetUtcNow() - finding.Since > NormalWait ? AttentionType.Waiting : null;
+    }
+
+    private bool IsMissing(Viewer viewer, ChangeItem change) =>
+        ResourceKinds.Find(change.Resource.Kind) is not null
+        && change.Operation != ChangeOperation.Delete
+        && resources.IsComplete(viewer, change.Resource.Kind, change.Resource.Namespace);
+
+    private static AttentionItem DescribeBlockedCreation(ChangeItem change)
+    {
+        var remark = change.Remark ?? "";
+        var match = ReasonSuffix().Match(remark);
+        var reason = match.Success ? match.Groups["reason"].Value : ReportedBlock.ConditionType;
+        var finding = new StatusFinding(
+            change.Resource,
+            StatusLevel.Error,
+            reason,
+            match.Success ? remark[..match.Index] : remark
+        )
+        {
+            Since = change.RequestedAt,
+            Remedy = Remedies.Find(reason, Remedies.Blocks, Remedies.Failures),
+        };
+        var type = change.Cause == "drift" ? AttentionType.Drifted : AttentionType.Blocked;
+        return new AttentionItem(change.Resource, type, [finding]) { Exists = false, BlockedChange = change };
+    }
+
+    private static DataSourceProblem DescribeTruncation(int total) =>
+        new(
+            $"{total} changes are blocked",
+            $"Only the newest {MaxChanges} are checked for resources that do not exist yet."
+        )
+        {
+            Remedy = "The page of each commit lists all its changes.",
+        };
+
+    /// <summary>Returns the newest change of each resource.</summary>
+    private static Dictionary<ResourceKey, ChangeItem> ByResource(Slice<ChangeItem> changes) =>
+        changes.Items.DistinctBy(change => change.Resource).ToDictionary(change => change.Resource);
+
+    [GeneratedRegex(@" \[(?<reason>\w+)\]$", RegexOptions.ExplicitCapture)]
+    private static partial Regex ReasonSuffix();
+}

@@ -1,0 +1,120 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.History;
+using GitOpsKafka.Queries.Lists;
+using GitOpsKafka.Queries.Resources;
+using GitOpsKafka.Queries.Sla;
+using GitOpsKafka.Queries.Sources;
+
+namespace GitOpsKafka.Queries.Overview;
+
+/// <summary>Summarizes all clusters and sources that a viewer may read. Thread-safe.</summary>
+public sealed class OverviewQuery(LiveResources resources, AttentionScanner scanner, SlaQuery sla, AuditIndex audit)
+{
+    private const int PageSize = 12;
+    private const int MaxListItems = 5;
+
+    public OverviewView Run(Viewer viewer, int clusterPage, int sourcePage)
+    {
+        var (attention, problems) = scanner.Scan(viewer);
+        var attentionByResource = attention.ToDictionary(item => item.Resource);
+        var clusters = PageOf(KafkaCluster.KindName, clusterPage);
+        var sources = PageOf(GitSource.KindName, sourcePage);
+        var topicCounts = resources
+            .List(viewer, KafkaTopic.KindName)
+            .Select(topic => topic.Parent)
+            .OfType<ResourceKey>();
+        var topicsByCluster = topicCounts.CountBy(cluster => cluster).ToDictionary();
+        var managedCounts = CountBySourceLabel(viewer);
+        var open = new ChangeFilter { States = ChangeStates.Open };
+        var openChanges = audit.Changes(viewer, open with { IsSortedByAttention = true }, 0, MaxListItems);
+
+        return new OverviewView(
+            CountByKind(viewer),
+            clusters.Map(entry =>
+                DescribeCluster(viewer, entry, topicsByCluster, attentionByResource.GetValueOrDefault(entry.Key))
+            ),
+            sources.Map(entry => DescribeSource(entry, managedCounts)),
+            new Slice<AttentionItem>([.. attention.Take(MaxListItems)], attention.Count),
+            audit.ProblemFor(viewer) is null ? openChanges : null,
+            audit.Commits(viewer, new CommitFilter(), 0, MaxListItems).Items,
+            problems
+        );
+
+        PagedList<ResourceEntry> PageOf(string kind, int page) =>
+            new ListRequest { Page = page, PageSize = PageSize }.PageOf([
+                .. resources.List(viewer, kind).OrderBy(entry => !attentionByResource.ContainsKey(entry.Key)),
+            ]);
+    }
+
+    private ImmutableArray<KindTotal> CountByKind(Viewer viewer) =>
+        [
+            .. from kind in ResourceKinds.All
+            let entries = resources.List(viewer, kind.Name).ToList()
+            where entries.Count > 0 || resources.ProblemOf(kind.Name) is null
+            select new KindTotal(
+                kind.Name,
+                entries.Count,
+                entries.Count(entry => entry.State.Level == StatusLevel.Success)
+            ),
+        ];
+
+    private Dictionary<string, int> CountBySourceLabel(Viewer viewer) =>
+        ResourceKinds
+            .All.SelectMany(kind => resources.List(viewer, kind.Name))
+            .Select(entry => entry.SourceLabel)
+            .OfType<string>()
+            .CountBy(label => label, StringComparer.Ordinal)
+            .ToDictionary(StringComparer.Ordinal);
+
+    private ClusterOverview DescribeCluster(
+        Viewer viewer,
+        ResourceEntry entry,
+        Dictionary<ResourceKey, int> topicsByCluster,
+        AttentionItem? attention
+    )
+    {
+        var cluster = entry.Resource as KafkaCluster;
+        var status = cluster?.Status ?? new KafkaClusterStatus();
+        var nodes = status.Nodes.Select(node => new NodeOverview(
+            node.Pod,
+            IsBroker: node.Role is "broker" or "combined",
+            node.Rack,
+            node.State
+        ));
+        var hasAllTopics = resources.IsComplete(viewer, KafkaTopic.KindName, entry.Key.Namespace);
+        var changes = new ChangeFilter { Resource = entry.Key };
+        var change = audit.Changes(viewer, changes with { States = ChangeStates.Open }, 0, 1).Items.FirstOrDefault()
+            ?? audit.Changes(viewer, changes with { States = [ChangeState.Applied] }, 0, 1).Items.FirstOrDefault();
+        return new ClusterOverview(
+            entry.Key,
+            entry.State,
+            status.Version,
+            status.ReadyBrokers,
+            cluster?.Spec.Brokers.Replicas ?? 0,
+            [.. nodes],
+            hasAllTopics ? topicsByCluster.GetValueOrDefault(entry.Key) : null,
+            attention,
+            sla.Summarize(viewer, entry.Key),
+            change
+        );
+    }
+
+    private static SourceOverview DescribeSource(ResourceEntry entry, Dictionary<string, int> managedCounts)
+    {
+        var source = entry.Resource as GitSource;
+        var settings = source is null ? null : SourceSettings.Of(source.Spec);
+        return new SourceOverview(
+            entry.Key,
+            entry.State,
+            settings?.Url,
+            settings?.Branch,
+            source?.Status?.Commit,
+            managedCounts.GetValueOrDefault(MetadataKeys.SourceLabelOf(entry.Key))
+        );
+    }
+}

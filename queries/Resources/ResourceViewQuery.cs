@@ -1,0 +1,104 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Diagnosis;
+using GitOpsKafka.Queries.History;
+
+namespace GitOpsKafka.Queries.Resources;
+
+/// <summary>Describes one resource of any kind, from the caches and the audit index. Thread-safe.</summary>
+public sealed class ResourceViewQuery(LiveResources resources, AuditIndex index)
+{
+    /// <summary>Describes a resource with the columns of <c>kubectl get</c>.</summary>
+    /// <returns>Null if the kind is unknown, the resource does not exist, or the viewer may not read it.</returns>
+    public ResourceView<IReadOnlyDictionary<string, string>>? Run(Viewer viewer, ResourceKey key)
+    {
+        if (ResourceKinds.Find(key.Kind) is null)
+            return null;
+        return Run<Resource, IReadOnlyDictionary<string, string>>(viewer, key, (_, entry) =>
+            KindListQuery.ValuesOf(entry)
+        );
+    }
+
+    /// <param name="describe">Returns the kind's details. It runs only if the viewer may read the resource.</param>
+    /// <returns>Null if the resource does not exist or the viewer may not read it.</returns>
+    public ResourceView<TDetails>? Run<TResource, TDetails>(
+        Viewer viewer,
+        ResourceKey key,
+        Func<TResource, ResourceEntry, TDetails> describe
+    )
+        where TResource : Resource
+        where TDetails : class
+    {
+        if (!viewer.CanRead(key))
+            return null;
+        var problem = resources.ProblemOf(key.Kind);
+        if (resources.Find(viewer, key) is not { } entry)
+            return problem is null ? null : new ResourceView<TDetails>(key, problem, null, null);
+        var details = entry.Resource is TResource resource ? describe(resource, entry) : null;
+        return new ResourceView<TDetails>(key, problem, Summarize(viewer, entry), details);
+    }
+
+    private static IEnumerable<ResourceKey> ReferencesOf(ResourceEntry entry) =>
+        ResourceKinds
+            .Get(entry.Key.Kind)
+            .References.Select(field =>
+                ResourceKey.TryOf(field.Kind, entry.Key.Namespace, field.NameIn(entry.Live.Json) ?? "")
+            )
+            .OfType<ResourceKey>();
+
+    private ResourceSummary Summarize(Viewer viewer, ResourceEntry entry)
+    {
+        var source = FindSource(viewer, entry);
+        var findings = ResourceFindings.Of(entry.Live);
+        AddReferenceFindings(viewer, entry, findings, [entry.Key]);
+        if (source is not null && source.Key != entry.Key)
+            findings.AddRange(ResourceFindings.Of(source.Live));
+        return new ResourceSummary(
+            entry.State,
+            [.. findings],
+            entry.Live.At("status", "conditions")?.Deserialize<List<Condition>>(ResourceJson.Options) ?? [],
+            RedactedManifest.ToYaml(entry.Live.Json),
+            index.HistoryOf(viewer, entry.Key)
+        )
+        {
+            IsManagedByGit = entry.SourceLabel is not null,
+            Source = source?.Key,
+            Commit = entry.Commit,
+            CreatedAt = entry.CreatedAt,
+            References = [.. ReferencesOf(entry)],
+            Children = [.. CountChildren(viewer, entry.Key).Where(kind => kind.Count > 0)],
+        };
+    }
+
+    private ResourceEntry? FindSource(Viewer viewer, ResourceEntry entry) =>
+        resources
+            .List(viewer, LiveResources.SourceKind)
+            .FirstOrDefault(source => MetadataKeys.SourceLabelOf(source.Key) == entry.SourceLabel);
+
+    private void AddReferenceFindings(
+        Viewer viewer,
+        ResourceEntry entry,
+        List<StatusFinding> findings,
+        HashSet<ResourceKey> visited
+    )
+    {
+        foreach (var key in ReferencesOf(entry).Where(visited.Add))
+        {
+            if (resources.Find(viewer, key) is { } referenced)
+            {
+                findings.AddRange(ResourceFindings.Of(referenced.Live));
+                AddReferenceFindings(viewer, referenced, findings, visited);
+            }
+            else if (resources.IsComplete(viewer, key.Kind, key.Namespace))
+            {
+                findings.Add(ResourceDiagnoser.DescribeMissingReference(key, entry.Live));
+            }
+        }
+    }
+
+    private IEnumerable<KindCount> CountChildren(Viewer viewer, ResourceKey parent) =>
+        from kind in ResourceKinds.All
+        where kind.Parent?.Kind == parent.Kind
+        select KindCount.Of(kind.Name, [.. resources.List(viewer, kind.Name).Where(child => child.Parent == parent)]);
+}

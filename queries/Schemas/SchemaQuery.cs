@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Resources;
+
+namespace GitOpsKafka.Queries.Schemas;
+
+/// <summary>Describes one Schema. Thread-safe.</summary>
+public sealed class SchemaQuery(ResourceViewQuery views, LiveResources resources)
+{
+    /// <returns>Null if the schema does not exist or the viewer may not read it.</returns>
+    public ResourceView<SchemaDetails>? Run(Viewer viewer, ResourceKey key) =>
+        views.Run<Schema, SchemaDetails>(viewer, key, (schema, _) => Describe(viewer, schema));
+
+    private SchemaDetails Describe(Viewer viewer, Schema schema)
+    {
+        var others = resources.ChildrenOf<Schema>(viewer, schema.RegistryKey).ToList();
+        var references = schema.Spec.References.Select(reference => new SchemaReferenceRow(
+            reference.Name,
+            reference.Subject,
+            reference.Version,
+            others.Find(other => other.SubjectName == reference.Subject)?.Key
+        ));
+        return new SchemaDetails(SchemaColumns.Of(schema), schema.Spec.Mode, schema.Spec.Schema, [.. references]);
+    }
+}
+
+/// <param name="Mode">Null if the subject uses the default of the registry.</param>
+public sealed record SchemaDetails(
+    SchemaColumns Figures,
+    SchemaMode? Mode,
+    string Definition,
+    ImmutableArray<SchemaReferenceRow> References
+);
+
+/// <param name="Resource">The Schema of the referenced subject; null if there is none.</param>
+public sealed record SchemaReferenceRow(string Name, string Subject, int Version, ResourceKey? Resource);

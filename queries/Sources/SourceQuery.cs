@@ -1,0 +1,106 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Lists;
+using GitOpsKafka.Queries.Resources;
+
+namespace GitOpsKafka.Queries.Sources;
+
+/// <summary>Describes one source and the resources that it manages. Thread-safe.</summary>
+public sealed class SourceQuery(ResourceViewQuery views, LiveResources resources)
+{
+    private const int PageSize = 25;
+
+    private static readonly Dictionary<string, Func<ResourceEntry, IComparable?>> SortKeys = new()
+    {
+        ["state"] = entry => -(int)entry.State.Level,
+        ["name"] = entry => entry.Key.Name,
+        ["kind"] = entry => entry.Key.Kind,
+        ["namespace"] = entry => entry.Key.Namespace,
+    };
+
+    /// <param name="request">Selects the managed resources. By default, those that need attention come first.</param>
+    /// <param name="kind">The kind of the listed resources; null for all kinds.</param>
+    /// <returns>Null if the source does not exist or the viewer may not read it.</returns>
+    /// <exception cref="InvalidQueryException">The list has no such column.</exception>
+    public ResourceView<SourceDetails>? Run(Viewer viewer, ResourceKey key, ListRequest request, string? kind = null) =>
+        views.Run<GitSource, SourceDetails>(viewer, key, (source, _) => Describe(viewer, source, request, kind));
+
+    private SourceDetails Describe(Viewer viewer, GitSource source, ListRequest request, string? kind)
+    {
+        var order = request.Sort ?? new SortOrder("state");
+        if (!SortKeys.TryGetValue(order.Column, out var key))
+            throw order.UnknownColumn(SortKeys.Keys);
+        var label = MetadataKeys.SourceLabelOf(source.Key);
+        var managed = ResourceKinds
+            .All.SelectMany(definition => resources.List(viewer, definition.Name))
+            .Where(entry => entry.SourceLabel == label)
+            .ToList();
+        var matching = managed.Where(entry =>
+            (kind is null || kind == entry.Key.Kind)
+            && request.MatchesNamespace(entry.Key.Namespace)
+            && request.MatchesSearch(entry.Key.Name)
+        );
+        var page = (request with { PageSize = PageSize }).PageOf(order.WithUnknownLast(matching, key));
+        return new SourceDetails(
+            SourceSettings.Of(source.Spec),
+            [.. managed.GroupBy(entry => entry.Key.Kind).Select(entries => KindCount.Of(entries.Key, [.. entries]))],
+            page.Map(entry => new ManagedResource(entry.Key, entry.State, entry.Commit))
+        )
+        {
+            Head = source.Status?.Head,
+            ActiveCommit = source.Status?.Commit,
+            AppliedCommit = source.Status?.AppliedCommit,
+            LastReadAt = source.Status?.LastReadAt,
+        };
+    }
+}
+
+/// <summary>One source. The counts and the list include only the resources that the viewer may read.</summary>
+/// <param name="Settings">Null for the repository in the reconciler's configuration, which has no spec.</param>
+public sealed record SourceDetails(
+    SourceSettings? Settings,
+    ImmutableArray<KindCount> Kinds,
+    PagedList<ManagedResource> Resources
+)
+{
+    /// <summary>The latest commit that was fetched.</summary>
+    public string? Head { get; init; }
+
+    /// <summary>The latest valid commit, which is the desired state.</summary>
+    public string? ActiveCommit { get; init; }
+
+    /// <summary>The latest commit that was applied completely.</summary>
+    public string? AppliedCommit { get; init; }
+
+    public DateTimeOffset? LastReadAt { get; init; }
+}
+
+/// <param name="Branch">Null for the default branch.</param>
+public sealed record SourceSettings(
+    string Url,
+    string? Branch,
+    string? Path,
+    string Interval,
+    bool Prune,
+    bool RestoreDrift,
+    bool RequiresSignatures
+)
+{
+    internal static SourceSettings? Of(GitSourceSpec spec) =>
+        spec.Url.Length == 0
+            ? null
+            : new SourceSettings(
+                RedactedManifest.Value("url", spec.Url),
+                spec.Branch,
+                spec.Path,
+                spec.Interval,
+                spec.Prune,
+                spec.RestoreDrift,
+                RequiresSignatures: spec.Signers is not null
+            );
+}
+
+/// <param name="Commit">The last applied commit.</param>
+public sealed record ManagedResource(ResourceKey Resource, ResourceState State, string? Commit);

@@ -1,0 +1,84 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.KafkaState;
+using GitOpsKafka.Queries.Lists;
+using GitOpsKafka.Queries.Resources;
+
+namespace GitOpsKafka.Queries.Topics;
+
+/// <summary>
+/// Determines who can read and write a topic. It uses the ACLs in Kafka if they are known, and otherwise those of the
+/// KafkaUsers. Thread-safe.
+/// </summary>
+public sealed class TopicAccessQuery(LiveResources resources, KafkaStatePoller kafka)
+{
+    private const string AllowEveryone = "allow.everyone.if.no.acl.found";
+    private const int PageSize = 20;
+
+    public TopicAccess Run(Viewer viewer, ResourceKey clusterKey, string topic, int page = 1)
+    {
+        var cluster = resources.Find(viewer, clusterKey)?.Resource as KafkaCluster;
+        var users = resources.ChildrenOf<KafkaUser>(viewer, clusterKey).ToList();
+        var live = kafka.StateOf(viewer, clusterKey).Users;
+        var authorizer = new TopicAuthorizer(topic, live.Value is null ? AclsOf(users) : AclsOf(live.Value));
+        var source = live.Value is null ? AclSource.Manifests : AclSource.Kafka;
+        var mode = ModeOf(cluster, authorizer, source);
+        var omitsUsers = !viewer.CanRead(KafkaUser.KindName, clusterKey.Namespace);
+        var superUsers = cluster?.Spec.Authorization?.SuperUsers ?? [];
+        List<string> names =
+        [
+            .. authorizer
+                .Principals.Where(name => !omitsUsers || name == AclBinding.Wildcard)
+                .Union(superUsers, StringComparer.Ordinal)
+                .OrderBy(name => name != AclBinding.Wildcard)
+                .ThenBy(name => name, StringComparer.Ordinal),
+        ];
+        var usersByName = users.ToLookup(user => user.UserName, StringComparer.Ordinal);
+        var principals = new ListRequest { Page = page, PageSize = PageSize }
+            .PageOf(mode == AccessMode.NoAuthorizer ? [] : names)
+            .Map(name => Describe(name, usersByName[name].FirstOrDefault()?.Key, superUsers, authorizer));
+        return new TopicAccess(mode, source, live.ObservedAt, omitsUsers, principals);
+    }
+
+    private static IEnumerable<(string, AclBinding)> AclsOf(List<KafkaUser> users) =>
+        users.SelectMany(AclBinding.Of, (user, acl) => (user.UserName, acl));
+
+    private static IEnumerable<(string, AclBinding)> AclsOf(IReadOnlyDictionary<string, UserView> users) =>
+        users.SelectMany(user => user.Value.Acls, (user, acl) => (user.Key, acl));
+
+    private static AccessMode ModeOf(KafkaCluster? cluster, TopicAuthorizer authorizer, AclSource source)
+    {
+        if (cluster is null)
+            return AccessMode.Unknown;
+        if (cluster.Spec.Authorization is null)
+            return AccessMode.NoAuthorizer;
+        var setting = cluster.Spec.Config.GetValueOrDefault(AllowEveryone)?.Text;
+        var allowsEveryone = bool.TryParse(setting, out var value) && value;
+        if (!allowsEveryone || authorizer.HasAcls)
+            return AccessMode.Enforced;
+        return source == AclSource.Kafka ? AccessMode.OpenByDefault : AccessMode.PossiblyOpen;
+    }
+
+    private static PrincipalAccess Describe(
+        string name,
+        ResourceKey? user,
+        IReadOnlyList<string> superUsers,
+        TopicAuthorizer authorizer
+    )
+    {
+        // Kafka compares super users by name, so * is no wildcard among them.
+        if (name != AclBinding.Wildcard && superUsers.Contains(name, StringComparer.Ordinal))
+            return new PrincipalAccess(name, user, true, TopicPermission.Allowed, TopicPermission.Allowed, []);
+        return new PrincipalAccess(
+            name,
+            user,
+            IsSuperUser: false,
+            authorizer.Evaluate(name, AclOperation.Read),
+            authorizer.Evaluate(name, AclOperation.Write),
+            [.. authorizer.AclsOf(name).Select(acl => acl.ToString()).Order(StringComparer.Ordinal)]
+        );
+    }
+}

@@ -1,0 +1,39 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Groups;
+using GitOpsKafka.Queries.Lists;
+using GitOpsKafka.Queries.Resources;
+
+namespace GitOpsKafka.Queries.Topics;
+
+/// <summary>One topic. Immutable.</summary>
+/// <param name="Groups">Null if the consumer groups are unknown.</param>
+/// <param name="Partitions">Null if they are unknown. Empty if Kafka does not have the topic.</param>
+/// <param name="HasLiveConfig">Whether <paramref name="Config"/> includes the values that Kafka reports.</param>
+/// <param name="Backups">The KafkaBackups that select the topic; null if they are unknown.</param>
+public sealed record TopicDetails(
+    TopicColumns Figures,
+    ImmutableArray<DataSourceProblem> Problems,
+    TopicAccess Access,
+    PagedList<GroupRow>? Groups,
+    PagedList<PartitionRow>? Partitions,
+    ImmutableArray<ConfigEntry> Config,
+    bool HasLiveConfig,
+    ImmutableArray<ResourceKey>? Backups
+);
+
+/// <param name="Leader">Null while the partition has no leader.</param>
+/// <param name="Bytes">The size of the largest replica; null if it is unknown.</param>
+public sealed record PartitionRow(
+    int Id,
+    int? Leader,
+    ImmutableArray<int> Replicas,
+    ImmutableArray<int> InSyncReplicas,
+    long? Bytes,
+    string State,
+    StatusLevel Level
+);
+
+/// <summary>Selects the rows of the lists on the page of a topic.</summary>
+/// <param name="Groups">The order and the page of the consumer groups.</param>
+public sealed record TopicRequest(ListRequest Groups, int PartitionPage = 1, int AccessPage = 1);

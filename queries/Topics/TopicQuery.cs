@@ -1,0 +1,111 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Backups;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Groups;
+using GitOpsKafka.Queries.KafkaState;
+using GitOpsKafka.Queries.Lists;
+using GitOpsKafka.Queries.Resources;
+
+namespace GitOpsKafka.Queries.Topics;
+
+/// <summary>Describes one KafkaTopic. Thread-safe.</summary>
+public sealed class TopicQuery(
+    ResourceViewQuery views,
+    LiveResources resources,
+    KafkaStatePoller kafka,
+    ConsumerGroups groups
+)
+{
+    private const int PageSize = 12;
+
+    private readonly TopicAccessQuery _access = new(resources, kafka);
+    private readonly GroupListQuery _groups = new(resources, groups);
+
+    /// <returns>Null if the topic does not exist or the viewer may not read it.</returns>
+    /// <exception cref="InvalidQueryException">The list of groups has no such column.</exception>
+    public ResourceView<TopicDetails>? Run(Viewer viewer, ResourceKey key, TopicRequest request) =>
+        views.Run<KafkaTopic, TopicDetails>(viewer, key, (topic, _) => Describe(viewer, topic, request));
+
+    private static PagedList<PartitionRow>? PartitionsOf(string topic, ClusterState state, int page)
+    {
+        if (state.Layout.Value is not { } layout)
+            return null;
+        var moving = (state.Reassignments.Value ?? []).Select(move => move.Partition).ToHashSet();
+        return new ListRequest { Page = page, PageSize = PageSize }
+            .PageOf(layout.PartitionsOf(topic))
+            .Map(health =>
+            {
+                var partition = health.Partition;
+                var id = new PartitionId(topic, partition.Id);
+                var (name, level) = Classify(health, moving.Contains(id));
+                var bytes = state.Disks.Value?.BytesOf(id);
+                return new PartitionRow(
+                    partition.Id,
+                    partition.Leader,
+                    partition.Replicas,
+                    partition.InSyncReplicas,
+                    bytes,
+                    name,
+                    level
+                );
+            });
+    }
+
+    private static (string State, StatusLevel Level) Classify(PartitionHealth health, bool isMoving) =>
+        health switch
+        {
+            { IsOffline: true } => ("offline", StatusLevel.Error),
+            { IsUnderMinIsr: true } => ("under min ISR", StatusLevel.Error),
+            _ when isMoving => ("moving", StatusLevel.Neutral),
+            { IsUnderReplicated: true } => ("under-replicated", StatusLevel.Warning),
+            _ => ("in sync", StatusLevel.Success),
+        };
+
+    private TopicDetails Describe(Viewer viewer, KafkaTopic topic, TopicRequest request)
+    {
+        var cluster = topic.ClusterKey;
+        var name = topic.TopicName;
+        var state = kafka.Watch(viewer, cluster, name);
+        var liveConfig = state.ViewedTopics.Value?.GetValueOrDefault(name)?.Config;
+        return new TopicDetails(
+            TopicColumns.Of(topic, state, groups.SnapshotOf(viewer, cluster, name)),
+            [.. ProblemsOf(viewer, cluster, state).OfType<DataSourceProblem>()],
+            _access.Run(viewer, cluster, name, request.AccessPage),
+            _groups.OfTopic(viewer, cluster, name, request.Groups with { PageSize = PageSize }),
+            PartitionsOf(name, state, request.PartitionPage),
+            ConfigEntry.Of(topic.Spec.Config, liveConfig),
+            HasLiveConfig: liveConfig is not null,
+            BackupsOf(viewer, topic)
+        );
+    }
+
+    /// <summary>If Kafka is unavailable, one problem stands for all parts.</summary>
+    private DataSourceProblem?[] ProblemsOf(Viewer viewer, ResourceKey cluster, ClusterState state)
+    {
+        if (kafka.ProblemOf(viewer, cluster, "Partitions, ACLs and consumer groups", state.Layout) is { } unavailable)
+            return [unavailable];
+        return
+        [
+            kafka.ProblemOf(viewer, cluster, "Topic sizes", state.Disks),
+            kafka.ProblemOf(viewer, cluster, "ACLs", state.Users),
+            state.ViewedTopics.Error is null
+                ? null
+                : kafka.ProblemOf(viewer, cluster, "Topic settings", state.ViewedTopics),
+            groups.ProblemOf(viewer, cluster),
+        ];
+    }
+
+    private ImmutableArray<ResourceKey>? BackupsOf(Viewer viewer, KafkaTopic topic)
+    {
+        var @namespace = topic.Metadata.Namespace;
+        if (!viewer.CanRead(KafkaBackup.KindName, @namespace))
+            return null;
+        if (resources.Observe(@namespace, ResourceKinds.Backups) is not { } observed)
+            return null;
+        var backups = BackupCoverage.BackupsOf(topic.ClusterKey, topic.TopicName, observed);
+        return ImmutableArray.CreateRange(backups, backup => backup.Key);
+    }
+}

@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.KafkaState;
+using GitOpsKafka.Queries.Lists;
+using GitOpsKafka.Queries.Resources;
+
+namespace GitOpsKafka.Queries.Users;
+
+/// <summary>Describes one KafkaUser, and compares its ACLs with those in Kafka. Thread-safe.</summary>
+public sealed class UserQuery(ResourceViewQuery views, LiveResources resources, KafkaStatePoller kafka)
+{
+    /// <returns>Null if the user does not exist or the viewer may not read it.</returns>
+    public ResourceView<UserDetails>? Run(Viewer viewer, ResourceKey key, int aclPage = 1) =>
+        views.Run<KafkaUser, UserDetails>(viewer, key, (user, _) => Describe(viewer, user, aclPage));
+
+    /// <param name="live">Null if the ACLs in Kafka are unknown.</param>
+    private static List<AclRow> Compare(KafkaUser user, ImmutableHashSet<AclBinding>? live)
+    {
+        var declared = AclBinding.Of(user).ToHashSet();
+        return
+        [
+            .. from acl in declared.Union(live ?? [])
+            orderby acl.Resource.Type, acl.Resource.Name, acl.Operation, acl.Permission, acl.Host
+            select new AclRow(
+                acl.Resource,
+                acl.Operation,
+                acl.Permission,
+                acl.Host,
+                declared.Contains(acl),
+                live?.Contains(acl)
+            ),
+        ];
+    }
+
+    private UserDetails Describe(Viewer viewer, KafkaUser user, int aclPage)
+    {
+        var cluster = resources.Find(viewer, user.ClusterKey)?.Resource as KafkaCluster;
+        var polled = kafka.Watch(viewer, user.ClusterKey).Users;
+        var live = polled.Value?.GetValueOrDefault(user.UserName, UserView.None).Acls;
+        var quotas = user.Spec.Quotas;
+        return new UserDetails(
+            UserColumns.Of(user),
+            kafka.ProblemOf(viewer, user.ClusterKey, "ACLs", polled),
+            new ListRequest { Page = aclPage }.PageOf(Compare(user, live)),
+            new QuotaLimits
+            {
+                ProducerByteRate = (long?)quotas?.ProducerByteRate?.Value,
+                ConsumerByteRate = (long?)quotas?.ConsumerByteRate?.Value,
+                RequestPercentage = quotas?.RequestPercentage,
+                ControllerMutationRate = quotas?.ControllerMutationRate,
+            }
+        )
+        {
+            SecretName = user.Status?.Secret,
+            HasAuthorizer = cluster is null ? null : cluster.Spec.Authorization is not null,
+            IsSuperUser = cluster?.Spec.Authorization?.SuperUsers.Contains(user.UserName, StringComparer.Ordinal),
+        };
+    }
+}
+
+/// <summary>One user. It contains no credential. Immutable.</summary>
+public sealed record UserDetails(
+    UserColumns Figures,
+    DataSourceProblem? Problem,
+    PagedList<AclRow> Acls,
+    QuotaLimits Quotas
+)
+{
+    /// <summary>The name of the Secret that holds the credential.</summary>
+    public string? SecretName { get; init; }
+
+    /// <summary>Whether the cluster enforces ACLs; null if the cluster is unknown.</summary>
+    public bool? HasAuthorizer { get; init; }
+
+    /// <summary>Null if the cluster is unknown or has no authorizer.</summary>
+    public bool? IsSuperUser { get; init; }
+}
+
+/// <param name="IsInKafka">Null if the ACLs in Kafka are unknown.</param>
+public sealed record AclRow(
+    AclResource Resource,
+    AclOperation Operation,
+    AclPermission Permission,
+    string Host,
+    bool IsInManifest,
+    bool? IsInKafka
+);

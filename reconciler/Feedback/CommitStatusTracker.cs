@@ -1,0 +1,100 @@
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Reconciler.Feedback;
+
+/// <summary>
+/// Decides which statuses the commits of one source get. A commit goes from pending to failure to success and never
+/// back, so retries and later outages do not change its status. Not thread-safe.
+/// </summary>
+/// <param name="inheritedSha">The commit that was active before this tracker started; null if it is unknown.</param>
+internal sealed class CommitStatusTracker(string? inheritedSha, Action<CommitStatus> send)
+{
+    /// <summary>The maximum number of failures of one commit. GitHub limits a commit to 1,000 statuses.</summary>
+    private const int MaxFailures = 20;
+
+    private CommitStatus? _last;
+    private Problem? _lastProblem;
+    private int _failures;
+    private string? _rejectedSha;
+
+    /// <param name="latest">The newest revision; null until the repository has been read.</param>
+    /// <param name="progress">The progress of the active revision; null if none has been planned.</param>
+    public void Update(Revision? latest, RevisionProgress? progress)
+    {
+        if (progress is not null)
+            UpdateActive(progress);
+        if (latest is not { IsValid: false, Commit: var commit })
+        {
+            _rejectedSha = null;
+            return;
+        }
+
+        if (commit.Sha == _rejectedSha)
+            return;
+        _rejectedSha = commit.Sha;
+        var description = Problem.Of(latest).First().Describe();
+        var rejection = new CommitStatus(commit.Sha, commit.Branch, CommitState.Failure, description)
+        {
+            OtherProblems = latest.Errors.Length - 1,
+        };
+        // The active commit is rejected when its signer is no longer allowed.
+        if (_last?.Sha == commit.Sha)
+            _last = rejection;
+        send(rejection);
+    }
+
+    private void UpdateActive(RevisionProgress progress)
+    {
+        var commit = progress.Commit;
+        if (_last?.Sha != commit.Sha)
+            Start(commit);
+        if (_last!.State == CommitState.Success)
+            return;
+        if (progress.Unfinished.Count == 0)
+            Send(
+                _last with
+                {
+                    State = CommitState.Success,
+                    Description = "All changes are applied",
+                    OtherProblems = 0,
+                }
+            );
+        else if (progress.Problems is [var first, ..] && _failures < MaxFailures && !IsStillReported(progress))
+        {
+            _failures++;
+            _lastProblem = first;
+            var others = progress.Problems.Count - 1;
+            Send(_last with { State = CommitState.Failure, Description = first.Describe(), OtherProblems = others });
+        }
+    }
+
+    private bool IsStillReported(RevisionProgress progress) =>
+        _lastProblem is { } last
+        && progress.Problems.Any(problem => problem.Resource == last.Resource && problem.Reason == last.Reason);
+
+    private void Start(Commit commit)
+    {
+        var isFirst = _last is null;
+        var superseded = $"Superseded by commit {commit.ShortSha} before all changes were applied";
+        if (_last is { State: CommitState.Pending })
+            send(_last with { State = CommitState.Superseded, Description = superseded });
+        if (isFirst && inheritedSha is not null && inheritedSha != commit.Sha)
+            send(
+                new CommitStatus(inheritedSha, commit.Branch, CommitState.Superseded, superseded) { IsInherited = true }
+            );
+        _lastProblem = null;
+        _failures = 0;
+        Send(
+            new CommitStatus(commit.Sha, commit.Branch, CommitState.Pending, "Waiting for the changes to be applied")
+            {
+                IsInherited = isFirst,
+            }
+        );
+    }
+
+    private void Send(CommitStatus status)
+    {
+        _last = status;
+        send(status);
+    }
+}

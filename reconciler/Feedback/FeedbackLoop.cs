@@ -1,0 +1,122 @@
+using System.Diagnostics.Metrics;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Reconciler.Loop;
+using GitOpsKafka.Reconciler.Sources;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Reconciler.Feedback;
+
+/// <summary>
+/// Reports the progress of sources as commit statuses and notifications (decision 0048). It only reads the results of
+/// the passes, so no pass waits for it. Thread-safe.
+/// </summary>
+internal sealed class FeedbackLoop(
+    IOptions<FeedbackOptions> options,
+    IOptions<ConsoleLinkOptions> console,
+    WatchCaches caches,
+    TimeProvider time,
+    IMeterFactory meters,
+    ILogger<FeedbackLoop> logger
+)
+{
+    /// <summary>The minimum time between two assessments, each of which reads every status of a source.</summary>
+    private static readonly TimeSpan AssessmentInterval = TimeSpan.FromMilliseconds(500);
+
+    private readonly Counter<long> _deliveries = meters
+        .Create(SourceMetrics.Name)
+        .CreateCounter<long>(
+            "gitopskafka.source.feedback",
+            description: "Number of commit statuses and notifications that were delivered or dropped, "
+                + "and of failed attempts"
+        );
+
+    public FeedbackHttp Http { get; } = new(options.Value.Timeout, time);
+
+    /// <summary>Null if the URL of the console is not configured.</summary>
+    public ConsoleLinks? Links { get; } = ConsoleLinks.Of(console.Value.Url);
+
+    /// <summary>Reports one source until canceled.</summary>
+    /// <param name="inheritedSha">The active commit in the source's status; null if it has none.</param>
+    public async Task RunAsync(
+        FeedbackReceivers receivers,
+        RevisionTracker tracker,
+        PassLoop passes,
+        string? inheritedSha,
+        CancellationToken cancellationToken
+    )
+    {
+        List<Func<CancellationToken, Task>> loops = [];
+        CommitStatusTracker? statuses = null;
+        if (receivers.Statuses is { } statusClient)
+        {
+            var queue = CreateQueue<CommitStatus>(statusClient.SendAsync, tracker.Key, "commit_status");
+            statuses = new CommitStatusTracker(inheritedSha, status => queue.Add(status.Sha, status));
+            loops.Add(queue.RunAsync);
+        }
+
+        NotificationTracker? notifications = null;
+        if (receivers.Notifications is { } webhook)
+        {
+            var queue = CreateQueue<Notification>(webhook.SendAsync, tracker.Key, "notification");
+            notifications = new NotificationTracker(tracker.Key, options.Value, time, next => queue.Add(next.Id, next));
+            passes.RequestObserver = notifications.RecordRequested;
+            loops.Add(queue.RunAsync);
+        }
+
+        loops.Add(token => AssessAsync(tracker, passes, statuses, notifications, token));
+        await Loops.RunAsync(cancellationToken, loops);
+    }
+
+    private DeliveryQueue<T> CreateQueue<T>(
+        Func<T, CancellationToken, Task> send,
+        ResourceKey source,
+        string channel
+    ) => new(send, new DeliveryReporter(_deliveries, source, channel, logger), time);
+
+    private async Task AssessAsync(
+        RevisionTracker tracker,
+        PassLoop passes,
+        CommitStatusTracker? statuses,
+        NotificationTracker? notifications,
+        CancellationToken cancellationToken
+    )
+    {
+        var assessor = new ProgressAssessor(time, options.Value.ApplyTimeout);
+        while (true)
+        {
+            var version = tracker.Activity.Version;
+            var latest = tracker.Current;
+            var progress = Assess(assessor, passes, tracker.Active);
+            statuses?.Update(latest, progress);
+            if (progress is not null || tracker.Active is null)
+                notifications?.Update(latest, tracker.LastError, progress);
+            await Task.Delay(AssessmentInterval, time, cancellationToken);
+            if (notifications is not { IsCollecting: true })
+                await tracker.Activity.WaitAsync(version, cancellationToken);
+        }
+    }
+
+    /// <returns>Null while a new revision waits for its pass, and if no revision is active.</returns>
+    private RevisionProgress? Assess(ProgressAssessor assessor, PassLoop passes, Revision? active)
+    {
+        var progress =
+            passes.LastPlanned is { } planned && ReferenceEquals(planned.Revision, active)
+                ? assessor.Assess(planned, new ObservedState(caches.Observe()))
+                : null;
+        if (passes.LastFailure is not { } failure || !ReferenceEquals(failure.Revision, active))
+            return progress;
+
+        var commit = failure.Revision.Commit;
+        var problem = new Problem(
+            ProblemType.Failed,
+            commit.Source,
+            "ReconciliationFailed",
+            $"cannot request changes ({failure.ErrorType}); see the reconciler's log"
+        );
+        HashSet<ResourceKey> unfinished = [commit.Source, .. progress?.Unfinished ?? Enumerable.Empty<ResourceKey>()];
+        return new RevisionProgress(commit, [problem, .. progress?.Problems ?? []], unfinished);
+    }
+}

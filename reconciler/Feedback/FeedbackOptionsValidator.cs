@@ -1,0 +1,6 @@
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Reconciler.Feedback;
+
+[OptionsValidator]
+internal sealed partial class FeedbackOptionsValidator : IValidateOptions<FeedbackOptions>;

@@ -1,0 +1,39 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Loop;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Reconciler.Feedback;
+
+/// <summary>Runs the <see cref="FeedbackLoop"/> for the repository in the reconciler's options.</summary>
+internal sealed class OwnRepositoryFeedback(
+    FeedbackLoop feedback,
+    RevisionTracker tracker,
+    PassLoop passes,
+    WatchCaches caches,
+    IOptions<GitSourceOptions> git,
+    IOptions<FeedbackOptions> options
+)
+{
+    public bool IsEnabled => (options.Value.Provider ?? options.Value.NotificationUrlFile) is not null;
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        await caches.WaitForSyncAsync(cancellationToken);
+        var receivers = FeedbackReceivers.Of(tracker.Key, git.Value, options.Value, feedback.Http, feedback.Links);
+        await feedback.RunAsync(receivers, tracker, passes, ReadActiveCommit(), cancellationToken);
+    }
+
+    /// <summary>Returns the active commit that an earlier process reported, or null if there is none.</summary>
+    private string? ReadActiveCommit()
+    {
+        var key = RepositoryConfigMap.KeyIn(tracker.Key.Namespace);
+        if (caches.Of(ResourceType.ConfigMaps).Snapshot.GetValueOrDefault(key) is not { } configMap)
+            return null;
+        return ResourceJson.Read<GitSource>(OwnRepository.ToSource(configMap, tracker.Key.Name).Json).Status?.Commit;
+    }
+}

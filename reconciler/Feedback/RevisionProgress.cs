@@ -1,0 +1,13 @@
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Reconciler.Feedback;
+
+/// <summary>How far the active revision of a source has been applied. Immutable.</summary>
+/// <param name="Problems">The failed and blocked changes, ordered by type and resource.</param>
+/// <param name="Unfinished">The resources that have a problem or a change in progress.</param>
+internal sealed record RevisionProgress(
+    Commit Commit,
+    IReadOnlyList<Problem> Problems,
+    IReadOnlySet<ResourceKey> Unfinished
+);

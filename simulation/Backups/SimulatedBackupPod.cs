@@ -1,0 +1,97 @@
+using System.Security.Cryptography;
+using System.Text;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Kinds.Backups;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Simulation.Backups;
+
+/// <summary>
+/// The first pod of one simulated backup or restore. It copies no records: a test takes checkpoints and sets the
+/// report. The pod itself responds to a request for a checkpoint and to the cancellation of a restore. Thread-safe.
+/// </summary>
+public sealed class SimulatedBackupPod(ResourceKey resource, TimeProvider clock)
+{
+    private const int MaxRecent = 100;
+
+    private readonly Lock _lock = new();
+    private JobReport _report =
+        resource.Kind == KafkaBackup.KindName
+            ? new JobReport { Backup = new BackupReport() }
+            : new JobReport { Restore = new RestoreReport() };
+
+    /// <summary>The commit that the worker has last sent. Null if it has sent none.</summary>
+    public string? Commit { get; private set; }
+
+    /// <summary>Whether requests fail although the pod is Ready.</summary>
+    public bool IsUnreachable { get; set; }
+
+    public JobReport Report
+    {
+        get
+        {
+            lock (_lock)
+                return _report;
+        }
+    }
+
+    public void Update(Func<JobReport, JobReport> change)
+    {
+        lock (_lock)
+            _report = change(_report);
+    }
+
+    /// <summary>Stores a complete checkpoint of a backup.</summary>
+    public CheckpointSummary TakeCheckpoint()
+    {
+        lock (_lock)
+        {
+            var backup = _report.Backup ?? new BackupReport();
+            var sequence = backup.Recent is [.., var last] ? last.Sequence + 1 : 1;
+            var now = clock.GetUtcNow();
+            var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{resource}/{sequence}/{now.UtcTicks}"));
+            var checkpoint = new CheckpointSummary(sequence, now, Convert.ToHexStringLower(hash), Commit);
+            _report = _report with
+            {
+                Backup = backup with
+                {
+                    First = backup.First ?? checkpoint,
+                    Recent = [.. backup.Recent.Append(checkpoint).TakeLast(MaxRecent)],
+                },
+            };
+            return checkpoint;
+        }
+    }
+
+    internal JobReport Sync(SyncRequest request)
+    {
+        lock (_lock)
+        {
+            Commit = request.Commit ?? Commit;
+            if (
+                request.CheckpointRequest is { } id
+                && _report is { Fault: null, Backup: { } backup }
+                && !backup.CompletedRequests.Contains(id)
+            )
+            {
+                TakeCheckpoint();
+                _report = _report with
+                {
+                    Backup = _report.Backup! with { CompletedRequests = [.. backup.CompletedRequests, id] },
+                };
+            }
+
+            if (request.Cancel && _report.Restore is { Phase: not RestorePhase.Completed } restore)
+            {
+                _report = new JobReport
+                {
+                    Restore = restore with { Phase = RestorePhase.Failed, IsFenced = false },
+                    Fault = new JobFault(BackupReasons.RestoreCanceled, "the restore was canceled"),
+                };
+            }
+
+            return _report;
+        }
+    }
+}

@@ -1,0 +1,141 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Simulation.Kafka;
+
+/// <summary>
+/// Simulates the producers and the consumer groups of one cluster. No record is stored: each offset is computed from
+/// a constant write rate. Guarded by the cluster's lock.
+/// </summary>
+internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
+{
+    private static readonly TimeSpan DefaultRetention = TimeSpan.FromDays(7);
+
+    private readonly SortedDictionary<string, SimulatedGroup> _groups = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Traffic> _traffic = new(StringComparer.Ordinal);
+
+    public void SetTraffic(string topic, double recordsPerSecond, DateTimeOffset since) =>
+        _traffic[topic] = new Traffic(recordsPerSecond, since);
+
+    public void Set(SimulatedGroup group) => _groups[group.Id] = group;
+
+    public void Delete(string id) => _groups.Remove(id);
+
+    /// <summary>Lists the groups, except those whose coordinator does not respond.</summary>
+    public ConsumerGroupsView Describe(NameSelection selection, DateTimeOffset now)
+    {
+        var live = brokers.Live;
+        var listed = _groups
+            .Values.Where(group => selection.Matches(group.Id))
+            .Where(group => IsResponsive(live[group.Id.Sum(character => character) % live.Length].Id));
+        var unresponsive = live.FirstOrDefault(broker => !IsResponsive(broker.Id));
+        return new ConsumerGroupsView(
+            [.. listed.Select(group => ViewOf(group, now))],
+            unresponsive is null ? null : $"list groups: broker {unresponsive.Id}: no response"
+        );
+    }
+
+    public IReadOnlyDictionary<PartitionId, Observed<OffsetRange>> ListOffsets(
+        IEnumerable<PartitionId> partitions,
+        DateTimeOffset now
+    ) => ReadFromLeaders(partitions, partition => RangeOf(partition, now));
+
+    public IReadOnlyDictionary<PartitionId, Observed<TimedOffset?>> FindOffsets(
+        IEnumerable<PartitionId> partitions,
+        DateTimeOffset time,
+        DateTimeOffset now
+    ) => ReadFromLeaders(partitions, partition => FirstRecordAfter(partition, time, now));
+
+    public IReadOnlyDictionary<string, TimeSpan> DescribeRetention(IEnumerable<string> names) =>
+        names
+            .Where(name => RetentionOf(name) is not null)
+            .ToImmutableDictionary(name => name, name => RetentionOf(name)!.Value, StringComparer.Ordinal);
+
+    private bool IsResponsive(int broker) => brokers.IsUp(broker) && !brokers.Unresponsive.Contains(broker);
+
+    private ConsumerGroupView ViewOf(SimulatedGroup group, DateTimeOffset now)
+    {
+        var partitions = group
+            .Topics.SelectMany(name =>
+                (topics.Find(name)?.Partitions ?? []).Select(partition => new PartitionId(name, partition.Id))
+            )
+            .ToList();
+        var members = Enumerable
+            .Range(0, group.Members)
+            .Select(member => new GroupMember(
+                $"{group.Id}-{member}-member",
+                null,
+                $"{group.Id}-{member}",
+                $"/10.244.0.{10 + member}",
+                [.. partitions.Where((_, index) => index % group.Members == member)]
+            ));
+        var readUpTo = now - group.Delay(now);
+        var offsets = partitions.ToDictionary(partition => partition, partition => EndAt(partition, readUpTo));
+        return new ConsumerGroupView(
+            group.Id,
+            group.Protocol,
+            group.Members == 0 ? "Empty" : "Stable",
+            new Observed<ImmutableArray<GroupMember>>.Known([.. members]),
+            new Observed<IReadOnlyDictionary<PartitionId, long>>.Known(offsets)
+        );
+    }
+
+    private Dictionary<PartitionId, Observed<T>> ReadFromLeaders<T>(
+        IEnumerable<PartitionId> partitions,
+        Func<PartitionId, T> read
+    )
+    {
+        var results = new Dictionary<PartitionId, Observed<T>>();
+        foreach (var id in partitions)
+        {
+            if (topics.Find(id.Topic)?.Partitions.ElementAtOrDefault(id.Number) is not { } partition)
+                continue;
+            results[id] =
+                partition.View.Leader is { } leader && IsResponsive(leader)
+                    ? new Observed<T>.Known(read(id))
+                    : new Observed<T>.Unknown($"list the offsets of {id}: it has no leader");
+        }
+
+        return results;
+    }
+
+    private OffsetRange RangeOf(PartitionId partition, DateTimeOffset now)
+    {
+        var start = RetentionOf(partition.Topic) is { } retention ? EndAt(partition, now - retention) : 0;
+        return new OffsetRange(start, EndAt(partition, now));
+    }
+
+    private TimedOffset? FirstRecordAfter(PartitionId partition, DateTimeOffset time, DateTimeOffset now)
+    {
+        var range = RangeOf(partition, now);
+        var offset = Math.Max(EndAt(partition, time), range.Start);
+        if (offset >= range.End)
+            return null;
+        var since = _traffic[partition.Topic].Since;
+        return new TimedOffset(offset, since + TimeSpan.FromSeconds((offset + 1) / RateOf(partition)));
+    }
+
+    private long EndAt(PartitionId partition, DateTimeOffset time) =>
+        _traffic.TryGetValue(partition.Topic, out var traffic) && time > traffic.Since
+            ? (long)((time - traffic.Since).TotalSeconds * RateOf(partition))
+            : 0;
+
+    /// <summary>The rates of the partitions differ by up to 20%, as they do with real keys.</summary>
+    private double RateOf(PartitionId partition) =>
+        _traffic[partition.Topic].RecordsPerSecond * (1 + (partition.Number * 3 % 5 * 0.05));
+
+    private TimeSpan? RetentionOf(string name)
+    {
+        if (topics.Find(name) is not { } topic || topic.Config.GetValueOrDefault("cleanup.policy") == "compact")
+            return null;
+        if (!long.TryParse(topic.Config.GetValueOrDefault("retention.ms"), CultureInfo.InvariantCulture, out var limit))
+            return DefaultRetention;
+        return limit < 0 || limit > TimeSpan.FromDays(36_500).TotalMilliseconds
+            ? null
+            : TimeSpan.FromMilliseconds(limit);
+    }
+
+    private sealed record Traffic(double RecordsPerSecond, DateTimeOffset Since);
+}

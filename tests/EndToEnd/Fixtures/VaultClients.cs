@@ -1,0 +1,155 @@
+using System.Collections.Concurrent;
+using Confluent.Kafka;
+
+namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
+
+/// <summary>
+/// The applications of the <c>vault</c> cluster. Their configuration never changes, and the producer and the consumer
+/// that run in the background are never restarted. Thread-safe.
+/// </summary>
+internal sealed class VaultClients(string bootstrapServers, string caPem, string password) : IAsyncDisposable
+{
+    private const string Topic = VaultManifests.TopicName;
+
+    private static readonly TimeSpan ReadTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
+
+    private readonly CancellationTokenSource _stop = new();
+    private readonly ConcurrentBag<Task> _running = [];
+
+    /// <summary>The records of the background producer that the broker has acknowledged, in order.</summary>
+    public ConcurrentQueue<(string Value, DateTimeOffset At)> Acknowledged { get; } = [];
+
+    /// <summary>The error of each record of the background producer that failed.</summary>
+    public ConcurrentQueue<ErrorCode> WriteErrors { get; } = [];
+
+    /// <summary>The records that the background consumer has received, in order.</summary>
+    public ConcurrentQueue<string> Received { get; } = [];
+
+    /// <summary>Starts a producer that sends one new record after another, whether or not the last one failed.</summary>
+    public void StartProducer() => _running.Add(ProduceAsync());
+
+    /// <summary>Starts a consumer that commits each record before it counts as received.</summary>
+    public void StartConsumer() =>
+        _running.Add(
+            Task.Factory.StartNew(
+                Consume,
+                CancellationToken.None,
+                TaskCreationOptions.LongRunning,
+                TaskScheduler.Default
+            )
+        );
+
+    public async Task WriteAsync(IEnumerable<string> values)
+    {
+        using var producer = CreateProducer(ReadTimeout);
+        await Task.WhenAll(values.Select(value => producer.ProduceAsync(Topic, ToMessage(value))));
+    }
+
+    /// <summary>Reads the next records of a group, and commits its position after them.</summary>
+    public List<string> ReadNext(string group, int count)
+    {
+        using var consumer = CreateConsumer(group);
+        consumer.Subscribe(Topic);
+        var values = Enumerable.Range(0, count).Select(_ => Next(consumer).Message.Value).ToList();
+        consumer.Commit();
+        consumer.Close();
+        return values;
+    }
+
+    /// <summary>Reads the topic from its beginning to its current end.</summary>
+    public List<string> ReadAll()
+    {
+        using var consumer = CreateConsumer("reader");
+        var partition = new TopicPartition(Topic, 0);
+        var end = consumer.QueryWatermarkOffsets(partition, ReadTimeout).High.Value;
+        consumer.Assign(new TopicPartitionOffset(partition, Offset.Beginning));
+        return [.. Enumerable.Range(0, (int)end).Select(_ => Next(consumer).Message.Value)];
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stop.CancelAsync();
+        await Task.WhenAll(_running);
+        _stop.Dispose();
+    }
+
+    private static Message<Null, string> ToMessage(string value) => new() { Value = value };
+
+    private static ConsumeResult<Ignore, string> Next(IConsumer<Ignore, string> consumer) =>
+        consumer.Consume(ReadTimeout) ?? throw new TimeoutException($"Received no record within {ReadTimeout}.");
+
+    private async Task ProduceAsync()
+    {
+        using var producer = CreateProducer(TimeSpan.FromSeconds(2));
+        for (var number = 0; !_stop.IsCancellationRequested; number++)
+        {
+            try
+            {
+                await producer.ProduceAsync(Topic, ToMessage($"steady {number}"));
+                Acknowledged.Enqueue(($"steady {number}", DateTimeOffset.UtcNow));
+            }
+            catch (KafkaException failure)
+            {
+                WriteErrors.Enqueue(failure.Error.Code);
+            }
+
+            await Task.Delay(Pause);
+        }
+    }
+
+    private void Consume()
+    {
+        using var consumer = CreateConsumer("steady");
+        consumer.Subscribe(Topic);
+        while (!_stop.IsCancellationRequested)
+        {
+            ConsumeResult<Ignore, string>? result = null;
+            try
+            {
+                result = consumer.Consume(Pause);
+                if (result is not null)
+                    consumer.Commit(result);
+            }
+            catch (KafkaException failure) when (!failure.Error.IsFatal)
+            {
+                // The topic is missing or fenced, or the cluster is gone. An application would keep polling too.
+                Thread.Sleep(Pause);
+            }
+
+            if (result is not null)
+                Received.Enqueue(result.Message.Value);
+        }
+    }
+
+    private IProducer<Null, string> CreateProducer(TimeSpan timeout) =>
+        new ProducerBuilder<Null, string>(
+            new ProducerConfig(Connection()) { Acks = Acks.All, MessageTimeoutMs = (int)timeout.TotalMilliseconds }
+        )
+            .SetLogHandler((_, _) => { })
+            .Build();
+
+    private IConsumer<Ignore, string> CreateConsumer(string group) => new ConsumerBuilder<Ignore, string>(
+            new ConsumerConfig(Connection())
+            {
+                GroupId = $"teller-{group}",
+                AutoOffsetReset = AutoOffsetReset.Earliest,
+                EnableAutoCommit = false,
+            }
+        ).SetLogHandler((_, _) => { }).Build();
+
+    private ClientConfig Connection() =>
+        new()
+        {
+            BootstrapServers = bootstrapServers,
+            SecurityProtocol = SecurityProtocol.SaslSsl,
+            SslCaPem = caPem,
+            // The rebuilt broker may run on another node, whose address its certificate then names. The CA is verified.
+            SslEndpointIdentificationAlgorithm = SslEndpointIdentificationAlgorithm.None,
+            SaslMechanism = SaslMechanism.ScramSha512,
+            SaslUsername = "teller",
+            SaslPassword = password,
+            TopicMetadataRefreshIntervalMs = 1000,
+            ReconnectBackoffMaxMs = 1000,
+        };
+}

@@ -1,0 +1,365 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using Confluent.Kafka;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Backups;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using GitOpsKafka.Tests.Integration.Crashes;
+using k8s;
+using k8s.Models;
+using Xunit.Abstractions;
+
+namespace GitOpsKafka.Tests.EndToEnd;
+
+/// <summary>
+/// Follows docs/guides/restore.md with real backup pods and a real S3 server. Under soak, it then also follows
+/// docs/guides/disaster-recovery.md.
+/// </summary>
+[Collection(RealPlatformCollection.Name)]
+public sealed class RecoveryTests(RealPlatform platform, ITestOutputHelper output) : IAsyncLifetime
+{
+    private const string Namespace = VaultManifests.Namespace;
+    private const string Topic = $"kafkatopic/{VaultManifests.TopicName}";
+    private const string PlatformFile = "vault.yaml";
+    private const string TopicFile = "vault-topic.yaml";
+    private const string RestoreFile = "vault-restore.yaml";
+
+    private static readonly CancellationToken None = CancellationToken.None;
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(4);
+    private static readonly List<string> Deposits = [.. Enumerable.Range(0, 100).Select(number => $"deposit {number}")];
+    private static readonly string RepositoryManifest = Path.Combine(
+        Checkout.Root,
+        "manifests/install/repository.yaml"
+    );
+
+    private readonly long _started = Stopwatch.GetTimestamp();
+    private readonly TempFolder _folder = new("recovery");
+    private SeaweedServer? _store;
+
+    private SeaweedServer Store => _store!;
+
+    private VaultManifests Manifests => new(Store.Endpoint, Store.Bucket);
+
+    private string KeyFile => _folder.File("key");
+
+    private ClusterDiagnostics Diagnostics => new(platform.Kubernetes, platform.Cluster.Kubectl);
+
+    public Task InitializeAsync() =>
+        File.WriteAllTextAsync(KeyFile, Convert.ToBase64String(RandomNumberGenerator.GetBytes(32)));
+
+    public async Task DisposeAsync()
+    {
+        if (_store is not null)
+            await _store.DisposeAsync();
+        _folder.Dispose();
+    }
+
+    [SkippableFact]
+    public async Task Lost_records_are_recovered_while_the_clients_keep_running()
+    {
+        var skipReason = platform.SkipReason ?? TestDependencies.WithNodes.SeaweedSkipReason;
+        Skip.If(skipReason is not null, skipReason);
+        Skip.IfNot(platform.Cluster.IsLocal, $"The nodes of {NodeCluster.KubeconfigVariable} do not have the image.");
+        try
+        {
+            await using var clients = await ProvisionAsync();
+            await DeleteTopicAsync(clients);
+            await UndoAsync(clients);
+            if (Campaign.IsSoak)
+                await RecoverAsync(clients);
+            await AssertAuditLogAsync();
+        }
+        catch (Exception)
+        {
+            output.WriteLine(await Diagnostics.DescribeAsync());
+            output.WriteLine(platform.Reconciler.LogTail());
+            output.WriteLine(platform.Worker.LogTail());
+            throw;
+        }
+        finally
+        {
+            // This also ends a suspension.
+            await KubectlAsync("delete", "--filename", RepositoryManifest, "--ignore-not-found");
+            await platform.RemoveAsync(PlatformFile, TopicFile, RestoreFile);
+        }
+
+        await WaitUntilAsync(async () => await FindAsync("kafkabackup/vault") is null, "the backup to be deleted");
+    }
+
+    private async Task<VaultClients> ProvisionAsync()
+    {
+        var address = System.Net.IPAddress.Parse(platform.Cluster.Host);
+        // The store takes a while to start, but needs no CPU for that.
+        var loading = ProductImage.LoadAsync(platform.Cluster);
+        _store = await SeaweedServer.StartAsync(TestDependencies.WithNodes, address, None);
+        await loading;
+        await KubectlAsync("apply", "--filename", RepositoryManifest);
+        await platform.Namespaces.CreateAsync(Namespace);
+        await CreateBackupSecretsAsync();
+        LogStep("store and image ready");
+
+        await PushAsync(
+            "Add the vault",
+            (PlatformFile, Manifests.Platform(isRebuilt: false)),
+            (TopicFile, VaultManifests.Topic)
+        );
+        await WaitForReadyAsync("kafkacluster/vault", Topic, "kafkauser/teller", "kafkabackup/vault");
+        var secret = await ReadSecretAsync("teller");
+        var listener = (await FindAsync("kafkacluster/vault"))!.Value.GetProperty("status").GetProperty("listeners")[0];
+        return new VaultClients(
+            listener.GetProperty("bootstrapServers").GetString()!,
+            Encoding.UTF8.GetString(secret["ca.crt"]),
+            Encoding.UTF8.GetString(secret["password"])
+        );
+    }
+
+    private async Task DeleteTopicAsync(VaultClients clients)
+    {
+        await WaitForCheckpointAsync();
+        var coverage = (await PlanAsync(TopicFile, "", "KafkaTopic")).GetProperty("backups")[0];
+        Assert.True(coverage.GetProperty("covered").GetBoolean(), coverage.ToString());
+
+        // The deletion follows these writes immediately, so they depend on the final checkpoint.
+        clients.StartConsumer();
+        await clients.WriteAsync(Deposits);
+        Assert.Equal(Deposits[..40], clients.ReadNext("billing", 40));
+        await WaitUntilAsync(() => clients.Received.Count == Deposits.Count, "the consumer to read all deposits");
+        await PushAsync("Delete the deposits by mistake", (TopicFile, null));
+        await WaitUntilAsync(async () => await FindAsync(Topic) is null, "the topic to be deleted");
+        LogStep("topic deleted");
+    }
+
+    private async Task UndoAsync(VaultClients clients)
+    {
+        clients.StartProducer();
+        var preview = (await PlanAsync(RestoreFile, VaultManifests.Undo, "KafkaRestore")).GetProperty("restore");
+        Assert.True(preview.TryGetProperty("records", out var records), preview.ToString());
+        Assert.Equal(Deposits.Count, records.GetInt32());
+
+        var started = Stopwatch.GetTimestamp();
+        await PushAsync("Undo the deletion", (TopicFile, VaultManifests.Topic), (RestoreFile, VaultManifests.Undo));
+        await WaitForReadyAsync("kafkarestore/undo", Topic);
+        await WaitForClientsAsync(clients);
+        LogStep($"undo took {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s");
+
+        Assert.Contains(ErrorCode.TopicAuthorizationFailed, clients.WriteErrors);
+        Assert.Equal(Deposits, clients.ReadAll()[..Deposits.Count]);
+        Assert.Equal(Deposits[40..60], clients.ReadNext("billing", 20));
+        Assert.Equal(Deposits, clients.Received.Where(Deposits.Contains));
+    }
+
+    private async Task RecoverAsync(VaultClients clients)
+    {
+        var clusterCa = await ReadSecretAsync("vault-cluster-ca-key");
+        var clientsCa = await ReadSecretAsync("vault-clients-ca-key");
+        var password = (await ReadSecretAsync("teller"))["password"];
+        await WaitForCheckpointAsync();
+        var incident = DateTimeOffset.UtcNow;
+        await KubectlAsync("delete", "namespace", Namespace, "--timeout=240s");
+        LogStep("namespace and volumes deleted");
+
+        var started = Stopwatch.GetTimestamp();
+        await RunCliAsync(["suspend", .. Source]);
+        await RunCliAsync(["backup", "verify", .. BackupLocation]);
+        await KubectlAsync("create", "namespace", Namespace);
+        await CreateBackupSecretsAsync();
+        await CreateSecretAsync("saved-cluster-ca", ("ca.crt", clusterCa["ca.crt"]), ("ca.key", clusterCa["ca.key"]));
+        await CreateSecretAsync("saved-clients-ca", ("ca.crt", clientsCa["ca.crt"]), ("ca.key", clientsCa["ca.key"]));
+        await CreateSecretAsync("saved-passwords", ("teller", password));
+        await PushAsync(
+            "Recover the vault",
+            (PlatformFile, Manifests.Platform(isRebuilt: true)),
+            (RestoreFile, Manifests.Recovery(incident))
+        );
+        await WaitUntilAsync(IsSourceAtHeadAsync, "the reconciler to read the recovery commit");
+        await RunCliAsync(["resume", .. Source]);
+        await WaitForReadyAsync("kafkarestore/recovery", Topic);
+        await WaitForClientsAsync(clients);
+        var recoveryTime = Stopwatch.GetElapsedTime(started);
+
+        var point = ResourceJson.Read<KafkaRestore>((await FindAsync("kafkarestore/recovery"))!.Value).Status!.Point!;
+        var acknowledged = clients.Acknowledged.ToList();
+        var stored = clients.ReadAll();
+        var lost = acknowledged.FindAll(record => !stored.Contains(record.Value));
+        LogStep(
+            $"recovery time {recoveryTime.TotalSeconds:0.0} s; recovery point "
+                + $"{(incident - point.Time).TotalSeconds:0.0} s before the incident; {lost.Count} later records lost"
+        );
+        Assert.All(lost, record => Assert.InRange(record.At, point.Time, DateTimeOffset.UtcNow - recoveryTime));
+        Assert.Equal(Deposits, stored[..Deposits.Count]);
+        Assert.Equal(Deposits[60..], clients.ReadNext("billing", 40));
+        Assert.Equal(Deposits, clients.Received.Where(Deposits.Contains));
+        await WaitForReadyAsync("kafkacluster/vault", "kafkauser/teller", "kafkabackup/vault");
+    }
+
+    private async Task AssertAuditLogAsync()
+    {
+        var events = (await platform.AuditAsync("export"))
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            .Select(line => EventCodec.Decode(JsonElement.Parse(line).GetProperty("value").GetBytesFromBase64()))
+            .Select(decoded => Assert.IsType<DecodedEvent.Known>(decoded).Envelope.Data)
+            .Where(data => data.About.Namespace == Namespace)
+            .ToList();
+
+        Assert.Equal(
+            Campaign.IsSoak ? ["undo completed", "recovery completed"] : ["undo completed"],
+            events
+                .OfType<PlatformEvent.RestoreFinished>()
+                .Select(end => $"{end.Resource.Name} {end.Reason ?? "completed"}")
+                .Order()
+                .Reverse()
+        );
+        var checkpoints = events.OfType<PlatformEvent.CheckpointStored>().Select(stored => stored.Hash).ToList();
+        Assert.Contains(
+            events.OfType<PlatformEvent.RestoreStarted>().Single(start => start.Resource.Name == "undo").Hash,
+            checkpoints
+        );
+        Assert.Single(events.OfType<PlatformEvent.ChangeApplied>(), applied =>
+            applied.Effects is [var first, ..] && first.StartsWith("take a final checkpoint", StringComparison.Ordinal)
+        );
+    }
+
+    private static string[] Source => ["source/platform", "--namespace", Installation.Namespace];
+
+    private string[] BackupLocation =>
+        [
+            $"--from=s3://{Store.Bucket}/{VaultManifests.Prefix}",
+            $"--endpoint={Store.Endpoint}",
+            $"--access-key-id-file={Store.AccessKeyIdFile}",
+            $"--secret-access-key-file={Store.SecretAccessKeyFile}",
+            $"--encryption-key-file={KeyFile}",
+        ];
+
+    private async Task<bool> IsSourceAtHeadAsync()
+    {
+        var source = await platform.Kubernetes.CoreV1.ReadNamespacedConfigMapAsync(
+            RepositoryConfigMap.Name,
+            Installation.Namespace
+        );
+        return source
+            .Data[RepositoryConfigMap.StatusKey]
+            .Contains(await platform.GetHeadAsync(), StringComparison.Ordinal);
+    }
+
+    /// <summary>Waits until the producer has written another record, and the consumer has received it.</summary>
+    private async Task WaitForClientsAsync(VaultClients clients)
+    {
+        var count = clients.Acknowledged.Count;
+        await WaitUntilAsync(() => clients.Acknowledged.Count > count, "the producer to continue");
+        var (value, _) = clients.Acknowledged.ElementAt(count);
+        await WaitUntilAsync(() => clients.Received.Contains(value), "the consumer to continue");
+    }
+
+    private Task WaitForCheckpointAsync()
+    {
+        var now = DateTimeOffset.UtcNow;
+        return WaitUntilAsync(
+            async () =>
+                ResourceJson
+                    .Read<KafkaBackup>((await FindAsync("kafkabackup/vault"))!.Value)
+                    .Status?.LastRecoverablePoint?.Time > now,
+            "a new checkpoint"
+        );
+    }
+
+    /// <summary>Waits until each resource is Ready, and fails as soon as a restore has failed.</summary>
+    private async Task WaitForReadyAsync(params string[] resources)
+    {
+        foreach (var resource in resources)
+        {
+            await WaitUntilAsync(() => IsReadyAsync(resource), $"{resource} to be Ready");
+            LogStep($"{resource} ready");
+        }
+    }
+
+    private async Task<bool> IsReadyAsync(string resource)
+    {
+        if (await FindAsync(resource) is not { } live || !live.TryGetProperty("status", out var status))
+            return false;
+        Assert.False(status.TryGetProperty("failure", out _), $"{resource} has failed: {status}");
+        return status.TryGetProperty("conditions", out var conditions)
+            && conditions
+                .EnumerateArray()
+                .Any(entry =>
+                    entry.GetProperty("type").ValueEquals("Ready") && entry.GetProperty("status").ValueEquals("True")
+                );
+    }
+
+    private Task WaitUntilAsync(Func<bool> condition, string description) =>
+        WaitUntilAsync(() => Task.FromResult(condition()), description);
+
+    private Task WaitUntilAsync(Func<Task<bool>> condition, string description) =>
+        Eventually.TrueAsync(
+            async () =>
+            {
+                if (await condition())
+                    return true;
+                if (await Diagnostics.FindFailedPodAsync() is { } failure)
+                    Assert.Fail($"Stopped waiting for {description}, because {failure}");
+                // Listing all pods takes CPU time away from them.
+                await Task.Delay(TimeSpan.FromMilliseconds(500));
+                return false;
+            },
+            description,
+            WaitTimeout
+        );
+
+    /// <summary>Returns the change of one kind from the plan of a new file content.</summary>
+    private async Task<JsonElement> PlanAsync(string file, string text, string kind) =>
+        (await platform.PlanAsync(file, text))
+            .GetProperty("changes")
+            .EnumerateArray()
+            .Single(change =>
+                change.GetProperty("resource").GetString()!.StartsWith($"{kind}/{Namespace}/", StringComparison.Ordinal)
+            );
+
+    private Task PushAsync(string message, params (string File, string? Text)[] files) =>
+        platform.PushAsync(files.ToDictionary(file => file.File, file => file.Text), message);
+
+    private Task<JsonElement?> FindAsync(string resource) => platform.FindAsync(resource, Namespace);
+
+    private Task<string> KubectlAsync(params string[] arguments) => platform.Cluster.Kubectl.GetAsync(None, arguments);
+
+    private async Task RunCliAsync(string[] arguments)
+    {
+        var environment = new Dictionary<string, string?> { ["KUBECONFIG"] = platform.Cluster.KubeconfigPath };
+        (
+            await ToolRun.RunAsync("dotnet", [Checkout.GetProgramPath("cli"), .. arguments], None, environment)
+        ).EnsureSuccess();
+    }
+
+    private async Task CreateBackupSecretsAsync()
+    {
+        await CreateSecretAsync(
+            "backup-bucket",
+            ("access-key-id", Encoding.UTF8.GetBytes(Store.AccessKeyId)),
+            ("secret-access-key", Encoding.UTF8.GetBytes(Store.SecretAccessKey))
+        );
+        await CreateSecretAsync("backup-key", ("key", await File.ReadAllBytesAsync(KeyFile)));
+    }
+
+    private Task<V1Secret> CreateSecretAsync(string name, params (string Key, byte[] Value)[] data) =>
+        platform.Kubernetes.CoreV1.CreateNamespacedSecretAsync(
+            new V1Secret
+            {
+                Metadata = new V1ObjectMeta { Name = name },
+                Data = data.ToDictionary(entry => entry.Key, entry => entry.Value),
+            },
+            Namespace
+        );
+
+    private async Task<IDictionary<string, byte[]>> ReadSecretAsync(string name) =>
+        (await platform.Kubernetes.CoreV1.ReadNamespacedSecretAsync(name, Namespace)).Data;
+
+    private void LogStep(string step)
+    {
+        var seconds = Stopwatch.GetElapsedTime(_started).TotalSeconds;
+        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{seconds, 6:0.0} s  {step}"));
+    }
+}

@@ -1,0 +1,122 @@
+using static GitOpsKafka.Tests.Integration.Charts.RenderedObjects;
+
+namespace GitOpsKafka.Tests.Integration.Charts;
+
+/// <summary>Renders the chart with the console.</summary>
+public sealed class ConsoleChartTests : IDisposable
+{
+    /// <summary>The values without which the console cannot be enabled.</summary>
+    public const string RequiredValues = """
+        console:
+          enabled: true
+          url: https://kafka.example.com:8443
+          oidc: {issuerUrl: "https://id.example.com", clientId: console}
+        """;
+
+    private const string Name = "gitopskafka-console";
+
+    private readonly HelmChart _chart = new();
+
+    [SkippableFact]
+    public async Task Options_reach_the_pod_the_ingress_and_the_network_policy()
+    {
+        var chart = await RenderAsync(
+            """
+            networkPolicy: {enabled: true, consoleFrom: [{podSelector: {}}], metricsFrom: [{namespaceSelector: {}}]}
+            console:
+              enabled: true
+              url: https://kafka.example.com:8443
+              replicas: 2
+              secretName: login
+              eventsSecretName: auditor
+              scratchSize: 2Gi
+              tlsClusters: {streaming: [orders]}
+              ingress: {enabled: true, className: nginx, tlsSecretName: tls, annotations: {a: b}}
+              extraEnv: [{name: HTTPS_PROXY, value: "http://proxy:3128"}]
+              oidc:
+                issuerUrl: https://id.example.com
+                clientId: "4711"
+                publicClient: true
+                scopes: [email, groups]
+                usernameClaim: email
+                usernamePrefix: "-"
+                groupsClaim: groups
+                groupsPrefix: "oidc:"
+                groupsPattern: '^kafka-\d+'
+                requiredClaims: {hd: example.com}
+                caCertificate: "-----BEGIN CERTIFICATE-----\nAAAA\n"
+            """
+        );
+
+        var variables = chart.Container("console")["env"]!
+            .AsArray()
+            .Select(entry => $"{entry!["name"]}={entry["value"]}");
+        Assert.Equal(
+            [
+                "Oidc__CaCertificate=-----BEGIN CERTIFICATE-----\nAAAA\n",
+                "Oidc__ClientId=4711",
+                "Oidc__GroupsClaim=groups",
+                @"Oidc__GroupsPattern=^kafka-\d+",
+                "Oidc__GroupsPrefix=oidc:",
+                "Oidc__IssuerUrl=https://id.example.com",
+                "Oidc__RequiredClaims__hd=example.com",
+                "Oidc__Scopes=email groups",
+                "Oidc__UsernameClaim=email",
+                "Oidc__UsernamePrefix=-",
+            ],
+            variables.Where(variable => variable.StartsWith("Oidc__", StringComparison.Ordinal))
+        );
+        Assert.Equal("http://proxy:3128", chart.Variable("console", "HTTPS_PROXY"));
+        AssertIs("'https://kafka.example.com:8443'", chart.Settings["Console__Url"]);
+        var volumes = chart.Pod("console")["volumes"];
+        AssertIs("login", Named(volumes, "console")!["secret"]!["secretName"]);
+        AssertIs("auditor", Named(volumes, "bus")!["secret"]!["secretName"]);
+        AssertIs("{sizeLimit: 2Gi}", Named(volumes, "data")!["emptyDir"]);
+        AssertIs("1", chart.Get("PodDisruptionBudget", Name)["spec"]!["maxUnavailable"]);
+        var ingress = chart.Get("Ingress", Name)["spec"]!;
+        AssertIs("[{hosts: [kafka.example.com], secretName: tls}]", ingress["tls"]);
+        AssertIs("kafka.example.com", ingress["rules"]![0]!["host"]);
+        AssertIs("nginx", ingress["ingressClassName"]);
+        AssertIs(
+            """
+            [{from: [{namespaceSelector: {}}], ports: [{port: 8081, protocol: TCP}]},
+            {from: [{podSelector: {}}], ports: [{port: 8080, protocol: TCP}]}]
+            """,
+            chart.Get("NetworkPolicy", Name)["spec"]!["ingress"]
+        );
+        var certificates = chart.Get("Role", $"{Name}-certificates");
+        AssertIs("streaming", certificates["metadata"]!["namespace"]);
+        AssertIs(
+            """[{apiGroups: [""], resources: [secrets], resourceNames: [orders-operator-certs], verbs: [get]}]""",
+            certificates["rules"]
+        );
+    }
+
+    [SkippableFact]
+    public async Task Console_is_absent_by_default_and_reads_no_Secret_for_an_external_topic()
+    {
+        var defaults = await RenderAsync("{}");
+        var enabled = await RenderAsync(RequiredValues);
+
+        Assert.All(defaults.All, item => Assert.DoesNotMatch("(?i)console", item.ToJsonString()));
+        Assert.DoesNotMatch("secrets", enabled.Get("ClusterRole", Name).ToJsonString());
+        Assert.DoesNotMatch("secrets", enabled.Get("Role", $"{Name}-audit").ToJsonString());
+        Assert.Empty(enabled.OfKind("Ingress"));
+    }
+
+    [SkippableTheory]
+    [InlineData("console: {enabled: true, url: 'https://kafka.example.com'}", "needs an OIDC login")]
+    [InlineData("console: {url: 'http://kafka.example.com'}", "/console/url")]
+    [InlineData("console: {tlsClusters: {streaming: []}}", "/console/tlsClusters/streaming")]
+    public async Task Unsafe_values_are_rejected(string values, string error)
+    {
+        var run = await _chart.TemplateAsync(values);
+
+        Assert.Equal(1, run.ExitCode);
+        Assert.Contains(error, run.Error, StringComparison.Ordinal);
+    }
+
+    public void Dispose() => _chart.Dispose();
+
+    private Task<RenderedObjects> RenderAsync(string values) => _chart.RenderAsync(values, "--set=crds.install=false");
+}

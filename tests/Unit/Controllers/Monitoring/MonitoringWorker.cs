@@ -1,0 +1,143 @@
+using System.Diagnostics.Metrics;
+using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Clusters;
+using GitOpsKafka.Controllers.Clusters.Health;
+using GitOpsKafka.Controllers.Clusters.Monitoring;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Tests.Unit.Controllers.Applying;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Monitoring;
+
+/// <summary>
+/// The real services of a worker, whose canary reports what the <see cref="MonitoredCluster"/> prescribes.
+/// </summary>
+internal sealed class MonitoringWorker : IAsyncDisposable
+{
+    private readonly MonitoredCluster _cluster;
+    private readonly ServiceProvider _services;
+    private readonly ChangeHandler _handler;
+    private readonly CancellationTokenSource _stop = new();
+    private readonly Meter _meter;
+    private readonly Task _loops;
+    private bool _isDisposed;
+
+    public MonitoringWorker(MonitoredCluster cluster, string name)
+    {
+        _cluster = cluster;
+        var platform = cluster.Platform;
+        var api = new InterceptingKubernetesApi(
+            platform.Api,
+            write => BeforeWrite?.Invoke(write),
+            write => AfterWrite?.Invoke(write)
+        );
+        var caches = new WatchCaches(api, null, platform.Clock, new Random(1), NullLoggerFactory.Instance);
+        _services = TestWorkerServices
+            .Create(api, platform.Kafka, platform.Clock)
+            .AddMetrics()
+            .AddSingleton(caches)
+            .AddSingleton(Assignment)
+            .AddSingleton(new WorkerName(name))
+            .AddSingleton<IEventPublisher>(cluster.Bus)
+            .BuildServiceProvider();
+        // Each service is resolved once, because the container compiles it on the thread pool the second time.
+        _handler = _services.GetRequiredService<ChangeHandler>();
+        _meter = _services.GetRequiredService<IMeterFactory>().Create(SlaMetrics.Name);
+        Sink = _services.GetRequiredService<IProbeSink>();
+        _loops = Task.WhenAll(
+            caches.RunAsync(_stop.Token),
+            _services.GetRequiredService<ClusterStatusLoop>().RunAsync(_stop.Token),
+            _services.GetRequiredService<HealthLoop>().RunAsync(_stop.Token),
+            _services.GetRequiredService<SlaHistoryLoop>().RunAsync(_stop.Token),
+            ProbeAsync()
+        );
+    }
+
+    public WorkerAssignment Assignment { get; } = new();
+
+    public IProbeSink Sink { get; }
+
+    public Action<string>? BeforeWrite { get; set; }
+
+    public Action<string>? AfterWrite { get; set; }
+
+    /// <summary>The number of results that the canary has reported.</summary>
+    public int ProbeCount { get; private set; }
+
+    /// <summary>Applies a change, and returns the event of its outcome.</summary>
+    public async Task<PlatformEvent> ApplyAsync(
+        DesiredResource desired,
+        string? changeId = null,
+        FieldDelta[]? deltas = null,
+        CancellationToken superseded = default
+    )
+    {
+        var request = ChangeRequests.Of(desired, changeId) with { Deltas = [.. deltas ?? []] };
+        await _handler.HandleAsync(request, 1, superseded, _stop.Token);
+        return _cluster.Bus.RecordsOf(desired.Key)[^1].Event;
+    }
+
+    /// <summary>
+    /// Returns the SLA metrics by name and the values of the labels after the namespace and the cluster.
+    /// </summary>
+    public Dictionary<string, double> ReadMetrics()
+    {
+        var measured = new Dictionary<string, double>();
+        using var listener = new MeterListener();
+        listener.InstrumentPublished = (instrument, meterListener) =>
+        {
+            if (ReferenceEquals(instrument.Meter, _meter))
+                meterListener.EnableMeasurementEvents(instrument);
+        };
+        listener.SetMeasurementEventCallback<double>(
+            (instrument, value, tags, _) =>
+                measured[instrument.Name + string.Concat(tags[2..].ToArray().Select(tag => $" {tag.Value}"))] = value
+        );
+        listener.Start();
+        listener.RecordObservableInstruments();
+        return measured;
+    }
+
+    /// <summary>Stops the worker as SIGTERM does.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        if (_isDisposed)
+            return;
+        _isDisposed = true;
+#pragma warning disable VSTHRD103 // CancelAsync would leave the simulation's thread.
+        _stop.Cancel();
+#pragma warning restore VSTHRD103
+#pragma warning disable VSTHRD003 // The constructor started the loops.
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _loops);
+#pragma warning restore VSTHRD003
+        await _services.DisposeAsync();
+        _stop.Dispose();
+    }
+
+    private async Task ProbeAsync()
+    {
+        while (true)
+        {
+            await Task.Delay(TimeSpan.FromSeconds(1), _cluster.Platform.Clock, _stop.Token);
+            if (!_cluster.IsCanaryRunning || !Assignment.Owns(World.OrdersCluster))
+                continue;
+            var now = _cluster.Platform.Clock.GetUtcNow();
+            for (var broker = 0; broker < MonitoredCluster.Brokers; broker++, ProbeCount++)
+            {
+                Sink.Record(
+                    World.OrdersCluster,
+                    _cluster.Failing.Contains(broker)
+                        ? new ProbeResult(now, broker, ProbeOutcome.ProduceFailed, null, null)
+                        : new ProbeResult(now, broker, ProbeOutcome.Succeeded, _cluster.Latency, _cluster.Latency)
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,190 @@
+using System.Net;
+using AngleSharp.Dom;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.History;
+using GitOpsKafka.Queries.Overview;
+using GitOpsKafka.Tests.Unit.Queries.History;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Tests.Unit.Ui;
+
+/// <summary>Tests the overview, "Needs attention" and the search.</summary>
+public sealed class OverviewTests : IAsyncLifetime
+{
+    private const string Ready = "Ready True InSync";
+
+    private UiTestHost _host = null!;
+    private AuditIndex _index = null!;
+    private HistoryLog _log = null!;
+
+    public async Task InitializeAsync()
+    {
+        _host = await UiTestHost.StartAsync();
+        _index = _host.Services.GetRequiredService<AuditIndex>();
+        _log = new HistoryLog(_index) { Now = _host.Time.GetUtcNow().AddMinutes(-1) };
+    }
+
+    public async Task DisposeAsync() => await _host.DisposeAsync();
+
+    [Theory]
+    [InlineData("failed", "Correct the manifest", "Ready False RefusedByKafka", "Stalled True RefusedByKafka")]
+    [InlineData("blocked", "separate commit", Ready, "Blocked True DeletionProtected")]
+    [InlineData("blocked", "spec.userRef", "Ready False NoListener", "Blocked True NoListener")]
+    [InlineData("drifted", "revert it in the cluster", Ready, "Blocked True DriftReportOnly")]
+    public async Task Problem_has_its_type_and_its_remedy(string type, string remedy, params string[] conditions)
+    {
+        await ApplyAsync(HistoryLog.Orders, conditions);
+
+        var page = await _host.GetPageAsync($"/attention?type={type}");
+
+        var problem = Assert.Single(page.QuerySelectorAll(".attention-list > li"));
+        Assert.Equal("/topics/streaming/orders.v1", problem.QuerySelector("a")?.GetAttribute("href"));
+        Assert.Contains(remedy, problem.QuerySelector(".remedy")?.TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Normal_progress_needs_no_attention_but_a_long_wait_for_a_worker_does()
+    {
+        await ApplyAsync(
+            HistoryLog.Orders,
+            "Ready Unknown Progressing",
+            "Reconciling True Progressing",
+            "PartitionsHealthy False UnderReplicated"
+        );
+        await ApplyAsync(HistoryLog.Invoices);
+
+        var early = await ProblemsAsync();
+        _host.Time.Advance(AttentionScanner.NormalWait + TimeSpan.FromSeconds(1));
+
+        Assert.Empty(early);
+        Assert.Equal([$"waiting {HistoryLog.Invoices}"], await ProblemsAsync());
+    }
+
+    [Fact]
+    public async Task Blocked_creation_appears_until_it_is_unblocked()
+    {
+        var cause = HistoryLog.RequestOf(_log.Observe("Add orders"), HistoryLog.Orders).Cause;
+        var reason = new BlockReason("ManifestTooLarge", "the manifest has 2 MiB");
+        _log.Publish(
+            new PlatformEvent.ChangeBlocked("c1", ChangeOperation.Create, HistoryLog.Orders, cause, reason, [])
+        );
+
+        var page = await _host.GetPageAsync("/attention");
+        _log.Publish(new PlatformEvent.ChangeUnblocked(HistoryLog.Orders, reason.Code, _log.Now));
+
+        Assert.Equal("/changes/c1", page.QuerySelector(".attention-list a")?.GetAttribute("href"));
+        Assert.Equal(reason.Explanation, page.QuerySelector(".attention-list dd")?.TextContent);
+        Assert.StartsWith("Reduce it", page.QuerySelector(".remedy")?.TextContent, StringComparison.Ordinal);
+        Assert.Empty(await ProblemsAsync());
+    }
+
+    [Fact]
+    public async Task Reverted_drift_is_listed_for_a_day()
+    {
+        _log.Drift(_log.Observe("Add orders"), HistoryLog.Orders);
+
+        var recent = await _host.GetPageAsync("/attention");
+        _host.Time.Advance(TimeSpan.FromHours(25));
+        var later = await _host.GetPageAsync("/attention");
+
+        Assert.Contains("kubectl-edit", recent.QuerySelector("#reverted tbody")?.TextContent, StringComparison.Ordinal);
+        Assert.Null(later.QuerySelector("#reverted"));
+    }
+
+    [Fact]
+    public async Task Missing_audit_log_is_not_reported_as_all_clear()
+    {
+        var loading = await _host.GetPageAsync("/");
+        _index.ReportLive();
+        var live = await _host.GetPageAsync("/");
+
+        Assert.Equal("No known problems", loading.QuerySelector("#attention .empty-title")?.TextContent);
+        Assert.Equal("–", TileValue(loading, "Changes in progress"));
+        Assert.Equal("Nothing needs attention", live.QuerySelector("#attention .empty-title")?.TextContent);
+        Assert.Equal("0", TileValue(live, "Changes in progress"));
+    }
+
+    [Fact]
+    public async Task Cluster_that_needs_attention_comes_first_and_shows_its_change()
+    {
+        var unhealthy = ResourceKey.Parse("KafkaCluster/streaming/orders");
+        await ApplyAsync(ResourceKey.Parse("KafkaCluster/analytics/clicks"), Ready);
+        await ApplyAsync(unhealthy, Ready, "PartitionsHealthy False OfflinePartitions");
+        await ApplyAsync(HistoryLog.Orders, Ready);
+        _log.Start(HistoryLog.RequestOf(_log.Observe("Raise the heap"), unhealthy));
+        _index.ReportLive();
+
+        var page = await _host.GetPageAsync("/");
+
+        var cards = page.QuerySelectorAll(".cluster-card");
+        Assert.Equal(["orders", "clicks"], cards.Select(card => card.QuerySelector("h2")!.TextContent));
+        Assert.Matches("(?s)1 topic.*Unhealthy.*OfflinePartitions.*Raise the heap", cards[0].TextContent);
+        Assert.Equal(["2", "1", "0", "1", "1"], page.QuerySelectorAll(".tile-value").Select(tile => tile.TextContent));
+    }
+
+    [Theory]
+    [InlineData("/")]
+    [InlineData("/attention")]
+    [InlineData("/search?q=v1")]
+    public async Task Other_namespaces_do_not_affect_the_view_of_a_limited_viewer(string url)
+    {
+        _host.Viewer = Viewer.OfNamespaces("streaming");
+        _index.ReportLive();
+        await ApplyAsync(HistoryLog.Orders, Ready, "Blocked True DeletionProtected");
+        var before = await _host.GetJsonAsync(url);
+
+        await ApplyAsync(HistoryLog.Invoices, "Ready False RefusedByKafka");
+        await ApplyAsync(ResourceKey.Parse("KafkaCluster/payments/ledger"), Ready);
+        await ApplyAsync(HistoryLog.Source, "Ready False Unreachable");
+        var commit = _log.Observe("Add invoices.v1");
+        _log.Drift(commit, HistoryLog.Invoices);
+        _log.Start(HistoryLog.RequestOf(commit, HistoryLog.Invoices));
+
+        Assert.Contains("orders.v1", before.GetRawText(), StringComparison.Ordinal);
+        Assert.Equal(before.GetRawText(), (await _host.GetJsonAsync(url)).GetRawText());
+    }
+
+    [Fact]
+    public async Task Unknown_type_is_rejected_with_the_known_types()
+    {
+        var problem = await _host.GetJsonAsync("/attention?type=1", HttpStatusCode.BadRequest);
+
+        Assert.Contains(
+            "failed, unhealthy, blocked",
+            problem.GetProperty("detail").GetString(),
+            StringComparison.Ordinal
+        );
+    }
+
+    private static string? TileValue(IDocument page, string label) =>
+        page.QuerySelectorAll(".tile-label").Single(tile => tile.TextContent == label).NextElementSibling?.TextContent;
+
+    private async Task<List<string>> ProblemsAsync()
+    {
+        var items = (await _host.GetJsonAsync("/attention")).GetProperty("resources").GetProperty("items");
+        return [.. items.EnumerateArray().Select(item => $"{item.GetProperty("type")} {item.GetProperty("resource")}")];
+    }
+
+    /// <param name="conditions">Each is a type, a status and a reason, separated by spaces.</param>
+    private async Task ApplyAsync(ResourceKey key, params string[] conditions)
+    {
+        var json = conditions
+            .Select(condition => condition.Split(' '))
+            .Select(words =>
+                $$"""
+                    {"type": "{{words[0]}}", "status": "{{words[1]}}", "reason": "{{words[2]}}", "message": "details",
+                     "lastTransitionTime": "2026-03-01T12:00:00Z"}
+                    """
+            );
+        var spec = key.Kind == "KafkaTopic" ? """{"clusterRef": {"name": "orders"}}""" : "{}";
+        await _host.ApplyAsync(
+            $$"""
+            {"kind": "{{key.Kind}}", "metadata": {"name": "{{key.Name}}", "namespace": "{{key.Namespace}}"},
+             "spec": {{spec}}, "status": {"conditions": [{{string.Join(',', json)}}]} }
+            """
+        );
+    }
+}

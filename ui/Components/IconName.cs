@@ -1,0 +1,31 @@
+namespace GitOpsKafka.Ui.Components;
+
+public enum IconName
+{
+    Overview,
+    Cluster,
+    Source,
+    Topic,
+    Group,
+    User,
+    Connector,
+    Schema,
+    Backup,
+    Commit,
+    Change,
+    Log,
+    Clock,
+    Shield,
+    Success,
+    Warning,
+    Error,
+    Info,
+    Inactive,
+    Progress,
+    Search,
+    Theme,
+    Help,
+    Close,
+    Copy,
+    Empty,
+}

@@ -1,0 +1,112 @@
+using System.Security.Cryptography.X509Certificates;
+using Microsoft.Extensions.Options;
+using Microsoft.IdentityModel.Protocols;
+using Microsoft.IdentityModel.Protocols.OpenIdConnect;
+using Microsoft.IdentityModel.Tokens;
+
+namespace GitOpsKafka.Ui.Login;
+
+/// <summary>
+/// The connection to the OIDC provider and the rules for its tokens, which browser logins and bearer tokens share. It
+/// sends no request until the first login, so the console starts while the provider is unavailable. Thread-safe.
+/// </summary>
+internal sealed class OidcProvider : IDisposable
+{
+    private const int MaxResponseBytes = 1 << 20;
+
+    /// <summary>How far the provider's clock may be ahead. It does not extend the lifetime of a token.</summary>
+    private static readonly TimeSpan ClockSkew = TimeSpan.FromMinutes(1);
+
+    /// <summary>Only asymmetric algorithms, because everyone who knows the client secret could compute an HMAC.</summary>
+    private static readonly string[] Algorithms =
+    [
+        SecurityAlgorithms.RsaSha256,
+        SecurityAlgorithms.RsaSha384,
+        SecurityAlgorithms.RsaSha512,
+        SecurityAlgorithms.RsaSsaPssSha256,
+        SecurityAlgorithms.RsaSsaPssSha384,
+        SecurityAlgorithms.RsaSsaPssSha512,
+        SecurityAlgorithms.EcdsaSha256,
+        SecurityAlgorithms.EcdsaSha384,
+        SecurityAlgorithms.EcdsaSha512,
+    ];
+
+    private readonly OidcOptions _options;
+    private readonly TimeProvider _time;
+
+    public OidcProvider(IOptions<OidcOptions> options, TimeProvider time)
+    {
+        _options = options.Value;
+        _time = time;
+        Http = new HttpClient(CreateHandler(_options.CaCertificate))
+        {
+            Timeout = TimeSpan.FromSeconds(15),
+            MaxResponseContentBufferSize = MaxResponseBytes,
+        };
+        Metadata = new ConfigurationManager<OpenIdConnectConfiguration>(
+            $"{_options.IssuerUrl.TrimEnd('/')}/.well-known/openid-configuration",
+            new OpenIdConnectConfigurationRetriever(),
+            new HttpDocumentRetriever(Http)
+        )
+        {
+            // A key that the provider has withdrawn must not stay valid.
+            UseLastKnownGoodConfiguration = false,
+            AutomaticRefreshInterval = TimeSpan.FromHours(1),
+            RefreshInterval = TimeSpan.FromSeconds(10),
+        };
+    }
+
+    public HttpClient Http { get; }
+
+    /// <summary>The cached endpoints and signing keys. A token with an unknown key triggers a refresh.</summary>
+    public ConfigurationManager<OpenIdConnectConfiguration> Metadata { get; }
+
+    public static X509Certificate2Collection ParseCertificates(string pem)
+    {
+        var certificates = new X509Certificate2Collection();
+        certificates.ImportFromPem(pem);
+        return certificates;
+    }
+
+    public static bool IsAcceptedAlgorithm(string algorithm) => Algorithms.Contains(algorithm, StringComparer.Ordinal);
+
+    public TokenValidationParameters CreateValidation() =>
+        new()
+        {
+            ValidIssuer = _options.IssuerUrl,
+            ValidAudience = _options.ClientId,
+            IgnoreTrailingSlashWhenValidatingAudience = false,
+            ValidAlgorithms = Algorithms,
+            LifetimeValidator = (notBefore, expires, _, _) => IsCurrent(notBefore, expires),
+        };
+
+    public void Dispose() => Http.Dispose();
+
+    private bool IsCurrent(DateTime? notBefore, DateTime? expires)
+    {
+        var now = _time.GetUtcNow().UtcDateTime;
+        return expires > now && (notBefore is null || notBefore <= now + ClockSkew);
+    }
+
+    private static SocketsHttpHandler CreateHandler(string? caCertificate)
+    {
+        // A redirect could send the client secret to another server.
+        var handler = new SocketsHttpHandler
+        {
+            AllowAutoRedirect = false,
+            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+        };
+        if (!string.IsNullOrEmpty(caCertificate))
+        {
+            var policy = new X509ChainPolicy
+            {
+                TrustMode = X509ChainTrustMode.CustomRootTrust,
+                RevocationMode = X509RevocationMode.NoCheck,
+            };
+            policy.CustomTrustStore.AddRange(ParseCertificates(caCertificate));
+            handler.SslOptions.CertificateChainPolicy = policy;
+        }
+
+        return handler;
+    }
+}

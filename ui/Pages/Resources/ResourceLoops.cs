@@ -1,0 +1,26 @@
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Queries.Groups;
+using GitOpsKafka.Queries.KafkaState;
+using GitOpsKafka.Queries.Resources;
+using GitOpsKafka.Queries.Sla;
+using Microsoft.Extensions.Hosting;
+
+namespace GitOpsKafka.Ui.Pages.Resources;
+
+/// <summary>Runs the background loops that supply the pages about resources.</summary>
+internal sealed class ResourceLoops(
+    LiveResources resources,
+    KafkaStatePoller kafka,
+    ConsumerGroups groups,
+    SlaHistoryCache histories,
+    LoopSupervisor supervisor
+) : BackgroundService
+{
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        Task.WhenAll(
+            supervisor.RunAsync("console-kafka-state", kafka.RunAsync, stoppingToken),
+            supervisor.RunAsync("console-consumer-lag", groups.RunAsync, stoppingToken),
+            histories.RunAsync(stoppingToken),
+            resources.PreloadAsync(stoppingToken)
+        );
+}

@@ -1,0 +1,10 @@
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Ui.Hosting;
+
+namespace GitOpsKafka.Ui;
+
+internal static class Program
+{
+    internal static Task<int> Main(string[] args) =>
+        ProcessEntry.RunAsync(ConsoleSwitches.Table, args, () => ConsoleHost.Create(args));
+}

@@ -1,0 +1,49 @@
+using GitOpsKafka.Queries.Live;
+using GitOpsKafka.Queries.Resources;
+using GitOpsKafka.Ui.Live;
+using GitOpsKafka.Ui.Pages.History;
+using GitOpsKafka.Ui.Pages.Overview;
+using GitOpsKafka.Ui.Pages.Resources;
+using GitOpsKafka.Ui.Views;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Ui;
+
+/// <summary>Adds the console to a web application.</summary>
+public static class UiServices
+{
+    /// <summary>
+    /// Registers the queries of all pages. The host registers a <see cref="TimeProvider"/>, an
+    /// <see cref="IViewerResolver"/> and the data sources, and runs the watch caches. Each
+    /// <see cref="Queries.DataSourceProblem"/> that it registers appears at the top of every page.
+    /// </summary>
+    public static IServiceCollection AddUi(this IServiceCollection services)
+    {
+        services.AddRoutingCore();
+        services.AddSingleton<LiveUpdates>();
+        services.AddHostedService<WatchCacheRelay>();
+        services.AddSingleton<LiveStream>();
+        services.AddSingleton<LiveResources>();
+        services.AddSingleton<ViewResponder>();
+        services.AddOverviewPages();
+        services.AddResourcePages();
+        services.AddHistoryPages();
+        return services;
+    }
+
+    /// <summary>Maps the pages, their JSON routes and the assets.</summary>
+    /// <returns>The group of all routes except the assets, to which the host can add authorization.</returns>
+    public static RouteGroupBuilder MapUi(this IEndpointRouteBuilder routes)
+    {
+        StaticAssets.Map(routes);
+        var views = routes.MapGroup("");
+        views.MapGet(Links.Live, routes.ServiceProvider.GetRequiredService<LiveStream>().RunAsync);
+        views.MapOverviewPages();
+        views.MapResourcePages();
+        views.MapHistoryPages();
+        views.MapNotFound();
+        return views;
+    }
+}

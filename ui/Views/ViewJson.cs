@@ -1,0 +1,33 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Ui.Views;
+
+/// <summary>
+/// Serializes view models. Property names and enum values are camelCase, null values are omitted, and a resource is
+/// written as <c>Kind/namespace/name</c>. Thread-safe.
+/// </summary>
+internal static class ViewJson
+{
+    private static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase), new ResourceKeyConverter() },
+    };
+
+    public static string Serialize<TModel>(TModel model) => JsonSerializer.Serialize(model, Options);
+
+    private sealed class ResourceKeyConverter : JsonConverter<ResourceKey>
+    {
+        public override ResourceKey Read(
+            ref Utf8JsonReader reader,
+            Type typeToConvert,
+            JsonSerializerOptions options
+        ) => ResourceKey.Parse(reader.GetString()!);
+
+        public override void Write(Utf8JsonWriter writer, ResourceKey value, JsonSerializerOptions options) =>
+            writer.WriteStringValue(value.ToString());
+    }
+}
