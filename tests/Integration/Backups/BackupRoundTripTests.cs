@@ -156,7 +156,8 @@ public sealed class BackupRoundTripTests(SharedCaptureBrokers brokers) : IDispos
                 await ProduceAsync(committing, Transactional, 2, CreateUnusual);
                 await ProduceAsync(aborting, Transactional, 2, () => new() { Value = "aborted"u8.ToArray() });
                 await ProduceAsync(plain, Plain, 200, CreateUnusual);
-                await ProduceAsync(plain, Compacted, 5, CreateState);
+                // No topic may grow more slowly, because the groups commit the same offsets in each.
+                await ProduceAsync(plain, Compacted, 7, CreateState);
                 await ProduceAsync(plain, Compacting, 20, CreateState);
                 await ProduceAsync(committing, Transactional, 1, CreateUnusual);
                 aborting.AbortTransaction(SourceKafka.Timeout);
