@@ -4,6 +4,7 @@ using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Cli.Check;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Demo;
+using GitOpsKafka.Cli.Import;
 using GitOpsKafka.Cli.Init;
 using GitOpsKafka.Cli.Install;
 using GitOpsKafka.Cli.Operations;
@@ -32,6 +33,7 @@ internal static class RootCommandFactory
             UninstallCommand.Create(services),
             RunCommand.Create(services),
             InitCommand.Create(services),
+            ImportCommand.Create(services),
             ValidateCommand.Create(services),
             PlanCommand.Create(services),
             GetCommand.Create(services),

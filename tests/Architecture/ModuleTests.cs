@@ -58,6 +58,8 @@ public sealed partial class ModuleTests
         // The command and the flag that are about Kafka clusters.
         ("cli/Rebalance/", ["Clusters"]),
         ("cli/ServerAddressOption.cs", ["Clusters"]),
+        // The command that writes manifests of each kind.
+        ("cli/Import/", [AnyModule]),
         // The coverage of deleted topics and the preview of restores in a plan.
         ("cli/Backups/", ["Backups"]),
         // The commands that create and check the GitSource of an installation.

@@ -1,0 +1,118 @@
+using System.CommandLine;
+using GitOpsKafka.Cli.Import.Writing;
+using GitOpsKafka.Cli.Output;
+
+namespace GitOpsKafka.Cli.Import;
+
+/// <summary><c>gitopskafka import</c> writes manifests for something that already exists.</summary>
+internal sealed class ImportCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # Show what an import would write
+        gitopskafka import kafka --dry-run
+        """,
+        """
+        0  Everything was imported
+        1  The files were written, but something was not imported, a manifest is invalid, or a file was kept
+        2  Invalid usage, the source could not be read, or a file could not be written
+        """
+    );
+
+    private readonly Argument<string> _directory = new("DIRECTORY")
+    {
+        Description = "The directory for the manifests. It is created if it does not exist.",
+    };
+
+    private readonly Option<string> _from = new("--from") { Description = "What to import." };
+
+    private readonly Option<string?> _namespace = CommonOptions.Namespace("The namespace of the resources.");
+
+    private readonly Option<bool> _overwrite = CommonOptions.Flag(
+        "--overwrite",
+        "Replace existing files that have other content. By default, they are kept and listed."
+    );
+
+    private readonly Option<bool> _dryRun = CommonOptions.Flag("--dry-run", "Print the report, but write no files.");
+    private readonly Option<string> _output = CommonOptions.Output("text", "json", "yaml");
+    private readonly Dictionary<Option, IImportSource> _owners = [];
+    private readonly CliServices _services;
+
+    /// <summary>The values of <c>--from</c>. The first is the default.</summary>
+    private readonly IImportSource[] _sources;
+
+    private ImportCommand(CliServices services)
+    {
+        _services = services;
+        _sources = [];
+    }
+
+    public static Command Create(CliServices services) => new ImportCommand(services).Build();
+
+    private DocumentedCommand Build()
+    {
+        string[] names = [.. _sources.Select(source => source.Name)];
+        _from.HelpName = string.Join('|', names);
+        _from.DefaultValueFactory = _ => names.FirstOrDefault("kafka");
+        _from.AcceptOnlyFromAmong(names);
+        var command = new DocumentedCommand(
+            "import",
+            "Write manifests for an existing Kafka cluster. The command changes nothing in the cluster.",
+            Help
+        )
+        {
+            _directory,
+            _from,
+            _namespace,
+            _overwrite,
+            _dryRun,
+            _output,
+        };
+        foreach (var source in _sources)
+        {
+            var count = command.Options.Count;
+            source.AddTo(command);
+            foreach (var option in command.Options.Skip(count))
+                _owners[option] = source;
+        }
+
+        command.SetAction(RunAsync);
+        return command;
+    }
+
+    private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
+    {
+        var source = SelectSource(parsed);
+        var directory = parsed.GetRequiredValue(_directory);
+        if (directory is "" or "-" || File.Exists(_services.FullPath(directory)))
+            throw new CliException($"\"{directory}\" is not a directory; pass the directory for the manifests");
+        var @namespace = parsed.GetValue(_namespace);
+        if (@namespace is not null && !ResourceNames.IsValidLabel(@namespace))
+            throw new CliException($"--namespace {@namespace}: must be at most 63 lowercase letters, digits and '-'");
+
+        var result = await source.ReadAsync(parsed, @namespace, cancellationToken);
+        var files = ManifestRenderer.Render(result.Manifests);
+        var isDryRun = parsed.GetValue(_dryRun);
+        var output = new OutputDirectory(_services.FullPath(directory), parsed.GetValue(_overwrite), isDryRun);
+        var report = ImportDocument.Of(result, files, await output.WriteAsync(files, cancellationToken), isDryRun);
+
+        var format = parsed.GetRequiredValue(_output);
+        if (format == "text")
+            _services.Console.Write(ImportLines.Of(report, directory));
+        else
+            _services.Console.WriteData(DocumentSerializer.Serialize(format, report));
+        return report.Complete ? ExitCode.Success : ExitCode.Findings;
+    }
+
+    private IImportSource SelectSource(ParseResult parsed)
+    {
+        var selected = _sources.Single(source => source.Name == parsed.GetRequiredValue(_from));
+        foreach (var (option, owner) in _owners)
+        {
+            if (owner != selected && parsed.GetResult(option) is { Implicit: false })
+                throw new CliException($"{option.Name} can be used only with --from {owner.Name}");
+        }
+
+        return selected;
+    }
+}

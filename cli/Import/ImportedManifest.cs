@@ -1,0 +1,17 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+
+namespace GitOpsKafka.Cli.Import;
+
+/// <summary>A resource to write. Its spec must not be modified after the source has returned it.</summary>
+/// <param name="Name">A valid resource name. <see cref="ResourceNames"/> derives one from any text.</param>
+/// <param name="Spec">The fields in any order. It may contain nulls, defaults and empty lists.</param>
+internal sealed record ImportedManifest(string Kind, string Namespace, string Name, JsonObject Spec)
+{
+    public IReadOnlyDictionary<string, string> Labels { get; init; } = ImmutableDictionary<string, string>.Empty;
+
+    public IReadOnlyDictionary<string, string> Annotations { get; init; } = ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>The comments at the top of the file, without the number sign. They may contain any text.</summary>
+    public IReadOnlyList<string> Comments { get; init; } = [];
+}
