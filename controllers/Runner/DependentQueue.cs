@@ -28,8 +28,7 @@ internal sealed class DependentQueue : IDisposable
         _parentTypes =
         [
             .. _types
-                .Select(type => ResourceKinds.Get(type.Kind).Parent?.Kind)
-                .OfType<string>()
+                .SelectMany(type => ResourceKinds.Get(type.Kind).Parent?.Kinds ?? [])
                 .Select(kind => ResourceKinds.Get(kind).Type),
         ];
         caches.ObjectChanged += OnObjectChanged;

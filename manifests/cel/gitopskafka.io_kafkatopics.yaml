@@ -59,11 +59,17 @@ spec:
             type: object
             properties:
               clusterRef:
-                description: The KafkaCluster that the topic belongs to, in the same namespace. Immutable.
+                description: The cluster that the topic belongs to. Immutable.
                 type: object
                 properties:
+                  kind:
+                    description: Either KafkaCluster or ExternalKafkaCluster. Defaults to KafkaCluster.
+                    type: string
+                    enum:
+                    - KafkaCluster
+                    - ExternalKafkaCluster
                   name:
-                    description: Name of the KafkaCluster.
+                    description: Name of the cluster.
                     type: string
                     minLength: 1
                     maxLength: 253
@@ -72,8 +78,19 @@ spec:
                     - rule: self == oldSelf
                       message: is immutable; delete and recreate [GEN-02]
                       reason: FieldValueForbidden
+                  namespace:
+                    description: Namespace of the cluster. Defaults to the namespace of this resource. A cluster in another namespace must list this namespace in spec.tenants.
+                    type: string
+                    minLength: 1
+                    maxLength: 63
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                 required:
                 - name
+                x-kubernetes-validations:
+                - rule: "(has(self.__namespace__) ? self.__namespace__ : '') == (has(oldSelf.__namespace__) ? oldSelf.__namespace__ : '')"
+                  message: is immutable; delete and recreate [GEN-02]
+                  reason: FieldValueForbidden
+                  fieldPath: .namespace
               config:
                 description: Topic configuration, such as retention.ms. Omitted keys use the broker defaults.
                 type: object

@@ -98,7 +98,7 @@ spec:
                 type: object
                 properties:
                   name:
-                    description: Name of the KafkaCluster.
+                    description: Name of the object, in the same namespace.
                     type: string
                     minLength: 1
                     maxLength: 253

@@ -130,11 +130,17 @@ spec:
                 minLength: 1
                 maxLength: 1024
               schemaRegistryRef:
-                description: The SchemaRegistry that the subject belongs to. Immutable.
+                description: The registry that the subject belongs to. Immutable.
                 type: object
                 properties:
+                  kind:
+                    description: Either SchemaRegistry or ExternalSchemaRegistry. Defaults to SchemaRegistry.
+                    type: string
+                    enum:
+                    - SchemaRegistry
+                    - ExternalSchemaRegistry
                   name:
-                    description: Name of the object, in the same namespace.
+                    description: Name of the registry, in the same namespace.
                     type: string
                     minLength: 1
                     maxLength: 253

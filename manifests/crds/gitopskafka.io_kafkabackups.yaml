@@ -65,11 +65,17 @@ spec:
             type: object
             properties:
               clusterRef:
-                description: The KafkaCluster to connect to, in the same namespace. Immutable.
+                description: The cluster to connect to, in the same namespace. Immutable.
                 type: object
                 properties:
+                  kind:
+                    description: Either KafkaCluster or ExternalKafkaCluster. Defaults to KafkaCluster.
+                    type: string
+                    enum:
+                    - KafkaCluster
+                    - ExternalKafkaCluster
                   name:
-                    description: Name of the KafkaCluster.
+                    description: Name of the cluster, in the same namespace.
                     type: string
                     minLength: 1
                     maxLength: 253

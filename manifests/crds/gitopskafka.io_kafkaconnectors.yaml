@@ -85,11 +85,17 @@ spec:
                   x-kubernetes-preserve-unknown-fields: true
                 maxProperties: 512
               connectRef:
-                description: The KafkaConnect whose workers run the connector. Immutable.
+                description: The Connect cluster whose workers run the connector. Immutable.
                 type: object
                 properties:
+                  kind:
+                    description: Either KafkaConnect or ExternalKafkaConnect. Defaults to KafkaConnect.
+                    type: string
+                    enum:
+                    - KafkaConnect
+                    - ExternalKafkaConnect
                   name:
-                    description: Name of the object, in the same namespace.
+                    description: Name of the Connect cluster, in the same namespace.
                     type: string
                     minLength: 1
                     maxLength: 253

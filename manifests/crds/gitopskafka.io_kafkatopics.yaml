@@ -59,15 +59,27 @@ spec:
             type: object
             properties:
               clusterRef:
-                description: The KafkaCluster that the topic belongs to, in the same namespace. Immutable.
+                description: The cluster that the topic belongs to. Immutable.
                 type: object
                 properties:
+                  kind:
+                    description: Either KafkaCluster or ExternalKafkaCluster. Defaults to KafkaCluster.
+                    type: string
+                    enum:
+                    - KafkaCluster
+                    - ExternalKafkaCluster
                   name:
-                    description: Name of the KafkaCluster.
+                    description: Name of the cluster.
                     type: string
                     minLength: 1
                     maxLength: 253
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                  namespace:
+                    description: Namespace of the cluster. Defaults to the namespace of this resource. A cluster in another namespace must list this namespace in spec.tenants.
+                    type: string
+                    minLength: 1
+                    maxLength: 63
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                 required:
                 - name
               config:

@@ -185,15 +185,27 @@ spec:
                 required:
                 - type
               clusterRef:
-                description: The KafkaCluster that the user belongs to, in the same namespace. Immutable.
+                description: The cluster that the user belongs to. Immutable.
                 type: object
                 properties:
+                  kind:
+                    description: Either KafkaCluster or ExternalKafkaCluster. Defaults to KafkaCluster.
+                    type: string
+                    enum:
+                    - KafkaCluster
+                    - ExternalKafkaCluster
                   name:
-                    description: Name of the KafkaCluster.
+                    description: Name of the cluster.
                     type: string
                     minLength: 1
                     maxLength: 253
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                  namespace:
+                    description: Namespace of the cluster. Defaults to the namespace of this resource. A cluster in another namespace must list this namespace in spec.tenants.
+                    type: string
+                    minLength: 1
+                    maxLength: 63
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                 required:
                 - name
               deletionProtection:

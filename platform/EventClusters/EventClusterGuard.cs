@@ -58,8 +58,8 @@ internal static class EventClusterGuard
 
     private static IEnumerable<string> CheckTopic(KafkaTopic topic, KubeObject manifest, string topicName)
     {
-        if (topic.Spec.ClusterRef.Name != EventCluster.Name)
-            yield return $"spec.clusterRef.name to {EventCluster.Name}";
+        foreach (var requirement in CheckClusterRef(topic.Spec.ClusterRef, topic))
+            yield return requirement;
         if (topic.TopicName != topicName)
             yield return $"spec.topicName to {topicName}";
         foreach (
@@ -78,12 +78,22 @@ internal static class EventClusterGuard
 
     private static IEnumerable<string> CheckUser(KafkaUser user)
     {
-        if (user.Spec.ClusterRef.Name != EventCluster.Name)
-            yield return $"spec.clusterRef.name to {EventCluster.Name}";
+        foreach (var requirement in CheckClusterRef(user.Spec.ClusterRef, user))
+            yield return requirement;
         if (user.Spec.Authentication?.Type != ListenerAuthenticationType.Mtls)
             yield return "spec.authentication.type to mtls";
         if (user.Spec.Secret.Name is { } secret && secret != user.Metadata.Name)
             yield return $"spec.secret.name to {user.Metadata.Name}";
+    }
+
+    private static IEnumerable<string> CheckClusterRef(ClusterRef reference, Resource owner)
+    {
+        if (reference.Kind is not (null or KafkaCluster.KindName))
+            yield return $"spec.clusterRef.kind to {KafkaCluster.KindName}";
+        if (reference.Name != EventCluster.Name)
+            yield return $"spec.clusterRef.name to {EventCluster.Name}";
+        if (reference.Namespace is { } other && other != owner.Metadata.Namespace)
+            yield return $"spec.clusterRef.namespace to {owner.Metadata.Namespace}";
     }
 
     /// <summary>Checks the ACLs of the processes. They do not depend on the ACLs of the reader.</summary>

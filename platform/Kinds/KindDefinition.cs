@@ -71,19 +71,13 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     public abstract bool IsDeletionProtected(Resource resource);
 
     /// <summary>Returns the parent of a resource, or null if it references none.</summary>
-    public ResourceKey? ParentOf(Resource resource) =>
-        Parent is { } parent && parent.NameIn(resource) is { } name
-            ? ResourceKey.TryOf(parent.Kind, resource.Metadata.Namespace, name)
-            : null;
+    public ResourceKey? ParentOf(Resource resource) => Parent?.TargetOf(resource);
 
     /// <summary>Returns the parent of a live resource or a manifest, or null if it references none.</summary>
     public ResourceKey? ParentOf(KubeObject resource) => ParentOf(resource.Key.Namespace, resource.Json);
 
     /// <summary>Returns the parent of a manifest that may be malformed, or null if it references none.</summary>
-    public ResourceKey? ParentOf(string @namespace, JsonElement manifest) =>
-        Parent is { } parent && parent.NameIn(manifest) is { } name
-            ? ResourceKey.TryOf(parent.Kind, @namespace, name)
-            : null;
+    public ResourceKey? ParentOf(string @namespace, JsonElement manifest) => Parent?.TargetOf(@namespace, manifest);
 
     /// <summary>Returns whether the values of a live resource match the types of the typed resource.</summary>
     internal abstract bool CanRead(KubeObject live);

@@ -35,12 +35,12 @@ internal sealed class KindRegistry(IEnumerable<KindDefinition> builtIn)
 
             if (_kinds.Find(other => NamesOf(other).Intersect(NamesOf(kind)).Any()) is { } existing)
                 throw new ArgumentException($"Kind {kind.Name} uses a name of kind {existing.Name}.", nameof(kind));
-            foreach (var reference in kind.References)
+            foreach (var referenced in kind.References.SelectMany(reference => reference.Kinds))
             {
-                if (!_kinds.Exists(other => other.Name == reference.Kind))
+                if (!_kinds.Exists(other => other.Name == referenced))
                 {
                     throw new ArgumentException(
-                        $"Kind {kind.Name} references kind {reference.Kind}, which must be registered first.",
+                        $"Kind {kind.Name} references kind {referenced}, which must be registered first.",
                         nameof(kind)
                     );
                 }

@@ -56,7 +56,7 @@ public static class LiveIndexes
                 snapshot
                     .Values.Select(LiveRelatedResources.Read)
                     .OfType<Resource>()
-                    .GroupBy(resource => (resource.Metadata.Namespace, index.KeyOf(resource)))
+                    .GroupBy(resource => (ResourceIndex.NamespaceOf(resource), index.KeyOf(resource)))
                     .ToImmutableDictionary(group => group.Key, group => group.ToImmutableList())
             )
         );
@@ -70,7 +70,7 @@ public static class LiveIndexes
         {
             if (live is null || LiveRelatedResources.Read(live) is not { } resource)
                 return this;
-            var key = (resource.Metadata.Namespace, Index.KeyOf(resource));
+            var key = (ResourceIndex.NamespaceOf(resource), Index.KeyOf(resource));
             return this with { Entries = Entries.SetItem(key, Entries.GetValueOrDefault(key, []).Add(resource)) };
         }
 
@@ -78,8 +78,12 @@ public static class LiveIndexes
         {
             if (live is null || LiveRelatedResources.Read(live) is not { } resource)
                 return this;
-            var key = (resource.Metadata.Namespace, Index.KeyOf(resource));
-            var remaining = Entries[key].RemoveAll(other => other.Metadata.Name == resource.Metadata.Name);
+            var key = (ResourceIndex.NamespaceOf(resource), Index.KeyOf(resource));
+            var remaining = Entries[key]
+                .RemoveAll(other =>
+                    other.Metadata.Name == resource.Metadata.Name
+                    && other.Metadata.Namespace == resource.Metadata.Namespace
+                );
             return this with { Entries = remaining.IsEmpty ? Entries.Remove(key) : Entries.SetItem(key, remaining) };
         }
     }

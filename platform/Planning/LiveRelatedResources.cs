@@ -27,8 +27,8 @@ public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResou
     public Resource? Find(ResourceKey key) =>
         observed.Find(ResourceKinds.ObjectOf(key)) is { } live ? Read(live) : null;
 
-    public IEnumerable<T> InAllNamespaces<T>()
-        where T : Resource => SnapshotOf(typeof(T).Name).Values.Select(Read).OfType<T>();
+    public IEnumerable<Resource> InAllNamespaces(string kind) =>
+        SnapshotOf(kind).Values.Select(Read).OfType<Resource>();
 
     public IEnumerable<T> OfKind<T>(string @namespace)
         where T : Resource => OfKind(typeof(T).Name, @namespace).Cast<T>();

@@ -148,7 +148,7 @@ internal static class Pruning
     /// <param name="deleting">The resources that the same plan deletes.</param>
     private static BlockReason? CheckInUse(ResourceKey key, ObservedState observed, HashSet<ResourceKey> deleting)
     {
-        if (!ResourceKinds.All.Any(kind => kind.Parent?.Kind == key.Kind))
+        if (!ResourceKinds.All.Any(kind => kind.Parent?.Kinds.Contains(key.Kind) == true))
             return null;
         var dependents = ResourceKinds
             .All.SelectMany(kind => observed.OfType(kind.Type).Values)

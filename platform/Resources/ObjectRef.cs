@@ -4,7 +4,7 @@ using System.ComponentModel.DataAnnotations;
 namespace GitOpsKafka.Platform.Resources;
 
 /// <summary>References an object in the same namespace. The referencing field determines its kind. Immutable.</summary>
-public sealed record ObjectRef
+public sealed record ObjectRef : IReference
 {
     [
         ListKey,

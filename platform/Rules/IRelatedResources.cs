@@ -19,7 +19,10 @@ public interface IRelatedResources
 
     /// <summary>Returns the known resources of a kind. The list may be incomplete. Default none.</summary>
     IEnumerable<T> InAllNamespaces<T>()
-        where T : Resource => [];
+        where T : Resource => InAllNamespaces(typeof(T).Name).Cast<T>();
+
+    /// <inheritdoc cref="InAllNamespaces{T}()"/>
+    IEnumerable<Resource> InAllNamespaces(string kind) => [];
 
     /// <summary>
     /// Returns the known resources of a kind in a namespace, without duplicates. The list may be incomplete. Default
@@ -32,11 +35,13 @@ public interface IRelatedResources
     IEnumerable<Resource> OfKind(string kind, string @namespace) => [];
 
     /// <summary>
-    /// Returns the resources in a namespace that have a key in an index. The default scans all resources of the kind,
-    /// which suits only small sets.
+    /// Returns the resources that have a key in an index, and whose <see cref="ResourceIndex.NamespaceOf"/> is the
+    /// given namespace. The default scans all resources of the kind, which suits only small sets.
     /// </summary>
     IEnumerable<T> FindByIndex<T>(ResourceIndex<T> index, string @namespace, string key)
-        where T : Resource => OfKind<T>(@namespace).Where(resource => index.KeyOf(resource) == key);
+        where T : Resource =>
+        InAllNamespaces<T>()
+            .Where(resource => ResourceIndex.NamespaceOf(resource) == @namespace && index.KeyOf(resource) == key);
 
     /// <summary>
     /// Returns whether a storage class allows volume expansion, or null while that is unknown. Default null.

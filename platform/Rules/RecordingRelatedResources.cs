@@ -17,11 +17,10 @@ internal sealed class RecordingRelatedResources(RelatedResourceSet set) : IRelat
         return set.Find(key);
     }
 
-    public IEnumerable<T> InAllNamespaces<T>()
-        where T : Resource
+    public IEnumerable<Resource> InAllNamespaces(string kind)
     {
-        _queries.Add(new RelatedQuery(typeof(T).Name));
-        return set.InAllNamespaces<T>();
+        _queries.Add(new RelatedQuery(kind));
+        return set.InAllNamespaces(kind);
     }
 
     public IEnumerable<Resource> OfKind(string kind, string @namespace)

@@ -22,6 +22,6 @@ internal readonly record struct RelatedQuery(
         yield return new RelatedQuery(kind, @namespace);
         yield return new RelatedQuery(kind, @namespace, resource.Metadata.Name);
         foreach (var index in indexes)
-            yield return new RelatedQuery(kind, @namespace, index.KeyOf(resource), index);
+            yield return new RelatedQuery(kind, ResourceIndex.NamespaceOf(resource), index.KeyOf(resource), index);
     }
 }

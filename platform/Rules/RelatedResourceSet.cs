@@ -11,7 +11,8 @@ public sealed class RelatedResourceSet : IRelatedResources
 {
     private readonly Dictionary<(string Kind, string Namespace, string Name), Resource> _byKey = [];
     private readonly ILookup<(string Kind, string Namespace), Resource> _byKind;
-    private readonly ConcurrentDictionary<(ResourceIndex, string Namespace), ILookup<string, Resource>> _indexes = [];
+    private readonly ConcurrentDictionary<ResourceIndex, ILookup<(string Namespace, string Key), Resource>> _indexes =
+    [];
 
     /// <param name="isComplete">Whether a resource that is not in the set is known not to exist.</param>
     public RelatedResourceSet(IEnumerable<Resource> resources, bool isComplete)
@@ -28,9 +29,8 @@ public sealed class RelatedResourceSet : IRelatedResources
 
     public Resource? Find(ResourceKey key) => _byKey.GetValueOrDefault((key.Kind, key.Namespace, key.Name));
 
-    public IEnumerable<T> InAllNamespaces<T>()
-        where T : Resource =>
-        _byKind.Where(group => group.Key.Kind == typeof(T).Name).SelectMany(group => group).Cast<T>();
+    public IEnumerable<Resource> InAllNamespaces(string kind) =>
+        _byKind.Where(group => group.Key.Kind == kind).SelectMany(group => group);
 
     public IEnumerable<T> OfKind<T>(string @namespace)
         where T : Resource => OfKind(typeof(T).Name, @namespace).Cast<T>();
@@ -40,10 +40,11 @@ public sealed class RelatedResourceSet : IRelatedResources
     public IEnumerable<T> FindByIndex<T>(ResourceIndex<T> index, string @namespace, string key)
         where T : Resource
     {
-        var table = _indexes.GetOrAdd((index, @namespace), _ =>
-            _byKind[(typeof(T).Name, @namespace)].ToLookup(index.KeyOf, StringComparer.Ordinal)
+        var table = _indexes.GetOrAdd(index, _ =>
+            InAllNamespaces(typeof(T).Name)
+                .ToLookup(resource => (ResourceIndex.NamespaceOf(resource), index.KeyOf(resource)))
         );
-        return table[key].Cast<T>();
+        return table[(@namespace, key)].Cast<T>();
     }
 
     /// <summary>Returns the resources for which the other set has no resource or a different instance.</summary>

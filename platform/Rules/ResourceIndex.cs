@@ -10,6 +10,13 @@ public abstract class ResourceIndex
 {
     private protected ResourceIndex() { }
 
+    /// <summary>
+    /// Returns the namespace under which a resource is indexed: that of its parent, because names must be unique among
+    /// all resources of a parent.
+    /// </summary>
+    public static string NamespaceOf(Resource resource) =>
+        ResourceKinds.Of(resource).Parent?.ReferenceIn(resource)?.Namespace ?? resource.Metadata.Namespace;
+
     /// <summary>Returns the key of a resource of the indexed kind. Several resources can have the same key.</summary>
     public abstract string KeyOf(Resource resource);
 }

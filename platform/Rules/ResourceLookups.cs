@@ -5,6 +5,17 @@ namespace GitOpsKafka.Platform.Rules;
 /// <summary>Looks up related resources by names that may not have been validated yet.</summary>
 internal static class ResourceLookups
 {
+    /// <summary>Returns the key of the parent, or null if the resource has no valid reference to one.</summary>
+    public static ResourceKey? TryParentKey(this Resource resource) => ResourceKinds.Of(resource).ParentOf(resource);
+
+    /// <summary>Returns whether both resources reference the same parent.</summary>
+    public static bool HasSameParentAs(this Resource resource, Resource other) =>
+        resource.TryParentKey() == other.TryParentKey();
+
+    /// <summary>Returns the parent of the resource, or null if it is unknown or of another kind.</summary>
+    public static T? FindParent<T>(this IRelatedResources related, Resource resource)
+        where T : Resource => resource.TryParentKey() is { } key ? related.Find(key) as T : null;
+
     /// <summary>
     /// Returns the named resource in the namespace of the resource. This requires related resources that can list the
     /// kind.
@@ -21,12 +32,17 @@ internal static class ResourceLookups
             .Where(other => other.Metadata.Name != resource.Metadata.Name && other.Metadata.DeletionTimestamp is null);
 
     /// <summary>
-    /// Returns the other resources of the same kind and namespace that have the same key in an index and are not being
-    /// deleted.
+    /// Returns the other resources of the same kind and parent, in any namespace, that have the same key in an index
+    /// and are not being deleted.
     /// </summary>
     public static IEnumerable<T> ActiveSiblings<T>(this IRelatedResources related, T resource, ResourceIndex<T> index)
         where T : Resource =>
         related
-            .FindByIndex(index, resource.Metadata.Namespace, index.KeyOf(resource))
-            .Where(other => other.Metadata.Name != resource.Metadata.Name && other.Metadata.DeletionTimestamp is null);
+            .FindByIndex(index, ResourceIndex.NamespaceOf(resource), index.KeyOf(resource))
+            .Where(other =>
+                other.Metadata.DeletionTimestamp is null
+                && (other.Metadata.Namespace, other.Metadata.Name)
+                    != (resource.Metadata.Namespace, resource.Metadata.Name)
+                && other.HasSameParentAs(resource)
+            );
 }

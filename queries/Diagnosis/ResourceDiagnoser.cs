@@ -83,7 +83,7 @@ public sealed class ResourceDiagnoser(IKubernetesApi api)
     {
         foreach (var reference in ResourceKinds.Get(live.Key.Type.Kind).References)
         {
-            var key = ResourceKey.TryOf(reference.Kind, live.Key.Namespace, reference.NameIn(live.Json) ?? "");
+            var key = reference.TargetOf(live.Key.Namespace, live.Json);
             if (key is null || !visited.Add(key))
                 continue;
             await ReadRelatedAsync(key, "this resource", findings, async () =>

@@ -42,9 +42,7 @@ public sealed class ResourceViewQuery(LiveResources resources, AuditIndex index)
     private static IEnumerable<ResourceKey> ReferencesOf(ResourceEntry entry) =>
         ResourceKinds
             .Get(entry.Key.Kind)
-            .References.Select(field =>
-                ResourceKey.TryOf(field.Kind, entry.Key.Namespace, field.NameIn(entry.Live.Json) ?? "")
-            )
+            .References.Select(field => field.TargetOf(entry.Key.Namespace, entry.Live.Json))
             .OfType<ResourceKey>();
 
     private ResourceSummary Summarize(Viewer viewer, ResourceEntry entry)
@@ -99,6 +97,6 @@ public sealed class ResourceViewQuery(LiveResources resources, AuditIndex index)
 
     private IEnumerable<KindCount> CountChildren(Viewer viewer, ResourceKey parent) =>
         from kind in ResourceKinds.All
-        where kind.Parent?.Kind == parent.Kind
+        where kind.Parent?.Kinds.Contains(parent.Kind) == true
         select KindCount.Of(kind.Name, [.. resources.List(viewer, kind.Name).Where(child => child.Parent == parent)]);
 }

@@ -28,7 +28,7 @@ public sealed class BackupKind : BackupPodsKind<KafkaBackup>
     ];
 
     public override ReferenceField? Parent { get; } =
-        ReferenceField.Of<KafkaBackup>("clusterRef", KafkaCluster.KindName, backup => backup.Spec.ClusterRef?.Name);
+        ReferenceField.Of<KafkaBackup>("clusterRef", KafkaCluster.KindName, backup => backup.Spec.ClusterRef);
 
     public override ImmutableArray<ReferenceField> OtherReferences => [];
 

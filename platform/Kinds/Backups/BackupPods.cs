@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Backups;
@@ -9,8 +10,8 @@ namespace GitOpsKafka.Platform.Kinds.Backups;
 /// </summary>
 public abstract record BackupPods
 {
-    [Required, Description("The KafkaCluster to connect to, in the same namespace. Immutable.")]
-    public ClusterRef ClusterRef { get; init; } = new();
+    [Required, Description("The cluster to connect to, in the same namespace. Immutable.")]
+    public LocalClusterRef ClusterRef { get; init; } = new();
 
     [MaxLength(32)]
     [Description("Limit on the record bytes per second, for example 50Mi. Unlimited by default.")]

@@ -27,10 +27,10 @@ public sealed class RestoreKind : BackupPodsKind<KafkaRestore>, IHoldingKind
     ];
 
     public override ReferenceField? Parent { get; } =
-        ReferenceField.Of<KafkaRestore>("clusterRef", KafkaCluster.KindName, restore => restore.Spec.ClusterRef?.Name);
+        ReferenceField.Of<KafkaRestore>("clusterRef", KafkaCluster.KindName, restore => restore.Spec.ClusterRef);
 
     public override ImmutableArray<ReferenceField> OtherReferences { get; } =
-    [ReferenceField.Of<KafkaRestore>("backupRef", KafkaBackup.KindName, restore => restore.Spec.BackupRef?.Name)];
+    [ReferenceField.Of<KafkaRestore>("backupRef", KafkaBackup.KindName, restore => restore.Spec.BackupRef)];
 
     /// <summary>The finalizer keeps the pod until it has removed the ACLs that fence the topics.</summary>
     public override DeletionPolicy Deletion { get; } =

@@ -22,7 +22,8 @@ public sealed class ClusterKind
         IProfiledKind,
         IRevertibleKind,
         IDefaultingKind,
-        IPreviewedKind
+        IPreviewedKind,
+        IMultiTenantKind
 {
     private ClusterKind()
         : base("kafkaclusters") { }
@@ -115,6 +116,12 @@ public sealed class ClusterKind
 
     /// <summary>False, because a cluster that violates the rules may not be renderable.</summary>
     internal override bool CanPlanInvalid => false;
+
+    public IReadOnlyList<Tenant>? TenantsOf(Resource cluster) => ((KafkaCluster)cluster).Spec.Tenants;
+
+    public bool IsReservedUser(Resource cluster, string userName) =>
+        userName is Principals.Node or Principals.Operator
+        || ((KafkaCluster)cluster).Spec.Authorization?.SuperUsers?.Contains(userName, StringComparer.Ordinal) == true;
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Rollout;
 

@@ -62,6 +62,9 @@ public sealed record KafkaClusterSpec
     [Description("Enables authorization with ACLs. If omitted, all clients are allowed all operations.")]
     public Authorization? Authorization { get; init; }
 
+    [MaxLength(Tenant.MaxCount), Description(Tenant.ListDescription)]
+    public IReadOnlyList<Tenant>? Tenants { get; init; }
+
     [DefaultValue(false)]
     [Description(
         "If true, traffic between brokers and controllers is encrypted, and only nodes of this cluster can "

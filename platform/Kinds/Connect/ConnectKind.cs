@@ -25,13 +25,13 @@ public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>, IHeldKi
     [new("Cluster", "string", ".spec.clusterRef.name"), .. PrinterColumn.ForStatelessPods, .. PrinterColumn.Common];
 
     public override ReferenceField? Parent { get; } =
-        ReferenceField.Of<KafkaConnect>("clusterRef", KafkaCluster.KindName, connect => connect.Spec.ClusterRef?.Name);
+        ReferenceField.Of<KafkaConnect>("clusterRef", KafkaCluster.KindName, connect => connect.Spec.ClusterRef);
 
     public override ImmutableArray<ReferenceField> OtherReferences { get; } =
     [
-        ReferenceField.Of<KafkaConnect>("userRef", KafkaUser.KindName, connect => connect.Spec.UserRef?.Name),
+        ReferenceField.Of<KafkaConnect>("userRef", KafkaUser.KindName, connect => connect.Spec.UserRef),
         ReferenceField.Of<KafkaConnect>("schemaRegistryRef", SchemaRegistry.KindName, connect =>
-            connect.Spec.SchemaRegistryRef?.Name
+            connect.Spec.SchemaRegistryRef
         ),
     ];
 

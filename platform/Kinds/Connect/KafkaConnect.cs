@@ -29,7 +29,7 @@ public sealed record KafkaConnectSpec : StatelessPods
         "The KafkaCluster that the workers use, in the same namespace. Cannot be changed to another cluster. "
             + "If omitted, the workers use bootstrapServers."
     )]
-    public ClusterRef? ClusterRef { get; init; }
+    public ObjectRef? ClusterRef { get; init; }
 
     [MinLength(1), MaxLength(4096)]
     [Description(

@@ -30,7 +30,7 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
 
     public override ReferenceField? Parent { get; } =
         ReferenceField.Of<KafkaConnector>("connectRef", KafkaConnect.KindName, connector =>
-            connector.Spec.ConnectRef?.Name
+            connector.Spec.ConnectRef
         ) with
         {
             HasOwnImmutabilityRule = true,

@@ -26,13 +26,14 @@ public sealed record KafkaConnector : Resource
     public string ConnectorName => Spec.ConnectorName ?? Metadata.Name;
 
     /// <summary>The key of the KafkaConnect that runs the connector, which is in the same namespace.</summary>
-    public ResourceKey ConnectKey => ResourceKey.Of(KafkaConnect.KindName, Metadata.Namespace, Spec.ConnectRef.Name);
+    public ResourceKey ConnectKey =>
+        ResourceKey.Of(Spec.ConnectRef.Kind ?? KafkaConnect.KindName, Metadata.Namespace, Spec.ConnectRef.Name);
 }
 
 public sealed record KafkaConnectorSpec
 {
-    [Required, Description("The KafkaConnect whose workers run the connector. Immutable.")]
-    public ObjectRef ConnectRef { get; init; } = new();
+    [Required, Description("The Connect cluster whose workers run the connector. Immutable.")]
+    public ConnectRef ConnectRef { get; init; } = new();
 
     [MinLength(1), MaxLength(249)]
     [Description("Name of the connector in Kafka Connect. Defaults to metadata.name. Immutable.")]

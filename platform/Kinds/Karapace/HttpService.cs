@@ -12,7 +12,7 @@ namespace GitOpsKafka.Platform.Kinds.Karapace;
 public abstract record HttpService : StatelessPods
 {
     [Required, Description("The KafkaCluster to connect to, in the same namespace. Immutable.")]
-    public ClusterRef ClusterRef { get; init; } = new();
+    public ObjectRef ClusterRef { get; init; } = new();
 
     [Description("Enables HTTPS. If omitted, the pods serve plain HTTP.")]
     public ServerTls? Tls { get; init; }

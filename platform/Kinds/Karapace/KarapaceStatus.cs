@@ -139,7 +139,7 @@ public static class KarapaceStatus
             .OfType(ResourceKinds.Schemas)
             .Values.Count(schema =>
                 schema.At("status", "version") is not null
-                && schema.Key.Namespace == registry.Metadata.Namespace
-                && ResourceKinds.ParentOf(schema)?.Name == registry.Metadata.Name
+                && ResourceKinds.ParentOf(schema)
+                    == ResourceKey.TryOf(SchemaRegistry.KindName, registry.Metadata.Namespace, registry.Metadata.Name)
             );
 }

@@ -32,12 +32,10 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHel
     ];
 
     public override ReferenceField? Parent { get; } =
-        ReferenceField.Of<SchemaRegistry>("clusterRef", KafkaCluster.KindName, registry =>
-            registry.Spec.ClusterRef?.Name
-        );
+        ReferenceField.Of<SchemaRegistry>("clusterRef", KafkaCluster.KindName, registry => registry.Spec.ClusterRef);
 
     public override ImmutableArray<ReferenceField> OtherReferences { get; } =
-    [ReferenceField.Of<SchemaRegistry>("userRef", KafkaUser.KindName, registry => registry.Spec.UserRef?.Name)];
+    [ReferenceField.Of<SchemaRegistry>("userRef", KafkaUser.KindName, registry => registry.Spec.UserRef)];
 
     public override ImmutableArray<ResourceType> GeneratedTypes => ClusterRenderer.Types;
 

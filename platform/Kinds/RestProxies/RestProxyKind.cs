@@ -27,13 +27,13 @@ public sealed class RestProxyKind : StatelessKindDefinition<RestProxy>
     [new("Cluster", "string", ".spec.clusterRef.name"), .. PrinterColumn.ForStatelessPods, .. PrinterColumn.Common];
 
     public override ReferenceField? Parent { get; } =
-        ReferenceField.Of<RestProxy>("clusterRef", KafkaCluster.KindName, proxy => proxy.Spec.ClusterRef?.Name);
+        ReferenceField.Of<RestProxy>("clusterRef", KafkaCluster.KindName, proxy => proxy.Spec.ClusterRef);
 
     public override ImmutableArray<ReferenceField> OtherReferences { get; } =
     [
-        ReferenceField.Of<RestProxy>("userRef", KafkaUser.KindName, proxy => proxy.Spec.UserRef?.Name),
+        ReferenceField.Of<RestProxy>("userRef", KafkaUser.KindName, proxy => proxy.Spec.UserRef),
         ReferenceField.Of<RestProxy>("schemaRegistryRef", SchemaRegistry.KindName, proxy =>
-            proxy.Spec.SchemaRegistryRef?.Name
+            proxy.Spec.SchemaRegistryRef
         ),
     ];
 

@@ -23,13 +23,17 @@ public sealed record Schema : Resource
 
     /// <summary>The key of the subject's SchemaRegistry, which is in the same namespace.</summary>
     public ResourceKey RegistryKey =>
-        ResourceKey.Of(SchemaRegistry.KindName, Metadata.Namespace, Spec.SchemaRegistryRef.Name);
+        ResourceKey.Of(
+            Spec.SchemaRegistryRef.Kind ?? SchemaRegistry.KindName,
+            Metadata.Namespace,
+            Spec.SchemaRegistryRef.Name
+        );
 }
 
 public sealed record SchemaSpec
 {
-    [Required, Description("The SchemaRegistry that the subject belongs to. Immutable.")]
-    public ObjectRef SchemaRegistryRef { get; init; } = new();
+    [Required, Description("The registry that the subject belongs to. Immutable.")]
+    public RegistryRef SchemaRegistryRef { get; init; } = new();
 
     [MinLength(1), MaxLength(512)]
     [Description("Name of the subject, such as orders.v1-value. Defaults to metadata.name. Immutable.")]

@@ -30,7 +30,7 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
 
     public override ReferenceField? Parent { get; } =
         ReferenceField.Of<Schema>("schemaRegistryRef", SchemaRegistry.KindName, schema =>
-            schema.Spec.SchemaRegistryRef?.Name
+            schema.Spec.SchemaRegistryRef
         );
 
     public override ImmutableArray<ReferenceField> OtherReferences => [];

@@ -20,13 +20,13 @@ public sealed record KafkaTopic : Resource
     /// <summary>The name in Kafka: <c>spec.topicName</c>, or <c>metadata.name</c> by default.</summary>
     public string TopicName => Spec.TopicName ?? Metadata.Name;
 
-    /// <summary>The key of the topic's KafkaCluster, which is in the same namespace.</summary>
-    public ResourceKey ClusterKey => ResourceKey.Of(KafkaCluster.KindName, Metadata.Namespace, Spec.ClusterRef.Name);
+    /// <summary>The key of the topic's cluster, which can be of either kind and in another namespace.</summary>
+    public ResourceKey ClusterKey => Spec.ClusterRef.KeyFor(this);
 }
 
 public sealed record KafkaTopicSpec
 {
-    [Required, Description("The KafkaCluster that the topic belongs to, in the same namespace. Immutable.")]
+    [Required, Description("The cluster that the topic belongs to. Immutable.")]
     public ClusterRef ClusterRef { get; init; } = new();
 
     [MaxLength(249), Description("Name of the topic in Kafka. Defaults to metadata.name. Immutable.")]

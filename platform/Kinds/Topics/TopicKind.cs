@@ -38,7 +38,9 @@ public sealed class TopicKind
     ];
 
     public override ReferenceField? Parent { get; } =
-        ReferenceField.Of<KafkaTopic>("clusterRef", KafkaCluster.KindName, topic => topic.Spec.ClusterRef?.Name);
+        ReferenceField
+            .Of<KafkaTopic>("clusterRef", KafkaCluster.KindName, topic => topic.Spec.ClusterRef)
+            .InAnyNamespace();
 
     public override ImmutableArray<ReferenceField> OtherReferences => [];
 

@@ -10,14 +10,15 @@ public static class TopicLookups
 {
     private static readonly ResourceIndex<KafkaTopic> ByMetricName = new(topic => MetricName(topic.TopicName));
 
-    public static ResourceKey? TryClusterKey(this KafkaTopic topic) => topic.TryClusterKey(topic.Spec.ClusterRef.Name);
+    public static ResourceKey? TryClusterKey(this KafkaTopic topic) => topic.TryParentKey();
 
+    /// <summary>Returns the cluster of the topic, or null if it is unknown or is not a KafkaCluster.</summary>
     public static KafkaCluster? ClusterOf(this IRelatedResources related, KafkaTopic topic) =>
-        related.FindSiblingCluster(topic, topic.Spec.ClusterRef.Name);
+        related.FindParent<KafkaCluster>(topic);
 
     /// <summary>Returns the known topics of a cluster. The list may be incomplete.</summary>
     public static IEnumerable<KafkaTopic> TopicsOf(this IRelatedResources related, ResourceKey cluster) =>
-        related.OfKind<KafkaTopic>(cluster.Namespace).Where(topic => topic.Spec.ClusterRef.Name == cluster.Name);
+        related.InAllNamespaces<KafkaTopic>().Where(topic => topic.TryClusterKey() == cluster);
 
     /// <summary>
     /// Returns the topics of a cluster whose names equal the given name if dots and underscores are treated alike.
@@ -29,7 +30,7 @@ public static class TopicLookups
     ) =>
         related
             .FindByIndex(ByMetricName, cluster.Namespace, MetricName(name))
-            .Where(topic => topic.Spec.ClusterRef.Name == cluster.Name);
+            .Where(topic => topic.TryClusterKey() == cluster);
 
     /// <summary>Returns the topics that reference the cluster and are not being deleted.</summary>
     public static IEnumerable<KafkaTopic> ActiveTopicsOf(this IRelatedResources related, ResourceKey? cluster) =>

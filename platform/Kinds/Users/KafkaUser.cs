@@ -20,13 +20,13 @@ public sealed record KafkaUser : Resource
     /// <summary>The name in Kafka: <c>spec.userName</c>, or <c>metadata.name</c> by default.</summary>
     public string UserName => Spec.UserName ?? Metadata.Name;
 
-    /// <summary>The key of the user's KafkaCluster, which is in the same namespace.</summary>
-    public ResourceKey ClusterKey => ResourceKey.Of(KafkaCluster.KindName, Metadata.Namespace, Spec.ClusterRef.Name);
+    /// <summary>The key of the user's cluster, which can be of either kind and in another namespace.</summary>
+    public ResourceKey ClusterKey => Spec.ClusterRef.KeyFor(this);
 }
 
 public sealed record KafkaUserSpec
 {
-    [Required, Description("The KafkaCluster that the user belongs to, in the same namespace. Immutable.")]
+    [Required, Description("The cluster that the user belongs to. Immutable.")]
     public ClusterRef ClusterRef { get; init; } = new();
 
     [MinLength(1), MaxLength(249)]

@@ -27,7 +27,9 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind
     ];
 
     public override ReferenceField? Parent { get; } =
-        ReferenceField.Of<KafkaUser>("clusterRef", KafkaCluster.KindName, user => user.Spec.ClusterRef?.Name);
+        ReferenceField
+            .Of<KafkaUser>("clusterRef", KafkaCluster.KindName, user => user.Spec.ClusterRef)
+            .InAnyNamespace();
 
     public override ImmutableArray<ReferenceField> OtherReferences => [];
 

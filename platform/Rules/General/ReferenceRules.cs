@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules.General;
@@ -14,8 +15,8 @@ internal static class ReferenceRules
     [
         .. ResourceKinds
             .All.Where(kind => kind.Parent is { HasOwnImmutabilityRule: false })
-            .GroupBy(kind => kind.Parent!.Field, kind => kind.Name)
-            .Select(kinds => ImmutableReference(kinds.Key, [.. kinds])),
+            .GroupBy(kind => (kind.Parent!.Field, kind.Parent.Kinds.Length, kind.Parent.AcceptsNamespace))
+            .Select(kinds => ImmutableReference(kinds.First().Parent!, [.. kinds.Select(kind => kind.Name)])),
         Rule.State<Resource>(
                 "GEN-03",
                 Severity.Warn,
@@ -27,22 +28,54 @@ internal static class ReferenceRules
             .For(kind => kind.References.Any()),
     ];
 
-    private static Rule ImmutableReference(string field, params ImmutableArray<string> kinds) =>
+    /// <summary>Returns a CEL expression on a reference that is true if its effective kind is unchanged.</summary>
+    public static string SameKindExpression(string defaultKind) => SameValueExpression("kind", defaultKind);
+
+    private static Rule ImmutableReference(ReferenceField field, params ImmutableArray<string> kinds) =>
         Rule.Transition<Resource>(
                 "GEN-02",
                 Severity.Deny,
                 "The reference to the parent cluster or registry is immutable",
                 "Whatever the resource created in the old cluster or registry would remain there, unmanaged.",
-                (old, resource, _) => CheckUnchanged(field, old, resource)
+                (old, resource, _) => CheckUnchanged(old, resource)
             )
             .For(kinds)
-            .InSchema(new CelConstraint($"spec.{field}.name", "self == oldSelf", FieldErrorType.Forbidden, Immutable));
+            .InSchema([.. ImmutabilityConstraints(field)]);
 
-    private static IEnumerable<Finding> CheckUnchanged(string field, Resource old, Resource resource) =>
-        from before in ResourceReference.Of(old)
-        from after in ResourceReference.Of(resource)
-        where before.Field == field && after.Field == field && before.Name != after.Name
-        select Finding.Forbidden(after.Path, Immutable);
+    private static IEnumerable<CelConstraint> ImmutabilityConstraints(ReferenceField field)
+    {
+        var scope = $"spec.{field.Field}";
+        yield return new CelConstraint($"{scope}.name", "self == oldSelf", FieldErrorType.Forbidden, Immutable);
+        if (field.Kinds.Length > 1)
+            yield return OfOptionalField("kind", SameKindExpression(field.Kind));
+        // "namespace" is a reserved word in CEL, so Kubernetes escapes the field name.
+        if (field.AcceptsNamespace)
+            yield return OfOptionalField("namespace", SameValueExpression("__namespace__", ""));
+
+        CelConstraint OfOptionalField(string name, string expression) =>
+            new($"{scope}.{name}", expression, FieldErrorType.Forbidden, Immutable) { Scope = scope };
+    }
+
+    private static string SameValueExpression(string field, string fallback) =>
+        $"(has(self.{field}) ? self.{field} : '{fallback}') == (has(oldSelf.{field}) ? oldSelf.{field} : '{fallback}')";
+
+    /// <summary>
+    /// The namespace is compared as it is written, because the CEL rule cannot read <c>metadata.namespace</c>.
+    /// </summary>
+    private static IEnumerable<Finding> CheckUnchanged(Resource old, Resource resource)
+    {
+        var field = ResourceKinds.Of(resource).Parent!;
+        var before = old.GetType() == resource.GetType() ? field.ReferenceIn(old) : null;
+        if (before is null || field.ReferenceIn(resource) is not { } after)
+            yield break;
+        var path = FieldPath.Spec.Field(field.Field);
+        if ((before.Kind ?? field.Kind) != (after.Kind ?? field.Kind))
+            yield return Finding.Forbidden(path.Field("kind"), Immutable);
+        if (before.Name != after.Name)
+            yield return Finding.Forbidden(path.Field("name"), Immutable);
+        if (before.Namespace != after.Namespace)
+            yield return Finding.Forbidden(path.Field("namespace"), Immutable);
+    }
 
     private static IEnumerable<Finding> CheckExists(Resource resource, RuleInput input) =>
         !input.Related.IsComplete
@@ -50,16 +83,18 @@ internal static class ReferenceRules
             : ResourceReference
                 .Of(resource)
                 .Where(reference =>
-                    !reference.Exists(resource, input.Related)
-                    && !(input.IsFromGit && reference.MayBeInAnotherSource(resource.Metadata.Namespace, input.Related))
+                    !reference.Exists(input.Related)
+                    && !(input.IsFromGit && reference.MayBeInAnotherSource(input.Related))
                 )
-                .Select(reference => (reference.Path, reference.Kind, Name: Print.Value(reference.Name)))
+                .Select(reference =>
+                    (reference.Path, reference.Kind, reference.Namespace, Name: Print.Value(reference.Name))
+                )
                 .Select(missing =>
                     Finding.NotFound(
                         missing.Path,
                         missing.Name,
                         $"no {missing.Kind} {missing.Name} in namespace "
-                            + $"{Print.Value(resource.Metadata.Namespace)}; this resource waits until it exists"
+                            + $"{Print.Value(missing.Namespace)}; this resource waits until it exists"
                     )
                 );
 }

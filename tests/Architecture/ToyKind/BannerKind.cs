@@ -20,7 +20,7 @@ internal sealed class BannerKind() : KindDefinition<Banner>("banners")
     [new("Text", "string", ".status.text"), .. PrinterColumn.Common];
 
     public override ReferenceField? Parent { get; } =
-        ReferenceField.Of<Banner>("clusterRef", KafkaCluster.KindName, banner => banner.Spec.ClusterRef?.Name);
+        ReferenceField.Of<Banner>("clusterRef", KafkaCluster.KindName, banner => banner.Spec.ClusterRef);
 
     public override ImmutableArray<ReferenceField> OtherReferences => [];
 

@@ -37,7 +37,7 @@ internal static class ServiceWrites
         {
             Kind = SchemaRegistry.KindName,
             Metadata = MetadataFor("registry"),
-            Spec = new SchemaRegistrySpec { ClusterRef = new ClusterRef { Name = cluster } },
+            Spec = new SchemaRegistrySpec { ClusterRef = new ObjectRef { Name = cluster } },
         },
         .. from registry in ReferenceNames
         from subject in new[] { null, "prices", "stock" }
@@ -49,7 +49,7 @@ internal static class ServiceWrites
         {
             Kind = RestProxy.KindName,
             Metadata = MetadataFor("proxy"),
-            Spec = new RestProxySpec { ClusterRef = new ClusterRef { Name = cluster } },
+            Spec = new RestProxySpec { ClusterRef = new ObjectRef { Name = cluster } },
         },
         .. from branch in ReferenceNames
         select new GitSource
@@ -79,7 +79,7 @@ internal static class ServiceWrites
             Metadata = MetadataFor("workers"),
             Spec = new KafkaConnectSpec
             {
-                ClusterRef = new ClusterRef { Name = cluster },
+                ClusterRef = new ObjectRef { Name = cluster },
                 Jvm = new JvmOptions { Heap = Quantity.Parse(heap) },
                 Plugins =
                 [
@@ -102,7 +102,7 @@ internal static class ServiceWrites
             Metadata = MetadataFor("letters"),
             Spec = new KafkaConnectorSpec
             {
-                ConnectRef = new ObjectRef { Name = connect },
+                ConnectRef = new ConnectRef { Name = connect },
                 ConnectorName = name,
                 Class = "FileStreamSource",
                 TasksMax = tasks,
@@ -116,7 +116,7 @@ internal static class ServiceWrites
             Metadata = MetadataFor("prices"),
             Spec = new SchemaSpec
             {
-                SchemaRegistryRef = new ObjectRef { Name = registry },
+                SchemaRegistryRef = new RegistryRef { Name = registry },
                 Subject = subject,
                 Schema = "\"string\"",
             },

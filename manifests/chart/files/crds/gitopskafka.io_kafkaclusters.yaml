@@ -1306,6 +1306,65 @@ spec:
                       - to
                     maxItems: 16
                     x-kubernetes-list-type: atomic
+              tenants:
+                description: Other namespaces whose topics and users can reference this cluster, and their limits. If omitted, only resources in the namespace of the cluster can reference it.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    groupPrefixes:
+                      description: Name prefixes of the consumer groups that the tenant can use in ACLs. If omitted, there are none.
+                      type: array
+                      items:
+                        type: string
+                      maxItems: 64
+                      x-kubernetes-list-type: atomic
+                    maxPartitions:
+                      description: Maximum total of spec.partitions of the tenant's topics. If set, each topic must set spec.partitions. Unlimited by default.
+                      type: integer
+                      format: int32
+                      minimum: 1
+                      maximum: 1000000
+                    namespaces:
+                      description: Namespaces of the tenant. They share its prefixes and limits. A namespace belongs to one tenant.
+                      type: array
+                      items:
+                        type: string
+                      minItems: 1
+                      maxItems: 64
+                      x-kubernetes-list-type: atomic
+                    readableTopicPrefixes:
+                      description: Name prefixes of further topics, on which the tenant's users can have Read, Describe and DescribeConfigs.
+                      type: array
+                      items:
+                        type: string
+                      maxItems: 64
+                      x-kubernetes-list-type: atomic
+                    topicPrefixes:
+                      description: Name prefixes of the topics that the tenant can manage and use in ACLs. If omitted, there are none.
+                      type: array
+                      items:
+                        type: string
+                      maxItems: 64
+                      x-kubernetes-list-type: atomic
+                    transactionalIdPrefixes:
+                      description: Prefixes of the transactional IDs that the tenant can use in ACLs. If omitted, there are none.
+                      type: array
+                      items:
+                        type: string
+                      maxItems: 64
+                      x-kubernetes-list-type: atomic
+                    userPrefixes:
+                      description: Name prefixes of the users that the tenant can manage. If omitted, there are none.
+                      type: array
+                      items:
+                        type: string
+                      maxItems: 64
+                      x-kubernetes-list-type: atomic
+                  required:
+                  - namespaces
+                maxItems: 256
+                x-kubernetes-list-type: atomic
               upgrade:
                 description: Configures when a Kafka version upgrade starts and how it is finalized.
                 default: {}

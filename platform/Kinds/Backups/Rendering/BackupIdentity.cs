@@ -17,7 +17,8 @@ internal sealed record BackupIdentity(Resource Resource, BackupPods Spec, string
 
     public string Namespace => Resource.Metadata.Namespace;
 
-    public ResourceKey ClusterKey => ResourceKey.Of(KafkaCluster.KindName, Namespace, Spec.ClusterRef.Name);
+    public ResourceKey ClusterKey =>
+        ResourceKey.Of(Spec.ClusterRef.Kind ?? KafkaCluster.KindName, Namespace, Spec.ClusterRef.Name);
 
     public int Replicas =>
         Spec switch

@@ -79,10 +79,10 @@ internal static class BackupScheduleRules
         if (!selection.Include.Concat(selection.Exclude).All(SelectionRules.IsTopicPattern))
             yield break;
 
-        var cluster = input.Related.FindSiblingCluster(backup, backup.Spec.ClusterRef.Name);
+        var cluster = input.Related.FindParent<KafkaCluster>(backup);
         var requiredMs = 2 * BackupSchedule.IntervalOf(backup.Spec).TotalMilliseconds;
         var overtaken = input
-            .Related.ActiveTopicsOf(backup.TryClusterKey(backup.Spec.ClusterRef.Name))
+            .Related.ActiveTopicsOf(backup.TryParentKey())
             .Where(topic => selection.Matches(topic.TopicName))
             .Select(topic => (Name: topic.TopicName, KeptMs: KeptMs(topic, cluster)))
             .Where(topic => topic.KeptMs < requiredMs)

@@ -161,7 +161,7 @@ internal static class RestoreRules
     private static IEnumerable<Finding> CheckAuthorization(KafkaRestore restore, RuleInput input)
     {
         var name = restore.Spec.ClusterRef.Name;
-        if (input.Related.FindSiblingCluster(restore, name) is not { Spec.Authorization: null })
+        if (input.Related.FindParent<KafkaCluster>(restore) is not { Spec.Authorization: null })
             yield break;
 
         yield return Finding.FieldRemark(
@@ -184,7 +184,7 @@ internal static class RestoreRules
             yield break;
 
         var backup = input.Related.FindSibling<KafkaBackup>(restore, reference.Name);
-        if (backup?.Spec.ClusterRef.Name == restore.Spec.ClusterRef.Name)
+        if (backup is not null && backup.HasSameParentAs(restore))
         {
             yield return Finding.FieldRemark(
                 FieldPath.Spec.Field("topics"),

@@ -18,7 +18,7 @@ internal static class ConnectorExtensions
 
     /// <summary>Returns the KafkaConnect that runs the connector, or null if it is unknown.</summary>
     public static KafkaConnect? ConnectOf(this IRelatedResources related, KafkaConnector connector) =>
-        related.FindSibling<KafkaConnect>(connector, connector.Spec.ConnectRef.Name);
+        related.FindParent<KafkaConnect>(connector);
 
     /// <summary>
     /// Returns the source and sink plugins of the workers. The result is empty until the status lists the plugins.

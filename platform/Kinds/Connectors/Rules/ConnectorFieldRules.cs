@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -58,7 +59,12 @@ internal static class ConnectorFieldRules
                 CheckIdentityUnchanged
             )
             .InSchema(
-                new CelConstraint("spec.connectRef", "self.name == oldSelf.name", FieldErrorType.Forbidden, Immutable),
+                new CelConstraint(
+                    "spec.connectRef",
+                    $"self.name == oldSelf.name && {ReferenceRules.SameKindExpression(KafkaConnect.KindName)}",
+                    FieldErrorType.Forbidden,
+                    Immutable
+                ),
                 ImmutableNameRule.Constraint("connectorName", Immutable)
             ),
         Rule.State<KafkaConnector>(
@@ -109,7 +115,7 @@ internal static class ConnectorFieldRules
         RuleInput input
     )
     {
-        if (old.Spec.ConnectRef != connector.Spec.ConnectRef)
+        if (!old.HasSameParentAs(connector))
             yield return Finding.Forbidden(FieldPath.Spec.Field("connectRef"), Immutable);
         if (old.ConnectorName != connector.ConnectorName)
             yield return Finding.Forbidden(ConnectorNamePath, Immutable);
@@ -118,7 +124,6 @@ internal static class ConnectorFieldRules
     private static IEnumerable<Finding> CheckNameIsUnique(KafkaConnector connector, RuleInput input) =>
         input
             .Related.ActiveSiblings(connector, ByConnectorName)
-            .Where(other => other.Spec.ConnectRef == connector.Spec.ConnectRef)
             .Select(other =>
                 Finding.Duplicate(
                     connector.Spec.ConnectorName is null ? FieldPath.Name : ConnectorNamePath,

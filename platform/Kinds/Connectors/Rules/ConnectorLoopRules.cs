@@ -81,7 +81,7 @@ internal static class ConnectorLoopRules
         TopicKeys.SelectMany(name => connector.Settings().Items(name) ?? []);
 
     private static bool ShareCluster(KafkaConnector left, KafkaConnector right, IRelatedResources related) =>
-        left.Spec.ConnectRef == right.Spec.ConnectRef
+        left.HasSameParentAs(right)
         || (
             related.ConnectOf(left) is { } first
             && related.ConnectOf(right) is { } second

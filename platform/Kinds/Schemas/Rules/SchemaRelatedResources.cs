@@ -7,13 +7,13 @@ namespace GitOpsKafka.Platform.Kinds.Schemas.Rules;
 internal static class SchemaRelatedResources
 {
     public static SchemaRegistry? RegistryOf(this IRelatedResources related, Schema schema) =>
-        related.FindSibling<SchemaRegistry>(schema, schema.Spec.SchemaRegistryRef.Name);
+        related.FindParent<SchemaRegistry>(schema);
 
     /// <summary>Returns the other Schemas in the same registry, by subject name.</summary>
     public static Dictionary<string, Schema> OtherSubjectsInRegistry(this IRelatedResources related, Schema schema) =>
         related
             .ActiveSiblings(schema)
-            .Where(other => other.Spec.SchemaRegistryRef.Name == schema.Spec.SchemaRegistryRef.Name)
+            .Where(schema.HasSameParentAs)
             .DistinctBy(other => other.SubjectName)
             .ToDictionary(other => other.SubjectName, StringComparer.Ordinal);
 }

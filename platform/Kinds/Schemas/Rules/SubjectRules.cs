@@ -78,7 +78,6 @@ internal static class SubjectRules
     private static IEnumerable<Finding> CheckSubjectIsUnique(Schema schema, RuleInput input) =>
         input
             .Related.ActiveSiblings(schema, BySubjectName)
-            .Where(other => other.Spec.SchemaRegistryRef.Name == schema.Spec.SchemaRegistryRef.Name)
             .Select(other =>
                 Finding.Duplicate(
                     SubjectPath(schema),

@@ -88,10 +88,7 @@ internal static class AclRules
 
     private static IEnumerable<Finding> CheckAuthorizationIsEnabled(KafkaUser user, RuleInput input)
     {
-        if (
-            AclEntry.Of(user).Any()
-            && input.Related.FindSiblingCluster(user, user.Spec.ClusterRef.Name) is { Spec.Authorization: null } cluster
-        )
+        if (AclEntry.Of(user).Any() && input.Related.ClusterOf(user) is { Spec.Authorization: null } cluster)
             yield return Finding.Forbidden(
                 FieldPath.Spec.Field("acls"),
                 $"cluster {Print.Value(cluster.Metadata.Name)} has no authorizer; "
@@ -101,8 +98,7 @@ internal static class AclRules
 
     private static IEnumerable<Finding> CheckOperations(KafkaUser user, RuleInput input)
     {
-        var version = input.Related.FindSiblingCluster(user, user.Spec.ClusterRef.Name)?.VersionOrNewest()
-            ?? KafkaVersions.Newest;
+        var version = input.Related.ClusterOf(user)?.VersionOrNewest() ?? KafkaVersions.Newest;
         return from entry in AclEntry.Of(user)
             let supported = AclOperations.SupportedBy(entry.Resource.Type, version)
             from listed in entry.Operations

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -129,7 +128,7 @@ internal static class CredentialRules
     {
         if (
             user.Spec.Authentication is { } authentication
-            && input.Related.FindSiblingCluster(user, user.Spec.ClusterRef.Name) is { } cluster
+            && input.Related.ClusterOf(user) is { } cluster
             && !ListenerRules
                 .ListenersOf(cluster)
                 .Any(entry => entry.Listener.Authentication?.Type == authentication.Type)

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Rules;
 
@@ -100,7 +99,7 @@ internal static class IneffectiveAclRules
 
     private static IEnumerable<Finding> CheckSuperUserHasNoDenials(KafkaUser user, RuleInput input)
     {
-        var cluster = input.Related.FindSiblingCluster(user, user.Spec.ClusterRef.Name);
+        var cluster = input.Related.ClusterOf(user);
         if (cluster?.Spec.Authorization?.SuperUsers?.Contains(user.UserName, StringComparer.Ordinal) != true)
             return [];
         var detail =

@@ -21,9 +21,7 @@ internal static class QuotaRules
                 "Quotas are greater than 0, and byte rates are whole numbers",
                 "Kafka rejects other values. With ZooKeeper it accepts 0, which blocks every client of the user.",
                 (user, input) =>
-                    user.Spec.Quotas is { } quotas
-                        ? CheckQuotas(quotas, input.Related.FindSiblingCluster(user, user.Spec.ClusterRef.Name))
-                        : []
+                    user.Spec.Quotas is { } quotas ? CheckQuotas(quotas, input.Related.ClusterOf(user)) : []
             )
             .InSchema(NonNegativeConstraint("producerByteRate"), NonNegativeConstraint("consumerByteRate")),
     ];

@@ -97,7 +97,6 @@ internal static class UserNameRules
     private static IEnumerable<Finding> CheckNameIsUnique(KafkaUser user, RuleInput input) =>
         input
             .Related.ActiveSiblings(user, ByUserName)
-            .Where(other => other.Spec.ClusterRef.Name == user.Spec.ClusterRef.Name)
             .Select(other =>
                 Finding.Duplicate(
                     NamePath(user),

@@ -22,7 +22,7 @@ internal static class Connects
             Metadata = new ResourceMetadata { Name = "shop", Namespace = "streaming" },
             Spec = new KafkaConnectSpec
             {
-                ClusterRef = new ClusterRef { Name = "orders" },
+                ClusterRef = new ObjectRef { Name = "orders" },
                 Replicas = 2,
             },
         };

@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Kinds.Backups;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.RuleCase;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
@@ -37,7 +38,7 @@ internal static class BackupCases
             Metadata = new ResourceMetadata { Name = "nightly", Namespace = "streaming" },
             Spec = new KafkaBackupSpec
             {
-                ClusterRef = new ClusterRef { Name = "prod" },
+                ClusterRef = new LocalClusterRef { Name = "prod" },
                 Storage = new BackupStorage { S3 = Bucket },
             },
         };
@@ -49,7 +50,7 @@ internal static class BackupCases
             Metadata = new ResourceMetadata { Name = "undo", Namespace = "streaming" },
             Spec = new KafkaRestoreSpec
             {
-                ClusterRef = new ClusterRef { Name = "prod" },
+                ClusterRef = new LocalClusterRef { Name = "prod" },
                 BackupRef = new ObjectRef { Name = "nightly" },
                 Topics = new NameSelection { Include = ["orders.*"] },
             },

@@ -1,4 +1,6 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.RestProxies;
+using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -50,7 +52,10 @@ internal static class CommonRuleCases
         ),
         Denies(
             "GEN-02",
-            Update(OrderValue, OrderValue.With(spec => spec with { SchemaRegistryRef = Named("other") })),
+            Update(
+                OrderValue,
+                OrderValue.With(spec => spec with { SchemaRegistryRef = new RegistryRef { Name = "other" } })
+            ),
             $"spec.schemaRegistryRef.name: {Immutable}",
             Update(ProxyWithRegistry("shop"), ProxyWithRegistry("other"))
         ),

@@ -64,7 +64,7 @@ public sealed class ConnectRuleTests
                     Metadata = new ResourceMetadata { Name = parts.Item1, Namespace = "streaming" },
                     Spec = new KafkaConnectSpec
                     {
-                        ClusterRef = parts.Item4 ? new ClusterRef { Name = parts.Item2 } : null,
+                        ClusterRef = parts.Item4 ? new ObjectRef { Name = parts.Item2 } : null,
                         BootstrapServers = parts.Item2,
                         Authentication = parts.Item4
                             ? new ClientAuthentication
@@ -101,7 +101,7 @@ public sealed class ConnectRuleTests
                     Metadata = new ResourceMetadata { Name = parts.Item1, Namespace = "streaming" },
                     Spec = new KafkaConnectorSpec
                     {
-                        ConnectRef = new ObjectRef { Name = parts.Item2 },
+                        ConnectRef = new ConnectRef { Name = parts.Item2 },
                         Class = parts.Item1,
                         TasksMax = parts.Item2.Length,
                         Config = parts.Item3,

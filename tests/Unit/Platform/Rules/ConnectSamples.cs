@@ -16,7 +16,7 @@ internal static class ConnectSamples
             Metadata = new ResourceMetadata { Name = "etl", Namespace = "streaming" },
             Spec = new KafkaConnectSpec
             {
-                ClusterRef = new ClusterRef { Name = "prod" },
+                ClusterRef = new ObjectRef { Name = "prod" },
                 Secrets = [new ObjectRef { Name = "shop" }],
             },
         };
@@ -30,7 +30,7 @@ internal static class ConnectSamples
     public static KafkaConnect InCluster(this KafkaConnect connect, string cluster) =>
         connect with
         {
-            Spec = connect.Spec with { ClusterRef = new ClusterRef { Name = cluster } },
+            Spec = connect.Spec with { ClusterRef = new ObjectRef { Name = cluster } },
         };
 
     /// <summary>Points the KafkaConnect at an external Kafka cluster instead of a KafkaCluster.</summary>

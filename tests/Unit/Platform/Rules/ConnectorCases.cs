@@ -198,7 +198,7 @@ internal static class ConnectorCases
                 OrdersIn,
                 OrdersIn with
                 {
-                    Spec = OrdersIn.Spec with { ConnectRef = new ObjectRef { Name = "crm" } },
+                    Spec = OrdersIn.Spec with { ConnectRef = new ConnectRef { Name = "crm" } },
                 }
             ),
             "spec.connectRef: Forbidden: is immutable; create a new KafkaConnector",
@@ -249,7 +249,7 @@ internal static class ConnectorCases
                 OrdersOut,
                 WithConnectorName("orders-out") with
                 {
-                    Spec = WithConnectorName("orders-out").Spec with { ConnectRef = new ObjectRef { Name = "crm" } },
+                    Spec = WithConnectorName("orders-out").Spec with { ConnectRef = new ConnectRef { Name = "crm" } },
                 }
             )
         ),
@@ -277,7 +277,7 @@ internal static class ConnectorCases
     private static KafkaConnector SinkOn(string connectName) =>
         OrdersOut with
         {
-            Spec = OrdersOut.Spec with { ConnectRef = new ObjectRef { Name = connectName } },
+            Spec = OrdersOut.Spec with { ConnectRef = new ConnectRef { Name = connectName } },
         };
 
     private static KafkaConnector WithTasksMax(int tasksMax) =>

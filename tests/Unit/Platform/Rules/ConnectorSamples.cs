@@ -15,7 +15,7 @@ internal static class ConnectorSamples
             Metadata = new ResourceMetadata { Name = "orders-out", Namespace = "streaming" },
             Spec = new KafkaConnectorSpec
             {
-                ConnectRef = new ObjectRef { Name = "etl" },
+                ConnectRef = new ConnectRef { Name = "etl" },
                 Class = "io.aiven.connect.jdbc.JdbcSinkConnector",
                 Config = Config(
                     ("topics", "orders"),

@@ -23,7 +23,7 @@ internal static class RegistrySamples
             Metadata = new ResourceMetadata { Name = "shop", Namespace = "streaming" },
             Spec = new SchemaRegistrySpec
             {
-                ClusterRef = new ClusterRef { Name = "prod" },
+                ClusterRef = new ObjectRef { Name = "prod" },
                 Replicas = 2,
             },
         };
@@ -35,7 +35,7 @@ internal static class RegistrySamples
             Metadata = new ResourceMetadata { Name = "orders-value", Namespace = "streaming" },
             Spec = new SchemaSpec
             {
-                SchemaRegistryRef = new ObjectRef { Name = "shop" },
+                SchemaRegistryRef = new RegistryRef { Name = "shop" },
                 Schema = Order(IdField),
             },
         };
@@ -45,7 +45,7 @@ internal static class RegistrySamples
         {
             Kind = RestProxy.KindName,
             Metadata = new ResourceMetadata { Name = "partners", Namespace = "streaming" },
-            Spec = new RestProxySpec { ClusterRef = new ClusterRef { Name = "prod" } },
+            Spec = new RestProxySpec { ClusterRef = new ObjectRef { Name = "prod" } },
         };
 
     public static HttpAuthentication BasicAuthentication { get; } =

@@ -30,7 +30,7 @@ internal static class SchemaRegistryCases
             Create(
                 Shop,
                 Shop,
-                Shop.Named("second").With(spec => spec with { ClusterRef = new ClusterRef { Name = "dev" } })
+                Shop.Named("second").With(spec => spec with { ClusterRef = new ObjectRef { Name = "dev" } })
             )
         ),
         Denies(
@@ -235,7 +235,7 @@ internal static class SchemaRegistryCases
             "metadata.name: Duplicate value: \"orders-value\": managed by streaming/second",
             Create(
                 OrderValue,
-                SecondSchema.With(spec => spec with { SchemaRegistryRef = new ObjectRef { Name = "other" } }),
+                SecondSchema.With(spec => spec with { SchemaRegistryRef = new RegistryRef { Name = "other" } }),
                 OrderValue.Named("third")
             )
         ),

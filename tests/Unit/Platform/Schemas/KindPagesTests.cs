@@ -16,7 +16,7 @@ public sealed partial class KindPagesTests
     public void Field_row_has_type_bounds_default_and_description()
     {
         Assert.Contains(
-            "| `clusterRef.name` | a string of 1 to 253 characters | **required** | Name of the KafkaCluster. |\n",
+            "| `clusterRef.name` | a string of 1 to 253 characters | **required** | Name of the cluster. |\n",
             Page("KafkaTopic")
         );
         Assert.Contains(

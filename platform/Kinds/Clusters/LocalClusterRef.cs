@@ -1,0 +1,22 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters;
+
+/// <summary>References a cluster of either kind in the same namespace. Immutable.</summary>
+public sealed record LocalClusterRef : IReference
+{
+    [AllowedValues(KafkaCluster.KindName, "ExternalKafkaCluster")]
+    [Description("Either KafkaCluster or ExternalKafkaCluster. Defaults to KafkaCluster.")]
+    public string? Kind { get; init; }
+
+    [
+        Required,
+        MinLength(1),
+        MaxLength(NamePatterns.MaxSubdomainLength),
+        RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
+    ]
+    [Description("Name of the cluster, in the same namespace.")]
+    public string Name { get; init; } = "";
+}
