@@ -305,4 +305,7 @@ internal static partial class Log
             + "retrying (a repeated error is logged once per hour)"
     )]
     public static partial void UserSecretsWaiting(this ILogger logger, ResourceKey resourceKey, string explanation);
+
+    [LoggerMessage(2099, LogLevel.Warning, "Deleted {ResourceKey} without changing Kafka, because {Reason}")]
+    public static partial void UserLeftInKafka(this ILogger logger, ResourceKey resourceKey, string reason);
 }

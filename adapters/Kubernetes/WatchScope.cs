@@ -28,6 +28,10 @@ public sealed record WatchScope(ResourceType Type, string? Namespace = null, str
         return [.. names.Distinct(StringComparer.Ordinal).Select(name => this with { Namespace = name })];
     }
 
+    /// <summary>Returns whether the scope includes a namespace.</summary>
+    public bool Covers(string @namespace) =>
+        SplitByNamespace().Any(scope => scope.Namespace is null || scope.Namespace == @namespace);
+
     public override string ToString() =>
         $"{Type}{(Namespace is null ? "" : $" in {Namespace}")}{(LabelSelector is null ? "" : $" with {LabelSelector}")}";
 }

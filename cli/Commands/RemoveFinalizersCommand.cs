@@ -79,7 +79,7 @@ internal static class RemoveFinalizersCommand
     )
     {
         var scopes = ResourceKinds
-            .All.Where(kind => kind.Deletion.NeedsTeardown)
+            .All.Where(kind => kind.Deletion.NeedsTeardown || kind.Deletion.HasOptionalTeardown)
             .SelectMany(kind => new WatchScope(kind.Type, namespaces).SplitByNamespace());
         var count = 0;
         foreach (var scope in scopes)

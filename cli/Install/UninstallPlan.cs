@@ -1,6 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -121,7 +122,12 @@ internal sealed record UninstallPlan(
             throw new CliException(
                 $"{protectedResource.Key} has spec.deletionProtection; set it to false before you delete the resources"
             );
-        if (!hasWorker && deleted.Exists(live => ResourceKinds.Get(live.Key.Type.Kind).Deletion.NeedsTeardown))
+        if (
+            !hasWorker
+            && deleted.Exists(live =>
+                ResourceKinds.Get(live.Key.Type.Kind).Deletion.NeedsTeardown || TeardownFinalizer.IsSetOn(live)
+            )
+        )
             throw new CliException("--delete-resources needs a running worker; run 'gitopskafka install' first");
         if (scope.DeletesNamespace && kept.Find(live => live.Key.Namespace == installNamespace) is { } inNamespace)
             throw new CliException($"--delete-namespace would delete {inNamespace.Key}; also pass --delete-resources");

@@ -30,6 +30,8 @@ internal sealed class FinalCheckpoints(
     /// <returns>The reason to wait; null if the deletion may proceed.</returns>
     public async Task<StepResult?> AwaitForTopicAsync(DeleteRun run, CancellationToken cancellationToken)
     {
+        if (KeptObjects.IsKept(run.Change))
+            return null;
         run.Preparation ??= Start(await FindBackupsAsync(run.Live, cancellationToken));
         return await AwaitAsync(run, run.Preparation, cancellationToken);
     }
@@ -49,15 +51,15 @@ internal sealed class FinalCheckpoints(
 
     private async Task<IEnumerable<ResourceKey>> FindBackupsAsync(KubeObject live, CancellationToken cancellationToken)
     {
+        var topic = ResourceJson.Read<KafkaTopic>(live.Json);
         var type = ResourceKinds.Backups;
         var objects = caches.Observe();
         if (caches.Find(type) is not { IsStale: false })
         {
-            var list = await kubernetes.ListAsync(type, live.Key.Namespace, null, cancellationToken);
+            var list = await kubernetes.ListAsync(type, topic.ClusterKey.Namespace, null, cancellationToken);
             objects = objects.SetItem(type, UncachedObserver.ToObservedState(list.Items, [type]).OfType(type));
         }
 
-        var topic = ResourceJson.Read<KafkaTopic>(live.Json);
         var backups = BackupCoverage.BackupsOf(topic.ClusterKey, topic.TopicName, new ObservedState(objects));
         return backups.Select(backup => backup.Key);
     }

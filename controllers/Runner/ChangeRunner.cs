@@ -16,6 +16,7 @@ internal sealed class ChangeRunner(
     ProgressDeadlineFactory deadlines,
     UncachedObserver observer,
     CachedReader cache,
+    TenantGuard tenants,
     HoldGuard holds,
     OutcomeReporter reporter,
     ImpactMeter impact,
@@ -46,7 +47,8 @@ internal sealed class ChangeRunner(
             RunAsync(
                 new RunWaiter(controller, run, parent, deadlines, cache, reporter, time),
                 async () =>
-                    await holds.CheckAsync(controller, run, stoppingToken)
+                    await tenants.CheckAsync(run, stoppingToken)
+                    ?? await holds.CheckAsync(controller, run, stoppingToken)
                     ?? await controller.ApplyAsync(run, stoppingToken),
                 supersededToken,
                 stoppingToken
@@ -168,6 +170,10 @@ internal sealed class ChangeRunner(
             return new StepResult.Failed(blocked);
         if (supersededToken.IsCancellationRequested)
             return new StepResult.Done(new Outcome.Superseded(0));
+        if (await tenants.FindReasonToKeepAsync(run.Resource.Live!, stoppingToken) is { } reason)
+            change = KeptObjects.Keep(change, reason);
+        foreach (var kept in change.Effects.OfType<Effect.LeaveInKafka>())
+            run.RecordOnce(kept);
         run.SetPlan(change, run.Resource.Live!);
         return null;
     }

@@ -18,7 +18,9 @@ internal sealed class DependentDeleter(UncachedObserver observer, ObjectWriter w
         CancellationToken cancellationToken
     )
     {
-        foreach (var effect in run.Change.Effects.Where(effect => effect is not Effect.DeleteObject))
+        foreach (
+            var effect in run.Change.Effects.Where(effect => effect is not (Effect.DeleteObject or Effect.LeaveInKafka))
+        )
         {
             var parent = ResourceKinds.ParentOf(run.Live)!;
             if (await TryDeleteAsync(run, parent, () => write(parent, effect), cancellationToken))

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Controllers.Runner;
 
@@ -47,9 +48,10 @@ internal sealed class HoldGuard(WatchCaches caches, IKubernetesApi kubernetes, R
         var isCurrent = holders.TrueForAll(cache => cache is { IsStale: false });
         if (isCurrent && new Holds([], observed).OnResource(resource) is null)
             return null;
+        var @namespace = ResourceIndex.NamespaceOf(resource);
         foreach (var type in Holds.HolderTypes)
         {
-            var list = await kubernetes.ListAsync(type, resource.Metadata.Namespace, null, cancellationToken);
+            var list = await kubernetes.ListAsync(type, @namespace, null, cancellationToken);
             var live = UncachedObserver.ToObservedState(list.Items, [type]).OfType(type);
             observed = observed with { Objects = observed.Objects.SetItem(type, live) };
         }

@@ -81,8 +81,14 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes)
         if (run.IsObjectDeleted)
             return;
         var effect = run.Change.Effects.OfType<Effect.DeleteObject>().Single();
+        // This change has done what an optional finalizer waits for. The finalizer is removed first, so that a pruned
+        // resource never looks as if another tool had deleted it.
+        var isReleased =
+            ResourceKinds.Get(effect.Key.Type.Kind).Deletion.HasOptionalTeardown && TeardownFinalizer.IsSetOn(run.Live);
         try
         {
+            if (isReleased)
+                await kubernetes.RemoveFinalizerAsync(run.Live, MetadataKeys.TeardownFinalizer, cancellationToken);
             await kubernetes.DeleteAsync(effect.Key, effect.Uid, cancellationToken);
         }
         catch (KubernetesApiException rejection) when (rejection.Status == HttpStatusCode.UnprocessableEntity)

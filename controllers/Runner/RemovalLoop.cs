@@ -18,7 +18,7 @@ internal abstract class RemovalLoop(
     WatchCaches caches,
     WorkerAssignment assignment,
     ResourceType type,
-    ResourceRemover remover,
+    IResourceRemover remover,
     TimeProvider time,
     ILogger logger
 ) : ILoop

@@ -10,13 +10,11 @@ namespace GitOpsKafka.Controllers.Runner;
 /// Removes the user or connector of a terminating resource from its cluster, and then removes the finalizer.
 /// Thread-safe.
 /// </summary>
-internal abstract class ResourceRemover(IKubernetesApi kubernetes, UncachedObserver observer)
+internal abstract class ResourceRemover(IKubernetesApi kubernetes, UncachedObserver observer) : IResourceRemover
 {
     private const string UnprotectHint =
         "to allow the deletion, run kubectl patch --type=merge -p '{\"spec\":{\"deletionProtection\":false}}'";
 
-    /// <param name="cached">The cached resource. A newer resource with the same name is not touched.</param>
-    /// <returns>False if the removal must be retried.</returns>
     public async Task<bool> RemoveAsync(KubeObject cached, ResourceKey cluster, CancellationToken cancellationToken)
     {
         if (
@@ -24,7 +22,7 @@ internal abstract class ResourceRemover(IKubernetesApi kubernetes, UncachedObser
             || live.Uid != cached.Uid
         )
             return true;
-        if (DeletionProtection.IsEnabled(live) && await observer.ExistsAsync(cluster, cancellationToken))
+        if (DeletionProtection.IsEnabled(live) && await MustRemoveAsync(live, cluster, cancellationToken))
         {
             await ReportHealthAsync(
                 live,
@@ -51,6 +49,13 @@ internal abstract class ResourceRemover(IKubernetesApi kubernetes, UncachedObser
         return true;
     }
 
+    /// <summary>Returns whether the cluster may contain something to remove. By default, it only has to exist.</summary>
+    protected virtual Task<bool> MustRemoveAsync(
+        KubeObject live,
+        ResourceKey cluster,
+        CancellationToken cancellationToken
+    ) => observer.ExistsAsync(cluster, cancellationToken);
+
     /// <summary>Removes the user or connector from the cluster. It succeeds if there is nothing to remove.</summary>
     protected abstract Task RemoveFromClusterAsync(
         KubeObject live,
@@ -73,7 +78,7 @@ internal abstract class ResourceRemover(IKubernetesApi kubernetes, UncachedObser
     {
         try
         {
-            if (await observer.ExistsAsync(cluster, cancellationToken))
+            if (await MustRemoveAsync(live, cluster, cancellationToken))
                 await RemoveFromClusterAsync(live, cluster, cancellationToken);
             return null;
         }

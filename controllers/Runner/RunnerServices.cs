@@ -38,6 +38,7 @@ internal static class RunnerServices
             .AddSingleton<StatusWriter>()
             .AddSingleton<ResourceApplier>()
             .AddSingleton<HoldGuard>()
+            .AddSingleton<TenantGuard>()
             .AddSingleton<DependentDeleter>()
             .AddSingleton<KindControllers>()
             .AddSingleton<ChangeRunner>()

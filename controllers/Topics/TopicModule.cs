@@ -7,5 +7,10 @@ namespace GitOpsKafka.Controllers.Topics;
 internal static class TopicModule
 {
     public static IServiceCollection AddTopicModule(this IServiceCollection services) =>
-        services.AddKindController<TopicController>().AddSingleton<TopicWriter>().AddSingleton<TopicReplicator>();
+        services
+            .AddKindController<TopicController>()
+            .AddSingleton<TopicWriter>()
+            .AddSingleton<TopicReplicator>()
+            .AddSingleton<TopicReleaser>()
+            .AddLoop<TopicRemovalLoop>();
 }

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
+using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.Users;
 
@@ -14,7 +15,9 @@ internal sealed class UserRemover(
     IKubernetesApi kubernetes,
     UncachedObserver observer,
     UserWriter users,
-    StatusWriter status
+    StatusWriter status,
+    TenantGuard tenants,
+    ILogger<UserRemover> logger
 ) : ResourceRemover(kubernetes, observer)
 {
     protected override Task RemoveFromClusterAsync(
@@ -22,6 +25,18 @@ internal sealed class UserRemover(
         ResourceKey cluster,
         CancellationToken cancellationToken
     ) => users.RemoveAsync(cluster, UserNameOf(live), cancellationToken);
+
+    protected override async Task<bool> MustRemoveAsync(
+        KubeObject live,
+        ResourceKey cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await tenants.FindReasonToKeepAsync(live, cancellationToken) is not { } reason)
+            return await base.MustRemoveAsync(live, cluster, cancellationToken);
+        logger.UserLeftInKafka(ResourceKinds.ResourceOf(live.Key), reason);
+        return false;
+    }
 
     protected override Task ReportHealthAsync(KubeObject live, Health health, CancellationToken cancellationToken) =>
         status.WriteAsync(live, UserStatus.Of(live, health, status.Now), cancellationToken);

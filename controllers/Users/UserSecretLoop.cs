@@ -21,6 +21,7 @@ internal sealed class UserSecretLoop(
     WatchCaches caches,
     WorkerAssignment assignment,
     UncachedObserver observer,
+    TenantGuard tenants,
     ClientAccessReader accessReader,
     CredentialReconciler credentials,
     ReconciledSecrets reconciled,
@@ -93,6 +94,7 @@ internal sealed class UserSecretLoop(
             await observer.GetLiveAsync(ResourceKinds.ResourceOf(user.Key), cancellationToken) is not { } live
             || live.Uid != user.Uid
             || !IsSettled(live)
+            || !await tenants.OwnsNameAsync(ResourceJson.Read<KafkaUser>(live.Json), cancellationToken)
         )
             return;
         var credential = await credentials.RefreshAsync(live, access, cancellationToken);

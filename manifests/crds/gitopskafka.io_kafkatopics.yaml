@@ -89,6 +89,12 @@ spec:
                   maxItems: 0
                   maxProperties: 0
                   x-kubernetes-preserve-unknown-fields: true
+              deletionPolicy:
+                description: With Delete, deleting this resource with any tool, such as kubectl, Argo CD or Flux, deletes the topic and its records. With Retain, the topic is always kept. If omitted, the topic is deleted only when GitOpsKafka prunes a manifest that was removed from Git.
+                type: string
+                enum:
+                - Delete
+                - Retain
               deletionProtection:
                 description: If true, the topic cannot be deleted.
                 default: false

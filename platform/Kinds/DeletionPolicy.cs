@@ -22,6 +22,12 @@ public sealed record DeletionPolicy(RiskClass Risk, ProtectionRule Protection, b
     public bool PlansUnmanagedDeletion { get; init; }
 
     /// <summary>
+    /// Whether a resource can request the <see cref="TeardownFinalizer"/>. See
+    /// <see cref="KindDefinition.PropagatesDeletion"/>. Default false.
+    /// </summary>
+    public bool HasOptionalTeardown { get; init; }
+
+    /// <summary>
     /// The webhook's warning for a foreground deletion, in which the garbage collector does not wait for the teardown.
     /// Null if such a deletion is harmless. See decision 0008.
     /// </summary>

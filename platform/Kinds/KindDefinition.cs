@@ -70,6 +70,13 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>Returns whether <c>spec.deletionProtection</c> is true.</summary>
     public abstract bool IsDeletionProtected(Resource resource);
 
+    /// <summary>
+    /// Returns whether deleting a resource with any tool must also delete its object in the server. The resource then
+    /// gets the <see cref="TeardownFinalizer"/>. Default false.
+    /// </summary>
+    /// <param name="resource">A manifest or a live resource.</param>
+    public virtual bool PropagatesDeletion(KubeObject resource) => false;
+
     /// <summary>Returns the parent of a resource, or null if it references none.</summary>
     public ResourceKey? ParentOf(Resource resource) => Parent?.TargetOf(resource);
 

@@ -58,6 +58,15 @@ public abstract record Effect
         public override RiskClass Risk => RiskClass.Safe;
     }
 
+    /// <summary>Records that a deletion keeps the topic or user in Kafka. See <see cref="KeptObjects"/>.</summary>
+    /// <param name="Reason">A phrase that follows "because".</param>
+    public sealed record LeaveInKafka(string Reason) : Effect
+    {
+        public override string Describe() => $"leave Kafka unchanged, because {Reason}";
+
+        public override RiskClass Risk => RiskClass.Safe;
+    }
+
     public sealed record DeleteObject(ObjectKey Key, string Uid) : Effect
     {
         public override string Describe() => $"delete {Key}";

@@ -3,6 +3,7 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Planning;
 
@@ -44,6 +45,7 @@ public static class Planner
     )
     {
         planResource = HoldPlanning.Wrap(planResource, revision, observed);
+        planResource = TenantPlanning.Wrap(planResource, revision, observed);
         var ownedElsewhere = SourceOwnership.Plan(revision, observed);
         var available = observed.Others.IsEmpty
             ? revision.Resources.Values
@@ -52,6 +54,7 @@ public static class Planner
         var desiredChanges = available
             .Select(planResource.Invoke)
             .OfType<Change>()
+            .Select(change => PropagatedDeletions.ReplaceIfPending(change, observed))
             .OrderBy(change => ResourceKinds.Rank(change.Key.Kind));
         var sourceBlock = Suspension.CheckSource(revision.Commit.Source, observed);
         var deletions = Pruning.Plan(inventory, revision, observed, policy).ToList();
@@ -59,7 +62,9 @@ public static class Planner
             .Concat(ownedElsewhere)
             .Concat(UnmanagedPlanning.Plan(inventory, revision.Commit, observed, policy, planResource))
             .Concat(SystemDefaults.Plan(inventory, revision, observed, policy, planResource))
+            .Concat(PropagatedDeletions.Plan(inventory, revision, observed, policy))
             .Concat(deletions)
+            .Select(change => TenantPlanning.BlockEarlyRevocation(change, deletions, inventory, observed))
             .Select(change => ResourceKinds.Get(change.Key.Kind).CheckAgainstDeletions(change, deletions, observed))
             .Select(change => ResourceKinds.Get(change.Key.Kind).CheckInFullPlan(change, observed))
             .Select(change => Suspension.Apply(change, sourceBlock, observed))

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Planning;
 
@@ -34,7 +35,8 @@ internal static class Pruning
         // Dependents come before the resources that they reference, so it is known by then which dependents remain.
         var deleting = new HashSet<ResourceKey>();
         var renames = new RenameGuard(revision, observed);
-        foreach (var change in removed.Select(key => PlanOne(key, revision.Commit, observed)).OfType<Change>())
+        var planned = removed.Select(key => PlanOne(key, revision.Commit, observed)).OfType<Change>();
+        foreach (var change in planned.Select(deletion => KeptObjects.Apply(deletion, observed)))
         {
             var blocked = ignored.GetValueOrDefault(change.Key)
                 ?? change.Blocked
@@ -42,7 +44,7 @@ internal static class Pruning
                 ?? limitBlock
                 ?? CheckUnreadSources(change.Key, observed.Others)
                 ?? CheckInUse(change.Key, observed, deleting)
-                ?? renames.Check(change.Key);
+                ?? (KeptObjects.IsKept(change) ? null : renames.Check(change.Key));
             if (blocked is null)
                 deleting.Add(change.Key);
             yield return change with
@@ -59,12 +61,12 @@ internal static class Pruning
     public static Change? PlanOne(ResourceKey key, Commit commit, ObservedState observed)
     {
         var objectKey = ResourceKinds.ObjectOf(key);
-        if (
-            observed.Find(objectKey) is not { } live
-            || (live.Label(MetadataKeys.Source) is { } sourceLabel && sourceLabel != commit.SourceLabel)
-        )
+        if (observed.Find(objectKey) is not { } live)
             return null;
-        var isUnmanaged = UnmanagedResources.IsUnmanaged(live);
+        // Another tool started a propagated deletion, so it belongs to no source and to no commit.
+        var isUnmanaged = UnmanagedResources.IsUnmanaged(live) || PropagatedDeletions.IsPending(live);
+        if (!isUnmanaged && live.Label(MetadataKeys.Source) != commit.SourceLabel)
+            return null;
         var id = Planner.Hash([isUnmanaged ? "" : commit.Sha, key.ToString(), "delete", live.Uid]);
         return new Change(
             id,
@@ -150,12 +152,18 @@ internal static class Pruning
     {
         if (!ResourceKinds.All.Any(kind => kind.Parent?.Kinds.Contains(key.Kind) == true))
             return null;
+        var related = new LiveRelatedResources(observed);
         var dependents = ResourceKinds
             .All.SelectMany(kind => observed.OfType(kind.Type).Values)
             .Where(live =>
                 (!live.IsTerminating || DeletionProtection.IsEnabled(live))
                 && ResourceKinds.ParentOf(live) == key
                 && !deleting.Contains(ResourceKinds.ResourceOf(live.Key))
+                && (
+                    LiveRelatedResources.Read(live) is { } resource
+                        ? related.MayBeEntitled(resource)
+                        : live.Key.Namespace == key.Namespace
+                )
             )
             .CountBy(live => live.Key.Type.Kind)
             .Select(kind => Print.Count(kind.Value, kind.Key))

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Planning;
 
@@ -24,7 +25,9 @@ internal sealed class RenameGuard(Revision revision, ObservedState observed)
             .Others.Revisions.Prepend(revision)
             .SelectMany(candidate => candidate.Resources.Values)
             .ToLookup(desired => TargetOf(desired.Value));
-        var successor = _desiredByTarget[target].FirstOrDefault();
+        var related = new LiveRelatedResources(observed);
+        // A tenant that is not entitled to the name must not be able to prevent the deletion.
+        var successor = _desiredByTarget[target].FirstOrDefault(desired => related.MayBeEntitled(desired.Value));
         return successor is null
             ? null
             : new BlockReason(

@@ -16,7 +16,8 @@ public static class TeardownFinalizer
 
     internal static KubeObject AddTo(KubeObject manifest)
     {
-        if (!ResourceKinds.Get(manifest.Key.Type.Kind).Deletion.NeedsTeardown || IsSetOn(manifest))
+        var kind = ResourceKinds.Get(manifest.Key.Type.Kind);
+        if (!(kind.Deletion.NeedsTeardown || kind.PropagatesDeletion(manifest)) || IsSetOn(manifest))
             return manifest;
         var json = manifest.ToNode();
         var metadata = json["metadata"]!.AsObject();

@@ -59,7 +59,7 @@ internal static class UnmanagedPlanning
     /// <summary>
     /// Returns the terminating and the active resources. A terminating cluster is planned so that the audit log records
     /// its deletion, although its worker needs no request. A terminating topic is omitted, because only its resource is
-    /// deleted.
+    /// deleted unless <see cref="PropagatedDeletions"/> plans it.
     /// </summary>
     private static (IEnumerable<KubeObject> Terminating, IEnumerable<KubeObject> Active) FindUnmanaged(
         LiveInventory inventory,

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Rules;
 
@@ -12,9 +13,18 @@ internal static class ResourceLookups
     public static bool HasSameParentAs(this Resource resource, Resource other) =>
         resource.TryParentKey() == other.TryParentKey();
 
-    /// <summary>Returns the parent of the resource, or null if it is unknown or of another kind.</summary>
+    /// <summary>
+    /// Returns the parent of the resource, or null if it is unknown or of another kind. A parent in another namespace
+    /// counts as unknown unless it grants this namespace, because messages would reveal its configuration.
+    /// </summary>
     public static T? FindParent<T>(this IRelatedResources related, Resource resource)
-        where T : Resource => resource.TryParentKey() is { } key ? related.Find(key) as T : null;
+        where T : Resource
+    {
+        if (resource.TryParentKey() is not { } key || related.Find(key) is not T parent)
+            return null;
+        var isVisible = key.Namespace == resource.Metadata.Namespace || TenantGrant.Find(resource, parent) is not null;
+        return isVisible ? parent : null;
+    }
 
     /// <summary>
     /// Returns the named resource in the namespace of the resource. This requires related resources that can list the
@@ -33,7 +43,7 @@ internal static class ResourceLookups
 
     /// <summary>
     /// Returns the other resources of the same kind and parent, in any namespace, that have the same key in an index
-    /// and are not being deleted.
+    /// and are not being deleted. A resource that is not entitled to its name has no siblings and is none.
     /// </summary>
     public static IEnumerable<T> ActiveSiblings<T>(this IRelatedResources related, T resource, ResourceIndex<T> index)
         where T : Resource =>
@@ -44,5 +54,7 @@ internal static class ResourceLookups
                 && (other.Metadata.Namespace, other.Metadata.Name)
                     != (resource.Metadata.Namespace, resource.Metadata.Name)
                 && other.HasSameParentAs(resource)
+                && related.MayBeEntitled(other)
+                && related.MayBeEntitled(resource)
             );
 }

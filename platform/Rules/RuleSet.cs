@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Rules;
 
@@ -18,6 +19,7 @@ public static class RuleSet
     [
         .. NamingRules.All,
         .. ReferenceRules.All,
+        .. TenantRules.All,
         .. ComputeRules.All,
         .. PodSecurityRules.All,
         .. DeletionRules.All,

@@ -54,7 +54,7 @@ public sealed class LiveResources(WatchCaches caches)
 
     /// <summary>Returns whether the viewer sees every resource of a kind in a namespace.</summary>
     public bool IsComplete(Viewer viewer, string kind, string @namespace) =>
-        viewer.CanRead(kind, @namespace) && CacheOf(kind) is { IsSynced: true } cache && Covers(cache, @namespace);
+        viewer.CanRead(kind, @namespace) && CacheOf(kind) is { IsSynced: true } cache && cache.Scope.Covers(@namespace);
 
     /// <summary>Returns why the cached resources of some kinds are incomplete or outdated, or null.</summary>
     public DataSourceProblem? ProblemOf(params IEnumerable<string> kinds)
@@ -101,12 +101,11 @@ public sealed class LiveResources(WatchCaches caches)
     /// </summary>
     internal ObservedState? Observe(string @namespace, params ResourceType[] types)
     {
-        var isKnown = types.All(type => caches.Find(type) is { IsSynced: true } cache && Covers(cache, @namespace));
+        var isKnown = types.All(type =>
+            caches.Find(type) is { IsSynced: true } cache && cache.Scope.Covers(@namespace)
+        );
         return isKnown ? new ObservedState(caches.Observe()) : null;
     }
-
-    private static bool Covers(WatchCache cache, string @namespace) =>
-        cache.Scope.SplitByNamespace().Any(scope => scope.Namespace is null || scope.Namespace == @namespace);
 
     private WatchCache? CacheOf(string kind) => ResourceKinds.Find(kind) is { } known ? caches.Find(known.Type) : null;
 

@@ -100,7 +100,7 @@ public sealed class TopicQuery(
 
     private ImmutableArray<ResourceKey>? BackupsOf(Viewer viewer, KafkaTopic topic)
     {
-        var @namespace = topic.Metadata.Namespace;
+        var @namespace = topic.ClusterKey.Namespace;
         if (!viewer.CanRead(KafkaBackup.KindName, @namespace))
             return null;
         if (resources.Observe(@namespace, ResourceKinds.Backups) is not { } observed)

@@ -33,7 +33,7 @@ internal sealed class RequestedDeletions
         foreach (var change in requested.Where(change => change.Blocked is null))
         {
             _pending.Remove(ResourceKinds.ObjectOf(change.Key));
-            if (change.Operation == ChangeOperation.Delete)
+            if (change.Operation == ChangeOperation.Delete && !IsPropagated(change))
                 Record(change.Effects.OfType<Effect.DeleteObject>().Single());
         }
     }
@@ -72,6 +72,10 @@ internal sealed class RequestedDeletions
         _uids.Add(delete.Uid);
         _pending[delete.Key] = delete.Uid;
     }
+
+    /// <summary>Another tool deleted the resource, which is drift if Git still contains it.</summary>
+    private static bool IsPropagated(Change deletion) =>
+        deletion.IsUnmanaged && ResourceKinds.Get(deletion.Key.Kind).Deletion.HasOptionalTeardown;
 
     private static KubeObject WithoutHash(KubeObject live)
     {

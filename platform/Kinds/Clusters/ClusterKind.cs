@@ -107,6 +107,7 @@ public sealed class ClusterKind
             .. AddressRules.All,
             .. RackRules.All,
             .. AuthorizationRules.All,
+            .. TenantIsolationRules.All,
             .. NodeTemplateRules.All,
             .. ZooKeeperRules.All,
             .. RollingRestartRules.All,

@@ -52,6 +52,13 @@ public sealed record KafkaTopicSpec
     [DefaultValue(false), Description("If true, the topic cannot be deleted.")]
     public bool DeletionProtection { get; init; }
 
+    [Description(
+        "With Delete, deleting this resource with any tool, such as kubectl, Argo CD or Flux, deletes the topic "
+            + "and its records. With Retain, the topic is always kept. If omitted, the topic is deleted only when "
+            + "GitOpsKafka prunes a manifest that was removed from Git."
+    )]
+    public TopicDeletionPolicy? DeletionPolicy { get; init; }
+
     [MaxLength(16), Description("Temporary exceptions from validation rules for this topic.")]
     public IReadOnlyList<RuleException> Exceptions { get; init; } = [];
 }

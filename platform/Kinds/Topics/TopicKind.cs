@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics.Rules;
@@ -8,6 +9,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Topics;
 
@@ -17,7 +19,8 @@ public sealed class TopicKind
         IProfiledKind,
         IRevertibleKind,
         ILocallyPlannedKind,
-        IHeldKind
+        IHeldKind,
+        ITenantKind
 {
     /// <summary>The view of a topic that Kafka does not list.</summary>
     private static readonly object MissingTopic = new();
@@ -49,7 +52,11 @@ public sealed class TopicKind
     public override KindCategory Category => KindCategory.ServerObject;
 
     public override DeletionPolicy Deletion { get; } =
-        new(RiskClass.DataLoss, ProtectionRule.Own, NeedsTeardown: false) { ServerObject = "topic in Kafka" };
+        new(RiskClass.DataLoss, ProtectionRule.Own, NeedsTeardown: false)
+        {
+            ServerObject = "topic in Kafka",
+            HasOptionalTeardown = true,
+        };
 
     public override ImmutableArray<ResourceType> GeneratedTypes => [];
 
@@ -71,6 +78,7 @@ public sealed class TopicKind
             ),
             .. TopicNameRules.All,
             .. PartitionRules.All,
+            .. TenantTopicRules.All,
             .. TopicReplicationRules.All,
             .. TopicSettingRules.All,
             .. CleanupRules.All,
@@ -83,6 +91,10 @@ public sealed class TopicKind
         deltas.Any(delta => delta.Path.EndsWith(".replicationFactor", StringComparison.Ordinal))
             ? ConcurrencyClass.DataMove
             : ConcurrencyClass.Short;
+
+    public override bool PropagatesDeletion(KubeObject resource) =>
+        resource.At("spec", "deletionPolicy") is { ValueKind: JsonValueKind.String } policy
+        && policy.ValueEquals(nameof(TopicDeletionPolicy.Delete));
 
     /// <summary>Returns the profile of the topic's cluster.</summary>
     public ClusterProfile? ProfileOf(Resource resource, IRelatedResources related) =>
@@ -118,6 +130,20 @@ public sealed class TopicKind
         return isCreated ? holds.OnTopic(cluster, topic.TopicName) : holds.OnNewTopic(cluster, topic.TopicName);
     }
 
+    IEnumerable<Finding> ITenantKind.CheckName(Resource resource, TenantGrant grant) =>
+        TenantTopicRules.CheckName((KafkaTopic)resource, grant);
+
+    IEnumerable<Finding> ITenantKind.CheckLimits(Resource resource, TenantGrant grant, IRelatedResources related) =>
+        TenantTopicRules.CheckPartitions((KafkaTopic)resource, grant, related);
+
+    IEnumerable<Resource> ITenantKind.FindWithSameName(Resource resource, IRelatedResources related)
+    {
+        var topic = (KafkaTopic)resource;
+        return related
+            .TopicsCollidingWith(topic.ClusterKey, topic.TopicName)
+            .Where(other => other.TopicName == topic.TopicName);
+    }
+
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ResourceJson.TryRead<KafkaTopic>(live.Json) is { } topic && observed.Topics.ContainsKey(topic.ClusterKey);
 
@@ -135,6 +161,8 @@ public sealed class TopicKind
     /// <summary>Deletes the topic after a final checkpoint, unless Kafka reports that it does not exist.</summary>
     protected override IEnumerable<Effect> PlanDeletion(KafkaTopic resource, ObservedState observed)
     {
+        if (resource.Spec.DeletionPolicy == TopicDeletionPolicy.Retain)
+            return [new Effect.LeaveInKafka("spec.deletionPolicy is Retain")];
         if (observed.Topics.TryGetValue(resource.ClusterKey, out var topics) && !topics.ContainsKey(resource.TopicName))
             return [];
         return

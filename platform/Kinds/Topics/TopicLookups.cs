@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Topics;
 
@@ -18,7 +19,9 @@ public static class TopicLookups
 
     /// <summary>Returns the known topics of a cluster. The list may be incomplete.</summary>
     public static IEnumerable<KafkaTopic> TopicsOf(this IRelatedResources related, ResourceKey cluster) =>
-        related.InAllNamespaces<KafkaTopic>().Where(topic => topic.TryClusterKey() == cluster);
+        related
+            .InAllNamespaces<KafkaTopic>()
+            .Where(topic => topic.TryClusterKey() == cluster && related.MayBeEntitled(topic));
 
     /// <summary>
     /// Returns the topics of a cluster whose names equal the given name if dots and underscores are treated alike.

@@ -6,11 +6,12 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
 
 /// <summary>The definition of <see cref="KafkaUser"/>, a principal with its credentials, ACLs and quotas.</summary>
-public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind
+public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, ITenantKind
 {
     private UserKind()
         : base("kafkausers") { }
@@ -63,6 +64,15 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind
         var user = (KafkaUser)resource;
         return observed.Users.GetValueOrDefault(user.ClusterKey)?.GetValueOrDefault(user.UserName, UserView.None);
     }
+
+    IEnumerable<Finding> ITenantKind.CheckName(Resource resource, TenantGrant grant) =>
+        TenantUserRules.CheckName((KafkaUser)resource, grant);
+
+    IEnumerable<Finding> ITenantKind.CheckLimits(Resource resource, TenantGrant grant, IRelatedResources related) =>
+        TenantUserRules.CheckAcls((KafkaUser)resource, grant.Tenant);
+
+    IEnumerable<Resource> ITenantKind.FindWithSameName(Resource resource, IRelatedResources related) =>
+        TenantUserRules.FindWithSameName((KafkaUser)resource, related);
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ResourceJson.TryRead<KafkaUser>(live.Json) is { } user && observed.Users.ContainsKey(user.ClusterKey);

@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Rules.General;
 
@@ -41,6 +42,7 @@ internal sealed record ResourceReference(string Field, string Kind, string Names
                         (reference.Kind, reference.Namespace, reference.Name)
                         == (kind, resource.Metadata.Namespace, resource.Metadata.Name)
                     )
+                && TenantAccess.IsEntitledIn(resource, other)
             );
     }
 

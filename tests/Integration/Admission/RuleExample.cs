@@ -39,7 +39,7 @@ internal sealed partial record RuleExample(RuleCase Case, bool IsBad)
 
     private IEnumerable<Resource> RelatedResources =>
         Input
-            .Related.Clusters.Concat<Resource>(Input.Related.OfKind<KafkaTopic>(Input.Subject.Metadata.Namespace))
+            .Related.Clusters.Concat<Resource>(Input.Related.InAllNamespaces<KafkaTopic>())
             .Concat(Input.Related.OfKind<KafkaUser>(Input.Subject.Metadata.Namespace))
             .Concat(Input.Related.OfKind<SchemaRegistry>(Input.Subject.Metadata.Namespace))
             .Concat(Input.Related.OfKind<Schema>(Input.Subject.Metadata.Namespace))

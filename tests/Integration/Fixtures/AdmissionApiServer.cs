@@ -17,6 +17,7 @@ public abstract class AdmissionApiServer(bool isModern) : IAsyncLifetime
     [
         "streaming",
         "staging",
+        "shop",
         "shops",
         "books",
         "express",

@@ -252,7 +252,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
     }
 
     private static string[] ClusterNames { get; } =
-    ["orders", "payments", "inventory", "ledger", "loans", "depot", "guests", "cards", "refunds", "ratings"];
+    ["orders", "payments", "inventory", "ledger", "loans", "depot", "guests", "cards", "refunds", "ratings", "market"];
 
     private string HookSecretFile => Path.Combine(_folder.Path, "hook-secret");
 

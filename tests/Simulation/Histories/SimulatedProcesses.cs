@@ -12,6 +12,7 @@ using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Topics;
 using GitOpsKafka.Controllers.Users;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -98,7 +99,11 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
         }
 
         if (environment.MonitorsBackups)
+        {
             loops.Add(provider.GetRequiredService<BackupLoop>().RunAsync);
+            loops.Add(provider.GetRequiredService<TopicRemovalLoop>().RunAsync);
+        }
+
         await RunLoopsAsync(cancellationToken, [.. loops]);
     }
 

@@ -268,10 +268,20 @@ internal static class ReasonsPage
             "Add a matching internal listener, or set `spec.userRef` to a user that a listener accepts.",
         ],
         [
+            "NotGranted",
+            "The cluster is in another namespace, and its `spec.tenants` does not cover this topic or user.",
+            "Stay within the [grant](../guides/tenants.md#what-a-grant-allows), or ask the cluster's owner to extend it.",
+        ],
+        [
             "NotServed",
             "A Schema violates a [rule](rules.md), or a SchemaRegistry or RestProxy violates a rule in "
                 + "combination with the live resources that it refers to.",
             "Fix the violations in the message.",
+        ],
+        [
+            "OwnedByAnotherNamespace",
+            "A resource in another namespace manages the same topic or user.",
+            "Choose another name, or [move the resource](../guides/tenants.md#move-a-topic-to-a-teams-namespace).",
         ],
         [
             "PartitionsCannotDecrease",
@@ -307,6 +317,11 @@ internal static class ReasonsPage
             "StorageChange",
             "The commit changes the volumes of a running cluster. Only volume expansion is supported.",
             "Revert the change. See [Storage](../guides/storage.md).",
+        ],
+        [
+            "TenantDeletionPending",
+            "A commit revokes a grant and deletes resources that need it. The deletions come first.",
+            "None. If a deletion cannot complete, restore the grant.",
         ],
         [
             "TooManyDeletes",

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Topics.Rules;
 
@@ -136,13 +137,15 @@ internal static partial class TopicNameRules
                 Finding.Duplicate(
                     NamePath(topic),
                     Print.Value(topic.TopicName),
-                    $"managed by {other.Metadata.Namespace}/{other.Metadata.Name}"
+                    TenantAccess.IsHiddenFrom(topic, other)
+                        ? "managed in another namespace"
+                        : $"managed by {other.Metadata.Namespace}/{other.Metadata.Name}"
                 )
             );
 
     /// <summary>
     /// Returns the other topics of the cluster that have the same name if dots and underscores are treated as equal.
-    /// Topics that are being deleted are excluded.
+    /// Topics that are being deleted, and those that are not entitled to their names, are excluded.
     /// </summary>
     private static IEnumerable<KafkaTopic> TopicsWithSameMetricName(KafkaTopic topic, RuleInput input) =>
         topic.TryClusterKey() is not { } cluster
@@ -153,9 +156,11 @@ internal static partial class TopicNameRules
                     other.Metadata.DeletionTimestamp is null
                     && (other.Metadata.Namespace, other.Metadata.Name)
                         != (topic.Metadata.Namespace, topic.Metadata.Name)
+                    && input.Related.MayBeEntitled(other)
+                    && input.Related.MayBeEntitled(topic)
                 );
 
-    private static FieldPath NamePath(KafkaTopic topic) =>
+    public static FieldPath NamePath(KafkaTopic topic) =>
         topic.Spec.TopicName is null ? FieldPath.Name : FieldPath.Spec.Field("topicName");
 
     [GeneratedRegex($"^{ValidNamePattern}\\z")]

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Users.Rules;
 
@@ -17,7 +18,7 @@ internal static class UserNameRules
 
     private const string NameIsReserved = "is reserved; choose another name";
 
-    private static readonly ResourceIndex<KafkaUser> ByUserName = new(user => user.UserName);
+    public static readonly ResourceIndex<KafkaUser> ByUserName = new(user => user.UserName);
 
     public static IEnumerable<Rule> All { get; } =
     [
@@ -101,7 +102,9 @@ internal static class UserNameRules
                 Finding.Duplicate(
                     NamePath(user),
                     Print.Value($"User:{user.UserName}"),
-                    $"also managed by KafkaUser {other.Metadata.Namespace}/{other.Metadata.Name}"
+                    TenantAccess.IsHiddenFrom(user, other)
+                        ? "also managed in another namespace"
+                        : $"also managed by KafkaUser {other.Metadata.Namespace}/{other.Metadata.Name}"
                 )
             );
 
@@ -124,6 +127,6 @@ internal static class UserNameRules
             Value = $"self.{path}",
         };
 
-    private static FieldPath NamePath(KafkaUser user) =>
+    public static FieldPath NamePath(KafkaUser user) =>
         user.Spec.UserName is null ? FieldPath.Name : FieldPath.Spec.Field("userName");
 }

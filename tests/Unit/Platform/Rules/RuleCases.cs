@@ -20,6 +20,7 @@ internal static class RuleCases
         .. InheritedRetentionCases.All,
         .. UserCases.All,
         .. CommonRuleCases.All,
+        .. TenantCases.All,
         .. SchemaRegistryCases.All,
         .. ConnectCases.All,
         .. ConnectorCases.All,

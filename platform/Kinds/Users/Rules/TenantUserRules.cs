@@ -1,0 +1,122 @@
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Tenancy;
+
+namespace GitOpsKafka.Platform.Kinds.Users.Rules;
+
+/// <summary>The checks of TN-02 and TN-03 for users: the name of a tenant's user, and what its ACLs allow.</summary>
+internal static class TenantUserRules
+{
+    /// <summary>The principal of the clients of a listener without authentication.</summary>
+    private const string Anonymous = "ANONYMOUS";
+
+    public static IEnumerable<Finding> CheckName(KafkaUser user, TenantGrant grant)
+    {
+        var prefixes = grant.Tenant.UserPrefixes;
+        foreach (var name in NamesOf(user))
+        {
+            var path = UserNameRules.NamePath(user);
+            // The prefix comes first, so that a tenant cannot probe for the names of super users.
+            if (!TenantGrant.Covers(prefixes, name))
+                yield return Finding.Invalid(
+                    path,
+                    Print.Value(name),
+                    TenantGrant.Requirement(prefixes, "userPrefixes")
+                );
+            else if (name is AclBinding.Wildcard or Anonymous || grant.IsReservedUser(name))
+                yield return Finding.Invalid(
+                    path,
+                    Print.Value(name),
+                    "is reserved in this cluster; choose another name"
+                );
+        }
+    }
+
+    public static IEnumerable<KafkaUser> FindWithSameName(KafkaUser user, IRelatedResources related) =>
+        NamesOf(user)
+            .SelectMany(name => related.FindByIndex(UserNameRules.ByUserName, ResourceIndex.NamespaceOf(user), name))
+            .Where(user.HasSameParentAs);
+
+    /// <summary>Checks the ACLs that allow something. A deny ACL restricts only the tenant's own user.</summary>
+    public static IEnumerable<Finding> CheckAcls(KafkaUser user, Tenant tenant) =>
+        AclEntry
+            .Of(user)
+            .Where(entry => entry.Acl.Permission == AclPermission.Allow)
+            .SelectMany(entry =>
+                entry.Resource.Type switch
+                {
+                    AclResourceType.Topic => CheckTopicAcl(entry, tenant),
+                    AclResourceType.Group => CheckPrefix(entry, tenant.GroupPrefixes, "groupPrefixes"),
+                    AclResourceType.TransactionalId => CheckPrefix(
+                        entry,
+                        tenant.TransactionalIdPrefixes,
+                        "transactionalIdPrefixes"
+                    ),
+                    AclResourceType.Cluster => Forbid(
+                        entry,
+                        operation => operation != AclOperation.IdempotentWrite,
+                        "on the cluster"
+                    ),
+                    _ => Forbid(entry, _ => true, $"on the resource type {Print.EnumValue(entry.Resource.Type)}"),
+                }
+            );
+
+    /// <summary>
+    /// Returns the names that the worker may write to. A deletion removes the user that the status names, and the
+    /// webhook does not validate a status.
+    /// </summary>
+    private static string[] NamesOf(KafkaUser user) =>
+        user.Status?.UserName is { } created && created != user.UserName ? [user.UserName, created] : [user.UserName];
+
+    private static IEnumerable<Finding> CheckTopicAcl(AclEntry entry, Tenant tenant)
+    {
+        if (IsCovered(entry, tenant.TopicPrefixes))
+        {
+            // Create lets a client create topics, and Alter lets it add partitions.
+            return Forbid(
+                entry,
+                operation =>
+                    tenant.MaxPartitions is not null
+                    && operation is AclOperation.All or AclOperation.Create or AclOperation.Alter,
+                "on topics while the cluster limits its partitions"
+            );
+        }
+
+        if (!IsCovered(entry, tenant.ReadableTopicPrefixes))
+            return CheckPrefix(
+                entry,
+                [.. tenant.TopicPrefixes ?? [], .. tenant.ReadableTopicPrefixes ?? []],
+                "topicPrefixes"
+            );
+        return Forbid(
+            entry,
+            operation => operation is not (AclOperation.Read or AclOperation.Describe or AclOperation.DescribeConfigs),
+            "on topics that it may only read"
+        );
+    }
+
+    /// <summary>A literal name and a prefix are both covered if they start with a prefix of the tenant.</summary>
+    private static bool IsCovered(AclEntry entry, IReadOnlyList<string>? prefixes) =>
+        entry.Resource.Name is { } name && name != AclBinding.Wildcard && TenantGrant.Covers(prefixes, name);
+
+    private static IEnumerable<Finding> CheckPrefix(AclEntry entry, IReadOnlyList<string>? prefixes, string field)
+    {
+        if (!IsCovered(entry, prefixes))
+            yield return Finding.Invalid(
+                entry.ResourcePath.Field("name"),
+                Print.Value(entry.Resource.Name ?? ""),
+                TenantGrant.Requirement(prefixes, field)
+            );
+    }
+
+    /// <summary>The resource is part of each violation, so that an existing one does not excuse another resource.</summary>
+    private static IEnumerable<Finding> Forbid(AclEntry entry, Func<AclOperation, bool> isForbidden, string where) =>
+        entry
+            .Operations.Where(item => isForbidden(item.Operation))
+            .Select(item =>
+                Finding
+                    .Forbidden(item.Path, $"a tenant cannot allow {item.Operation} {where}; remove this operation")
+                    .WithHiddenValue(entry.Subject)
+            );
+}

@@ -1,0 +1,67 @@
+using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Tenancy;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>
+/// Finds the deletions that must leave Kafka unchanged, because the topic or user is not the resource's to delete. Such
+/// a deletion is not blocked, so that it never keeps a namespace from being deleted. Pure.
+/// </summary>
+public static class KeptObjects
+{
+    /// <summary>Returns whether <see cref="FindReason"/> can have a result for the resource.</summary>
+    public static bool NeedsCheck(KubeObject live) =>
+        ResourceKinds.ParentOf(live) is { } parent
+        && (parent.Namespace != live.Key.Namespace || PropagatedDeletions.IsPending(live));
+
+    /// <summary>Returns why Kafka must not be changed, as a phrase that follows "because", or null.</summary>
+    /// <param name="cluster">The live parent of the resource.</param>
+    /// <param name="observed">Must contain the kind of the resource.</param>
+    public static string? FindReason(KubeObject live, KubeObject cluster, ObservedState observed)
+    {
+        if (LiveRelatedResources.Read(live) is not { } resource || LiveRelatedResources.Read(cluster) is not { } parent)
+            return "the resource or its cluster does not match the schema of its kind";
+        if (
+            TenantAccess.IsTenantResource(resource)
+            && TenantAccess.CheckOwnership(resource, parent, observed) is { } block
+        )
+        {
+            return block.Code == TenantAccess.NotGranted
+                ? $"{parent.Key} does not grant this name to namespace {live.Key.Namespace}"
+                : "a resource in another namespace manages the same name";
+        }
+
+        var hasSuccessor =
+            PropagatedDeletions.IsPending(live)
+            && ResourceKinds.Of(resource) is ITenantKind kind
+            && kind.FindWithSameName(resource, new LiveRelatedResources(observed))
+                .Any(other =>
+                    other.Key != resource.Key
+                    && other.Metadata.DeletionTimestamp is null
+                    && TenantAccess.IsEntitledIn(parent, other)
+                );
+        return hasSuccessor ? "another resource now manages the same name" : null;
+    }
+
+    /// <summary>Returns the deletion with only the effect that deletes the Kubernetes object.</summary>
+    public static Change Keep(Change deletion, string reason) =>
+        deletion with
+        {
+            Effects = [new Effect.LeaveInKafka(reason), .. deletion.Effects.OfType<Effect.DeleteObject>()],
+        };
+
+    public static bool IsKept(Change deletion) => deletion.Effects.Any(effect => effect is Effect.LeaveInKafka);
+
+    /// <summary>Checks a deletion of a full plan. If its cluster is unknown, only the worker can decide.</summary>
+    internal static Change Apply(Change deletion, ObservedState observed)
+    {
+        var live = observed.Find(ResourceKinds.ObjectOf(deletion.Key))!;
+        if (
+            !NeedsCheck(live) || observed.Find(ResourceKinds.ObjectOf(ResourceKinds.ParentOf(live)!)) is not { } cluster
+        )
+            return deletion;
+        return FindReason(live, cluster, observed) is { } reason ? Keep(deletion, reason) : deletion;
+    }
+}

@@ -1,0 +1,173 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Users;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
+using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
+
+/// <summary>Sends requests straight to a worker, as if neither the webhook nor the planner had checked them.</summary>
+public sealed class TenantGuardTests
+{
+    private const string Grant = """{"namespaces":["shop"],"topicPrefixes":["shop."],"userPrefixes":["shop-"]}""";
+
+    private static readonly DesiredResource Carts = Resource(
+        "KafkaTopic",
+        "shop.carts",
+        """ "partitions":1,"replicationFactor":1 """
+    );
+
+    private static readonly DesiredResource Web = User("shop-web", "shop.carts");
+
+    private readonly SimulatedPlatform _platform = new();
+
+    [Theory]
+    [InlineData("payments", "shop.carts")]
+    [InlineData("shop-admin", "shop.carts")]
+    [InlineData("shop-web", "payments")]
+    public void User_outside_the_grant_gets_no_credential_and_no_acl(string name, string topic) =>
+        Run(async worker =>
+        {
+            var user = User(name, topic);
+
+            var outcome = await worker.ApplyAsync(ChangeRequests.Of(user), user);
+
+            Assert.Equal("NotGranted", Assert.IsType<Outcome.Failed>(outcome).Reason);
+            Assert.Empty(await _platform.Orders.DescribeUsersAsync(null, default));
+            Assert.Null(await _platform.Api.GetAsync(new ObjectKey(ResourceType.Secrets, "shop", name), default));
+        });
+
+    [Fact]
+    public void Cluster_in_a_namespace_that_is_not_watched_counts_as_missing() =>
+        Run(
+            async worker =>
+            {
+                var outcome = await worker.ApplyAsync(ChangeRequests.Of(Carts), Carts);
+
+                Assert.Equal("ClusterNotFound", Assert.IsType<Outcome.Failed>(outcome).Reason);
+                Assert.Empty(await _platform.Orders.DescribeTopicsAsync(null, default));
+            },
+            watched: "shop"
+        );
+
+    [Fact]
+    public void Deletion_that_was_requested_before_the_revocation_keeps_the_topic() =>
+        Run(async worker =>
+        {
+            Assert.IsType<Outcome.Applied>(await worker.ApplyAsync(ChangeRequests.Of(Carts), Carts));
+            var live = await _platform.Api.GetAsync(Carts.Manifest.Key, default);
+            var change = Planner.PlanDelete(
+                Carts.Key,
+                World.Commit,
+                UncachedObserver.ToObservedState(Carts.Manifest.Key, live)
+            )!;
+            await ShareAsync("");
+
+            var outcome = await worker
+                .GetRequiredService<ChangeRunner>()
+                .DeleteAsync(ChangeRequests.Of(Carts, change.Id, ChangeOperation.Delete), default, default);
+
+            Assert.Equal(
+                "leave Kafka unchanged, because KafkaCluster/streaming/orders does not grant this name to namespace shop",
+                Assert.IsType<Outcome.Applied>(outcome).Effects[0]
+            );
+            Assert.Null(await _platform.Api.GetAsync(Carts.Manifest.Key, default));
+            Assert.Single(await _platform.Orders.DescribeTopicsAsync(null, default));
+        });
+
+    [Theory]
+    [InlineData(Grant, "shop-web", false)]
+    [InlineData("", "shop-web", true)]
+    [InlineData(Grant, "payments", true)]
+    public void Finalizer_removes_only_a_user_that_the_grant_covers(string grant, string nameInStatus, bool isKept) =>
+        Run(async worker =>
+        {
+            Assert.IsType<Outcome.Applied>(await worker.ApplyAsync(ChangeRequests.Of(Web), Web));
+            await _platform.Orders.SetPasswordAsync(
+                nameInStatus,
+                GitOpsKafka.Platform.Credentials.Password.Create(),
+                4096,
+                default
+            );
+            await _platform.Api.ApplyStatusAsync(
+                Of(
+                    ResourceKinds.Users,
+                    $$"""{"metadata": {"name": "shop-web", "namespace": "shop"}, "status": {"userName": "{{nameInStatus}}"} }"""
+                ),
+                new ApplyOptions("kubectl"),
+                default
+            );
+            await ShareAsync(grant);
+            await _platform.Api.DeleteAsync(Web.Manifest.Key, null, default);
+            var terminating = (await _platform.Api.GetAsync(Web.Manifest.Key, default))!;
+
+            Assert.True(
+                await worker.GetRequiredService<UserRemover>().RemoveAsync(terminating, World.OrdersCluster, default)
+            );
+
+            Assert.Null(await _platform.Api.GetAsync(Web.Manifest.Key, default));
+            Assert.Equal(isKept, (await _platform.Orders.DescribeUsersAsync(null, default)).ContainsKey(nameInStatus));
+        });
+
+    private static DesiredResource User(string name, string topic) =>
+        Resource(
+            "KafkaUser",
+            name,
+            $$"""
+            "authentication":{"type":"scram-sha-512"},
+            "acls":[{"resource":{"type":"topic","name":"{{topic}}"},"operations":["Read"]}]
+            """
+        );
+
+    private static DesiredResource Resource(string kind, string name, string spec) =>
+        World.Desired(
+            $$"""
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"{{kind}}","metadata":{"name":"{{name}}","namespace":"shop"},
+             "spec":{"clusterRef":{"name":"orders","namespace":"streaming"}, {{spec}} } }
+            """
+        );
+
+    private Task ShareAsync(string tenant) =>
+        _platform.ApplyAsync(
+            OrdersCluster(
+                $$"""
+                {"version": "4.2.1", "authorization": {"type": "simple", "superUsers": ["shop-admin"]}, "tenants": [{{tenant}}],
+                 "listeners": [{"name": "login", "port": 9093, "authentication": {"type": "scram-sha-512"} }] }
+                """
+            )
+        );
+
+    private void Run(Func<ServiceProvider, Task> test, string? watched = null) =>
+        _platform.Run(async () =>
+        {
+            await ShareAsync(Grant);
+            await _platform.ApplyAsync(Brokers());
+            await _platform.WaitAsync(15);
+            using var stop = new CancellationTokenSource();
+            var caches = new WatchCaches(
+                _platform.Api,
+                watched,
+                _platform.Clock,
+                new Random(1),
+                NullLoggerFactory.Instance
+            );
+            await using var worker = TestWorkerServices
+                .Create(_platform.Api, _platform.Kafka, _platform.Clock)
+                .AddSingleton(caches)
+                .AddSingleton(new ProgressDeadlineFactory(_platform.Clock, caches, new Random(1)))
+                .BuildServiceProvider();
+            var running = caches.RunAsync(stop.Token);
+            await caches.WaitForSyncAsync(default);
+            await test(worker);
+            stop.Cancel();
+            await running;
+        });
+}
