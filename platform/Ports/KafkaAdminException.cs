@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Connections;
+
 namespace GitOpsKafka.Platform.Ports;
 
 /// <summary>Thrown when Kafka, Kafka Connect or a schema registry rejects a request or is unreachable.</summary>
@@ -20,4 +22,7 @@ public sealed class KafkaAdminException(bool isRejection, string message, Except
     /// there was no response. Source: https://kafka.apache.org/protocol#protocol_error_codes.
     /// </summary>
     public int? Code { get; init; }
+
+    /// <summary>Why no connection could be used, or null if the server responded to the request.</summary>
+    public ConnectionFailure? ConnectionFailure => ConnectionException.FailureOf(InnerException);
 }

@@ -1,0 +1,26 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Connections;
+
+/// <summary>The mechanism with which GitOpsKafka authenticates to Kafka, and its Secret. Immutable.</summary>
+public sealed record KafkaAuthenticationSpec
+{
+    [Required, Description("The authentication mechanism.")]
+    public KafkaAuthenticationType Type { get; init; }
+
+    [Description(
+        "Secret that contains the credentials. Its keys are `tls.crt` and `tls.key` for `mtls`, `username` and "
+            + "`password` for `plain` and SCRAM, `clientId` and `clientSecret` for `oauth`, and `accessKeyId`, "
+            + "`secretAccessKey` and optionally `sessionToken` for `aws-msk-iam`. Without it, `aws-msk-iam` uses the "
+            + "AWS identity of the GitOpsKafka pods, if the administrator allows that for this namespace."
+    )]
+    public ObjectRef? SecretRef { get; init; }
+
+    [Description("The token request. Required for the type `oauth`.")]
+    public OAuthClientSpec? Oauth { get; init; }
+
+    [Description("The AWS region. Required for the type `aws-msk-iam`.")]
+    public AwsIamSpec? Aws { get; init; }
+}
