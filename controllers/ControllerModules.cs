@@ -3,6 +3,7 @@ using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Lag;
 using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Connectors;
+using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Schemas;
@@ -26,6 +27,7 @@ internal static class ControllerModules
             .AddRunner()
             .AddSourceModule()
             .AddClusterModule(configuration)
+            .AddExternalClusterModule()
             .AddTopicModule()
             .AddUserModule()
             .AddKarapaceModule()

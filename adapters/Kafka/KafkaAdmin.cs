@@ -87,6 +87,15 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         CancellationToken cancellationToken
     ) => _topics.DescribeAsync(names, cancellationToken);
 
+    public Task<TopicListing> ListTopicsAsync(CancellationToken cancellationToken) =>
+        _topics.ListAsync(cancellationToken);
+
+    public Task<UserListing> ListUsersAsync(string? name, CancellationToken cancellationToken) =>
+        _users.ListAsync(name, cancellationToken);
+
+    public async Task<bool> HasBrokerConfigAsync(string name, CancellationToken cancellationToken) =>
+        await _settings.HasAsync((await DescribeClusterAsync(cancellationToken)).Brokers[0], name, cancellationToken);
+
     public Task CreateTopicAsync(
         string name,
         int partitions,

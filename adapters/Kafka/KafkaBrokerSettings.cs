@@ -24,6 +24,10 @@ internal sealed class KafkaBrokerSettings(BrokerCalls calls)
         return brokers.Zip(settings).ToImmutableSortedDictionary(pair => pair.First.Id, pair => pair.Second);
     }
 
+    /// <inheritdoc cref="IKafkaAdmin.HasBrokerConfigAsync"/>
+    public async Task<bool> HasAsync(BrokerView broker, string name, CancellationToken cancellationToken) =>
+        (await ReadAsync(broker, cancellationToken)).Any(setting => setting.Name == name);
+
     /// <summary>Alters the dynamic configuration of one broker, or the cluster-wide default.</summary>
     /// <param name="brokers">The live brokers.</param>
     /// <param name="broker">The broker id; null for the cluster-wide default.</param>
@@ -58,6 +62,15 @@ internal sealed class KafkaBrokerSettings(BrokerCalls calls)
     private async Task<ImmutableSortedDictionary<string, BrokerSetting>> DescribeAsync(
         BrokerView broker,
         CancellationToken cancellationToken
+    ) =>
+        (await ReadAsync(broker, cancellationToken))
+            .Select(setting => KeyValuePair.Create(setting.Name, ToBrokerSetting(setting)))
+            .Where(setting => setting.Value != BrokerSetting.None)
+            .ToImmutableSortedDictionary(StringComparer.Ordinal);
+
+    private async Task<ImmutableArray<SettingResponse>> ReadAsync(
+        BrokerView broker,
+        CancellationToken cancellationToken
     )
     {
         var request = ConfigsMessage.ForBroker(broker.Id);
@@ -68,10 +81,7 @@ internal sealed class KafkaBrokerSettings(BrokerCalls calls)
             );
         if (response.Error.IsError)
             throw KafkaErrors.ToException(request.Operation, response.Error);
-        return response
-            .Settings.Select(setting => KeyValuePair.Create(setting.Name, ToBrokerSetting(setting)))
-            .Where(setting => setting.Value != BrokerSetting.None)
-            .ToImmutableSortedDictionary(StringComparer.Ordinal);
+        return response.Settings;
     }
 
     /// <summary>

@@ -22,14 +22,14 @@ internal sealed class KafkaTopics
     private const int MaxTopicsPerBatch = 1_000;
 
     private readonly KafkaMetadata _metadata;
-    private readonly Func<CancellationToken, Task<ImmutableSortedDictionary<string, TopicView>>> _describeAll;
+    private readonly Func<CancellationToken, Task<TopicListing>> _listAll;
     private readonly KafkaBatcher<IReadOnlyCollection<string>, ImmutableSortedDictionary<string, TopicView>> _reads;
     private readonly KafkaBatcher<TopicConfigChange, bool> _configChanges;
 
     public KafkaTopics(KafkaMetadata metadata)
     {
         _metadata = metadata;
-        _describeAll = KafkaBatcher.Share(DescribeAllAsync);
+        _listAll = KafkaBatcher.Share(ListAllAsync);
         _reads = new(_ => null, names => Math.Max(names.Count, 1), MaxTopicsPerBatch, DescribeNamedAsync);
         _configChanges = KafkaBatcher.ForWrites<TopicConfigChange>(changes =>
             metadata.RequestAsync(AlterConfigsMessage.ForTopics(changes), CancellationToken.None)
@@ -42,7 +42,10 @@ internal sealed class KafkaTopics
     public Task<ImmutableSortedDictionary<string, TopicView>> DescribeAsync(
         IReadOnlyCollection<string>? names,
         CancellationToken cancellationToken
-    ) => names is null ? _describeAll(cancellationToken) : _reads.RequestAsync(names, cancellationToken);
+    ) => names is null ? DescribeAllAsync(cancellationToken) : _reads.RequestAsync(names, cancellationToken);
+
+    /// <inheritdoc cref="IKafkaAdmin.ListTopicsAsync"/>
+    public Task<TopicListing> ListAsync(CancellationToken cancellationToken) => _listAll(cancellationToken);
 
     /// <inheritdoc cref="IKafkaAdmin.AlterTopicConfigAsync"/>
     public Task AlterConfigAsync(
@@ -51,10 +54,22 @@ internal sealed class KafkaTopics
         CancellationToken cancellationToken
     ) => _configChanges.RequestAsync(new TopicConfigChange(name, changes), cancellationToken);
 
-    private async Task<ImmutableSortedDictionary<string, TopicView>> DescribeAllAsync()
+    private async Task<ImmutableSortedDictionary<string, TopicView>> DescribeAllAsync(
+        CancellationToken cancellationToken
+    )
+    {
+        var listing = await _listAll(cancellationToken);
+        return listing.Unreadable.IsEmpty ? listing.Topics : throw listing.Unreadable.Values.First();
+    }
+
+    private async Task<TopicListing> ListAllAsync()
     {
         var topics = await ReadAsync(names: null);
-        return Select(topics, topics.Keys).GetOrThrow();
+        var unreadable = topics
+            .Where(topic => topic.Value.Failure is { IsRejection: true })
+            .ToImmutableDictionary(topic => topic.Key, topic => topic.Value.Failure!, StringComparer.Ordinal);
+        var readable = Select(topics, topics.Keys.Where(name => !unreadable.ContainsKey(name)));
+        return new TopicListing(readable.GetOrThrow()) { Unreadable = unreadable };
     }
 
     private async Task<IReadOnlyList<CallResult<ImmutableSortedDictionary<string, TopicView>>>> DescribeNamedAsync(

@@ -29,8 +29,8 @@ internal sealed class KafkaUserReader
     private const int QuotasPerRequest = 250;
 
     private readonly KafkaMetadata _metadata;
-    private readonly Func<CancellationToken, Task<ImmutableSortedDictionary<string, UserView>>> _describeAll;
-    private readonly KafkaBatcher<string, ImmutableSortedDictionary<string, UserView>> _reads;
+    private readonly Func<CancellationToken, Task<UserListing>> _describeAll;
+    private readonly KafkaBatcher<string, UserListing> _reads;
     private volatile int _lastAclCount;
     private volatile int _lastQuotaCount;
 
@@ -42,47 +42,68 @@ internal sealed class KafkaUserReader
     }
 
     /// <inheritdoc cref="IKafkaUsers.DescribeUsersAsync"/>
-    public Task<ImmutableSortedDictionary<string, UserView>> DescribeAsync(
+    public async Task<ImmutableSortedDictionary<string, UserView>> DescribeAsync(
         string? name,
         CancellationToken cancellationToken
-    ) => name is null ? _describeAll(cancellationToken) : _reads.RequestAsync(name, cancellationToken);
-
-    private async Task<ImmutableSortedDictionary<string, UserView>> DescribeAllAsync()
-    {
-        var users = await ReadAsync(names: null);
-        return users.Select(users.Iterations.Keys.Concat(users.Acls.Keys).Concat(users.Quotas.Keys));
-    }
-
-    private async Task<IReadOnlyList<CallResult<ImmutableSortedDictionary<string, UserView>>>> DescribeNamedAsync(
-        IReadOnlyList<string> calls
     )
     {
+        var listing = await ListAsync(name, cancellationToken);
+        return listing.Failures.FirstOrDefault() is { } failure ? throw failure : listing.Users;
+    }
+
+    /// <inheritdoc cref="IKafkaAdmin.ListUsersAsync"/>
+    public Task<UserListing> ListAsync(string? name, CancellationToken cancellationToken) =>
+        name is null ? _describeAll(cancellationToken) : _reads.RequestAsync(name, cancellationToken);
+
+    private async Task<UserListing> DescribeAllAsync()
+    {
+        var users = await ReadAsync(names: null);
+        return users.Select(users.Names);
+    }
+
+    private async Task<IReadOnlyList<CallResult<UserListing>>> DescribeNamedAsync(IReadOnlyList<string> calls)
+    {
         var users = await ReadAsync(calls.ToHashSet(StringComparer.Ordinal));
-        return
-        [
-            .. calls.Select(name => new CallResult<ImmutableSortedDictionary<string, UserView>>(users.Select([name]))),
-        ];
+        return [.. calls.Select(name => new CallResult<UserListing>(users.Select([name])))];
     }
 
     /// <param name="names">Null for all users.</param>
     private async Task<UserTables> ReadAsync(HashSet<string>? names)
     {
-        var iterations = _metadata.RequestAsync(PasswordsMessage.Create(names), CancellationToken.None);
-        var acls = ReadAclsAsync(names);
-        var quotas = ReadQuotasAsync(names);
+        var iterations = TryReadAsync(() =>
+            _metadata.RequestAsync(PasswordsMessage.Create(names), CancellationToken.None)
+        );
+        var acls = TryReadAsync(() => ReadAclsAsync(names));
+        var quotas = TryReadAsync(() => ReadQuotasAsync(names));
         await Task.WhenAll(iterations, acls, quotas);
         return new UserTables(await iterations, await acls, await quotas);
+    }
+
+    private static async Task<CallResult<T>> TryReadAsync<T>(Func<Task<T>> read)
+    {
+        try
+        {
+            return new CallResult<T>(await read());
+        }
+        catch (KafkaAdminException rejection) when (rejection.IsRejection)
+        {
+            return new CallResult<T>(default, rejection);
+        }
     }
 
     private async Task<ImmutableDictionary<string, ImmutableHashSet<AclBinding>>> ReadAclsAsync(HashSet<string>? names)
     {
         if (names is null)
-            return await _metadata.RequestAsync(AclsMessage.Create(user: null), CancellationToken.None);
+        {
+            var all = await _metadata.RequestAsync(AclsMessage.Create(user: null), CancellationToken.None);
+            return all.Keys.Any(name => name.All(char.IsAsciiDigit)) ? await AddResourceIdsAsync(all) : all;
+        }
+
         if (names.Count > MaxFilteredUsers + (_lastAclCount / AclsPerRequest))
         {
             var response = await _metadata.RequestAsync(AclsMessage.ForUsers(names), CancellationToken.None);
             _lastAclCount = response.TotalCount;
-            return response.ByUser;
+            return names.Any(IsResourceId) ? await AddResourceIdsAsync(response.ByUser) : response.ByUser;
         }
 
         var acls = ImmutableDictionary<string, ImmutableHashSet<AclBinding>>.Empty;
@@ -90,6 +111,20 @@ internal sealed class KafkaUserReader
             acls = acls.SetItems(await _metadata.RequestAsync(AclsMessage.Create(name), CancellationToken.None));
         return acls;
     }
+
+    /// <summary>
+    /// Adds the ACLs of Confluent Cloud's accounts under their resource IDs, such as <c>sa-1a2b3c</c>. An unfiltered
+    /// request reports them under numeric IDs, so they would look missing. Other clusters add nothing.
+    /// </summary>
+    private async Task<ImmutableDictionary<string, ImmutableHashSet<AclBinding>>> AddResourceIdsAsync(
+        ImmutableDictionary<string, ImmutableHashSet<AclBinding>> acls
+    ) =>
+        acls.SetItems(
+            await _metadata.RequestAsync(AclsMessage.Create(KafkaPrincipal.NameOf("UserV2:*")), CancellationToken.None)
+        );
+
+    private static bool IsResourceId(string name) =>
+        name.StartsWith("sa-", StringComparison.Ordinal) || name.StartsWith("u-", StringComparison.Ordinal);
 
     private async Task<Dictionary<string, QuotaLimits>> ReadQuotasAsync(HashSet<string>? names)
     {
@@ -120,24 +155,43 @@ internal sealed class KafkaUserReader
         }
     }
 
-    private sealed record UserTables(
-        ImmutableDictionary<string, int> Iterations,
-        ImmutableDictionary<string, ImmutableHashSet<AclBinding>> Acls,
-        Dictionary<string, QuotaLimits> Quotas
+    private sealed class UserTables(
+        CallResult<ImmutableDictionary<string, int>> iterations,
+        CallResult<ImmutableDictionary<string, ImmutableHashSet<AclBinding>>> acls,
+        CallResult<Dictionary<string, QuotaLimits>> quotas
     )
     {
+        private readonly ImmutableDictionary<string, int> _iterations = iterations.Value
+            ?? ImmutableDictionary<string, int>.Empty;
+        private readonly ImmutableDictionary<string, ImmutableHashSet<AclBinding>> _acls = acls.Value
+            ?? ImmutableDictionary<string, ImmutableHashSet<AclBinding>>.Empty;
+        private readonly Dictionary<string, QuotaLimits> _quotas = quotas.Value ?? [];
+        private readonly UserListing _failures = new(ImmutableSortedDictionary<string, UserView>.Empty)
+        {
+            PasswordsFailure = iterations.Failure,
+            AclsFailure = acls.Failure,
+            QuotasFailure = quotas.Failure,
+        };
+
+        public IEnumerable<string> Names => _iterations.Keys.Concat(_acls.Keys).Concat(_quotas.Keys);
+
         /// <summary>Returns those of the users that have a password, ACLs or quotas.</summary>
-        public ImmutableSortedDictionary<string, UserView> Select(IEnumerable<string> names) =>
-            names
-                .Distinct(StringComparer.Ordinal)
-                .Where(name => Iterations.ContainsKey(name) || Acls.ContainsKey(name) || Quotas.ContainsKey(name))
-                .ToImmutableSortedDictionary(name => name, ViewOf, StringComparer.Ordinal);
+        public UserListing Select(IEnumerable<string> names) =>
+            _failures with
+            {
+                Users = names
+                    .Distinct(StringComparer.Ordinal)
+                    .Where(name =>
+                        _iterations.ContainsKey(name) || _acls.ContainsKey(name) || _quotas.ContainsKey(name)
+                    )
+                    .ToImmutableSortedDictionary(name => name, ViewOf, StringComparer.Ordinal),
+            };
 
         private UserView ViewOf(string name) =>
             new(
-                Iterations.TryGetValue(name, out var iterations) ? iterations : null,
-                Acls.GetValueOrDefault(name, []),
-                Quotas.GetValueOrDefault(name, QuotaLimits.None)
+                _iterations.TryGetValue(name, out var count) ? count : null,
+                _acls.GetValueOrDefault(name, []),
+                _quotas.GetValueOrDefault(name, QuotaLimits.None)
             );
     }
 }

@@ -44,6 +44,10 @@ internal sealed class KafkaUsers : IKafkaUsers, IKafkaQuotas
         CancellationToken cancellationToken
     ) => _reader.DescribeAsync(name, cancellationToken);
 
+    /// <inheritdoc cref="IKafkaAdmin.ListUsersAsync"/>
+    public Task<UserListing> ListAsync(string? name, CancellationToken cancellationToken) =>
+        _reader.ListAsync(name, cancellationToken);
+
     /// <summary>Hashes the password before the call is queued, so that concurrent callers use all CPUs.</summary>
     public Task SetPasswordAsync(string user, Password password, int iterations, CancellationToken cancellationToken) =>
         _passwordChanges.RequestAsync(PasswordChange.Set(user, password, iterations), cancellationToken);

@@ -122,12 +122,16 @@ internal sealed class ChangeRunner(
         }
         catch (KafkaAdminException failure) when (!failure.IsRejection && waiter.WaitsForServers)
         {
-            var unreachable = new StepResult.Requeue($"{failure.Server}Unreachable", failure.Message);
+            var unreachable = new StepResult.Requeue(failure.Reason ?? $"{failure.Server}Unreachable", failure.Message);
             return await waiter.WaitForDependencyAsync(unreachable, failure, supersededToken, stoppingToken);
         }
         catch (KafkaAdminException rejection) when (rejection.IsRejection)
         {
-            return await waiter.RejectAsync($"RefusedBy{rejection.Server}", rejection.Message, stoppingToken);
+            return await waiter.RejectAsync(
+                rejection.Reason ?? $"RefusedBy{rejection.Server}",
+                rejection.Message,
+                stoppingToken
+            );
         }
         catch (KubernetesApiException rejection) when (rejection.IsRejection)
         {

@@ -26,6 +26,7 @@ data:
     return {status = "Healthy", message = conditions.Ready.message}
   # BEGIN generated: argocd-health
   resource.customizations.health.gitopskafka.io_GitSource: *health
+  resource.customizations.health.gitopskafka.io_ExternalKafkaCluster: *health
   resource.customizations.health.gitopskafka.io_KafkaTopic: *health
   resource.customizations.health.gitopskafka.io_KafkaUser: *health
   resource.customizations.health.gitopskafka.io_SchemaRegistry: *health

@@ -87,6 +87,10 @@ spec:
                 required:
                 - name
                 x-kubernetes-validations:
+                - rule: "(has(self.kind) ? self.kind : 'KafkaCluster') == (has(oldSelf.kind) ? oldSelf.kind : 'KafkaCluster')"
+                  message: is immutable; delete and recreate [GEN-02]
+                  reason: FieldValueForbidden
+                  fieldPath: .kind
                 - rule: "(has(self.__namespace__) ? self.__namespace__ : '') == (has(oldSelf.__namespace__) ? oldSelf.__namespace__ : '')"
                   message: is immutable; delete and recreate [GEN-02]
                   reason: FieldValueForbidden

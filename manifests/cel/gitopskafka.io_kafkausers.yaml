@@ -234,6 +234,10 @@ spec:
                 required:
                 - name
                 x-kubernetes-validations:
+                - rule: "(has(self.kind) ? self.kind : 'KafkaCluster') == (has(oldSelf.kind) ? oldSelf.kind : 'KafkaCluster')"
+                  message: is immutable; delete and recreate [GEN-02]
+                  reason: FieldValueForbidden
+                  fieldPath: .kind
                 - rule: "(has(self.__namespace__) ? self.__namespace__ : '') == (has(oldSelf.__namespace__) ? oldSelf.__namespace__ : '')"
                   message: is immutable; delete and recreate [GEN-02]
                   reason: FieldValueForbidden
@@ -242,6 +246,11 @@ spec:
                 description: If true, the user cannot be deleted.
                 default: false
                 type: boolean
+              principal:
+                description: A principal whose credentials are managed elsewhere, such as User:CN=orders,O=Example. Only its ACLs and quotas are managed. Cannot be combined with userName or authentication. Immutable.
+                type: string
+                maxLength: 1024
+                pattern: ^[^:]+:.+$
               quotas:
                 description: Per-broker quotas, shared by all clients of the user. If omitted, the cluster's default quotas apply.
                 type: object

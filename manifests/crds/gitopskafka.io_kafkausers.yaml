@@ -212,6 +212,11 @@ spec:
                 description: If true, the user cannot be deleted.
                 default: false
                 type: boolean
+              principal:
+                description: A principal whose credentials are managed elsewhere, such as User:CN=orders,O=Example. Only its ACLs and quotas are managed. Cannot be combined with userName or authentication. Immutable.
+                type: string
+                maxLength: 1024
+                pattern: ^[^:]+:.+$
               quotas:
                 description: Per-broker quotas, shared by all clients of the user. If omitted, the cluster's default quotas apply.
                 type: object

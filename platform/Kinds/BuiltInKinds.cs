@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Kinds.Schemas;
@@ -20,6 +21,7 @@ internal static class BuiltInKinds
     [
         SourceKind.Instance,
         ClusterKind.Instance,
+        ExternalClusterKind.Instance,
         TopicKind.Instance,
         UserKind.Instance,
         RegistryKind.Instance,

@@ -9,6 +9,9 @@ public enum KindCategory
     /// <summary>A resource that runs pods. Its definition implements <see cref="IWorkloadKind"/>.</summary>
     Workload,
 
-    /// <summary>An object that a worker applies through the API of a server, which is usually its parent.</summary>
+    /// <summary>
+    /// An object that a worker applies through the API of a server, which is usually its parent, or the connection to a
+    /// server that GitOpsKafka does not run.
+    /// </summary>
     ServerObject,
 }

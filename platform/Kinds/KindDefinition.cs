@@ -111,6 +111,11 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     internal virtual bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) => false;
 
     /// <summary>
+    /// Returns whether the changes of the resource's dependents must wait until this change is applied. Default false.
+    /// </summary>
+    internal virtual bool MustPrecedeDependents(Change change, ObservedState observed) => false;
+
+    /// <summary>
     /// Applies the checks that need other resources, which only a full plan observes. By default there are none.
     /// </summary>
     internal virtual Change CheckInFullPlan(Change change, ObservedState observed) => change;

@@ -69,12 +69,16 @@ public abstract record Effect
 
     public sealed record DeleteObject(ObjectKey Key, string Uid) : Effect
     {
+        /// <summary>Whether what the object manages stays in its server.</summary>
+        public bool RetainsData { get; init; }
+
         public override string Describe() => $"delete {Key}";
 
         /// <summary>
         /// The risk that the kind declares. A generated object can be recreated when it is needed again.
         /// </summary>
-        public override RiskClass Risk => ResourceKinds.Find(Key.Type.Kind)?.Deletion.Risk ?? RiskClass.Safe;
+        public override RiskClass Risk =>
+            RetainsData ? RiskClass.Safe : ResourceKinds.Find(Key.Type.Kind)?.Deletion.Risk ?? RiskClass.Safe;
     }
 
     /// <summary>

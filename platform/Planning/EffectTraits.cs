@@ -17,3 +17,6 @@ public interface IServerConfigEffect;
 /// requests the effect again as soon as the worker has stopped trying.
 /// </summary>
 public interface IUnreportedFailureEffect;
+
+/// <summary>An effect that states that a deletion leaves the object in its server, so that no data is lost.</summary>
+public interface IRetainEffect;

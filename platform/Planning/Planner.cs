@@ -55,7 +55,9 @@ public static class Planner
             .Select(planResource.Invoke)
             .OfType<Change>()
             .Select(change => PropagatedDeletions.ReplaceIfPending(change, observed))
-            .OrderBy(change => ResourceKinds.Rank(change.Key.Kind));
+            .OrderBy(change => ResourceKinds.Rank(change.Key.Kind))
+            .ToList();
+        var parents = new ParentGate(desiredChanges, observed);
         var sourceBlock = Suspension.CheckSource(revision.Commit.Source, observed);
         var deletions = Pruning.Plan(inventory, revision, observed, policy).ToList();
         var changes = desiredChanges
@@ -69,6 +71,7 @@ public static class Planner
             .Select(change => ResourceKinds.Get(change.Key.Kind).CheckInFullPlan(change, observed))
             .Select(change => Suspension.Apply(change, sourceBlock, observed))
             .Select(change => PolicyGate.Apply(change, policy))
+            .Select(parents.Apply)
             .Select(change => IsBlockUnreported(change, observed) ? change with { IsBlockUnreported = true } : change)
             .Select(change => includeInProgress ? WithRetryState(change, observed) : change)
             .ToImmutableArray();

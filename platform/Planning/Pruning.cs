@@ -68,6 +68,8 @@ internal static class Pruning
         if (!isUnmanaged && live.Label(MetadataKeys.Source) != commit.SourceLabel)
             return null;
         var id = Planner.Hash([isUnmanaged ? "" : commit.Sha, key.ToString(), "delete", live.Uid]);
+        var effects = ResourceKinds.Get(key.Kind).PlanDeletion(live, observed).ToList();
+        var retainsData = effects.Exists(effect => effect is IRetainEffect);
         return new Change(
             id,
             key,
@@ -76,7 +78,7 @@ internal static class Pruning
             null,
             ToManifest(live),
             [],
-            [.. ResourceKinds.Get(key.Kind).PlanDeletion(live, observed), new Effect.DeleteObject(live.Key, live.Uid)],
+            [.. effects, new Effect.DeleteObject(live.Key, live.Uid) { RetainsData = retainsData }],
             CheckDeletionProtection(live) ?? CheckReadable(live)
         );
     }

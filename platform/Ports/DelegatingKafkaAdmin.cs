@@ -29,6 +29,15 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         CancellationToken cancellationToken
     ) => ReadAsync("describe-topics", admin => admin.DescribeTopicsAsync(names, cancellationToken), cancellationToken);
 
+    public virtual Task<TopicListing> ListTopicsAsync(CancellationToken cancellationToken) =>
+        ReadAsync("describe-topics", admin => admin.ListTopicsAsync(cancellationToken), cancellationToken);
+
+    public virtual Task<UserListing> ListUsersAsync(string? name, CancellationToken cancellationToken) =>
+        ReadAsync("describe-users", admin => admin.ListUsersAsync(name, cancellationToken), cancellationToken);
+
+    public virtual Task<bool> HasBrokerConfigAsync(string name, CancellationToken cancellationToken) =>
+        ReadAsync("describe-settings", admin => admin.HasBrokerConfigAsync(name, cancellationToken), cancellationToken);
+
     public virtual Task CreateTopicAsync(
         string name,
         int partitions,

@@ -42,6 +42,28 @@ public interface IKafkaAdmin
         CancellationToken cancellationToken
     );
 
+    /// <summary>
+    /// Describes all non-internal topics. A topic that Kafka refuses to describe does not fail the call. The default
+    /// implementation suits a server that refuses none.
+    /// </summary>
+    async Task<TopicListing> ListTopicsAsync(CancellationToken cancellationToken) =>
+        new(await DescribeTopicsAsync(null, cancellationToken));
+
+    /// <summary>
+    /// Describes the named user, or all users if <paramref name="name"/> is null. If Kafka rejects the request for
+    /// passwords, ACLs or quotas, the others are still returned. The default implementation suits a server that rejects
+    /// none.
+    /// </summary>
+    async Task<UserListing> ListUsersAsync(string? name, CancellationToken cancellationToken) =>
+        new(await DescribeUsersAsync(name, cancellationToken));
+
+    /// <summary>
+    /// Returns whether a broker is configured with a property. This also finds the properties of plugins, whose values
+    /// Kafka hides. The default implementation suits a server that hides none.
+    /// </summary>
+    async Task<bool> HasBrokerConfigAsync(string name, CancellationToken cancellationToken) =>
+        (await DescribeBrokerConfigsAsync(cancellationToken)).Brokers.Values.Any(broker => broker.ContainsKey(name));
+
     Task CreateTopicAsync(
         string name,
         int partitions,

@@ -23,6 +23,12 @@ public sealed class KafkaAdminException(bool isRejection, string message, Except
     /// </summary>
     public int? Code { get; init; }
 
+    /// <summary>
+    /// The CamelCase reason that a status reports for this failure. If it is null, the reason is derived from
+    /// <see cref="Server"/>, such as <c>KafkaUnreachable</c>.
+    /// </summary>
+    public string? Reason { get; init; }
+
     /// <summary>Why no connection could be used, or null if the server responded to the request.</summary>
     public ConnectionFailure? ConnectionFailure => ConnectionException.FailureOf(InnerException);
 }

@@ -12,19 +12,16 @@ internal static class AclFields
 {
     public const byte Any = 1;
 
-    private const string UserPrefix = "User:";
-
     private const int FirstResourceType = 2;
     private const int FirstPatternType = 3;
     private const int FirstOperation = 2;
     private const byte Deny = 2;
     private const byte Allow = 3;
 
-    public static string Principal(string user) => UserPrefix + user;
+    public static string Principal(string user) => KafkaPrincipal.Of(user);
 
-    /// <summary>Returns the user name of a principal, or null if the principal is not a user.</summary>
-    public static string? UserOf(string? principal) =>
-        principal?.StartsWith(UserPrefix, StringComparison.Ordinal) == true ? principal[UserPrefix.Length..] : null;
+    /// <summary>Returns the user name of a principal, or null if there is no principal.</summary>
+    public static string? UserOf(string? principal) => principal is null ? null : KafkaPrincipal.NameOf(principal);
 
     /// <summary>
     /// Writes an ACL to create, or a filter that matches exactly that ACL. Both have the same encoding.

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
@@ -7,7 +8,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
 /// <summary>References a cluster of either kind, which can be in another namespace. Immutable.</summary>
 public sealed record ClusterRef : IReference
 {
-    [AllowedValues(KafkaCluster.KindName, "ExternalKafkaCluster")]
+    [AllowedValues(KafkaCluster.KindName, ExternalKafkaCluster.KindName)]
     [Description("Either KafkaCluster or ExternalKafkaCluster. Defaults to KafkaCluster.")]
     public string? Kind { get; init; }
 

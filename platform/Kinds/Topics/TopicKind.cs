@@ -2,6 +2,8 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Kinds.Topics.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -43,6 +45,7 @@ public sealed class TopicKind
     public override ReferenceField? Parent { get; } =
         ReferenceField
             .Of<KafkaTopic>("clusterRef", KafkaCluster.KindName, topic => topic.Spec.ClusterRef)
+            .OrKind(ExternalKafkaCluster.KindName)
             .InAnyNamespace();
 
     public override ImmutableArray<ReferenceField> OtherReferences => [];
@@ -112,6 +115,9 @@ public sealed class TopicKind
     {
         var topic = (KafkaTopic)resource;
         var cluster = topic.ClusterKey;
+        if (cluster.IsExternalCluster())
+            return ExternalTopicPlanning.StateOf(topic, observed);
+
         // A preview plans the replica moves, which depend on the whole cluster.
         if (observed.Placements.ContainsKey(cluster))
             return observed;
@@ -145,10 +151,15 @@ public sealed class TopicKind
     }
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
-        ResourceJson.TryRead<KafkaTopic>(live.Json) is { } topic && observed.Topics.ContainsKey(topic.ClusterKey);
+        ResourceJson.TryRead<KafkaTopic>(live.Json) is { } topic
+        && (
+            observed.Topics.ContainsKey(topic.ClusterKey) || ExternalTopicPlanning.StateOf(topic, observed) is not null
+        );
 
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
-        reason.Code == TopicPlanning.PartitionsCannotDecrease && !IsServerObserved(live, observed);
+        reason.Code == TopicPlanning.PartitionsCannotDecrease
+            ? !IsServerObserved(live, observed)
+            : ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
 
     protected override bool IsDeletionProtected(KafkaTopic resource) => resource.Spec.DeletionProtection;
 
@@ -156,13 +167,18 @@ public sealed class TopicKind
         ResourceDifference difference,
         KafkaTopic resource,
         ObservedState observed
-    ) => TopicPlanning.Plan(difference, resource, observed);
+    ) =>
+        resource.ClusterKey.IsExternalCluster()
+            ? ExternalTopicPlanning.Plan(difference, resource, observed)
+            : TopicPlanning.Plan(difference, resource, observed);
 
     /// <summary>Deletes the topic after a final checkpoint, unless Kafka reports that it does not exist.</summary>
     protected override IEnumerable<Effect> PlanDeletion(KafkaTopic resource, ObservedState observed)
     {
         if (resource.Spec.DeletionPolicy == TopicDeletionPolicy.Retain)
             return [new Effect.LeaveInKafka("spec.deletionPolicy is Retain")];
+        if (resource.ClusterKey.IsExternalCluster() && ExternalTopicPlanning.IsKept(resource, observed))
+            return [new ExternalEffect.KeepTopic(resource.TopicName)];
         if (observed.Topics.TryGetValue(resource.ClusterKey, out var topics) && !topics.ContainsKey(resource.TopicName))
             return [];
         return

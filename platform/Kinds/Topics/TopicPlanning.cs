@@ -63,15 +63,15 @@ internal static class TopicPlanning
     /// Returns whether the topic was deleted directly in Kafka: the status shows that it existed, and its cluster has
     /// existed ever since. Kafka does not record who deleted it.
     /// </summary>
-    private static bool WasDeleted(ResourceDifference difference) =>
+    internal static bool WasDeleted(ResourceDifference difference) =>
         difference.Live?.At("status", "partitions") is not null
         && !difference.IsUnsettled
         && difference.ClusterMissingSince is null;
 
-    private static FieldDelta DeletionDelta(KafkaTopic topic) =>
+    internal static FieldDelta DeletionDelta(KafkaTopic topic) =>
         new("kafka.topic", null, ToJson($"{topic.TopicName} is recreated because it was deleted in Kafka"));
 
-    private static TopicEffect.CreateTopic PlanCreation(KafkaTopic topic) =>
+    internal static TopicEffect.CreateTopic PlanCreation(KafkaTopic topic) =>
         new(topic.TopicName, topic.Spec.Partitions, topic.Spec.ReplicationFactor, DesiredConfig(topic));
 
     private static ImmutableSortedDictionary<string, string> DesiredConfig(KafkaTopic topic) =>
@@ -131,7 +131,7 @@ internal static class TopicPlanning
         return true;
     }
 
-    private static bool IsSameValue(string name, string? desired, string? actual) =>
+    internal static bool IsSameValue(string name, string? desired, string? actual) =>
         desired == actual || AreEquivalent(name, desired, actual);
 
     /// <summary>
@@ -184,7 +184,7 @@ internal static class TopicPlanning
             ? CheckPartitionCount(topic, partitions)
             : null;
 
-    private static BlockReason? CheckPartitionCount(KafkaTopic topic, int partitions) =>
+    internal static BlockReason? CheckPartitionCount(KafkaTopic topic, int partitions) =>
         topic.Spec.Partitions < partitions
             ? new BlockReason(
                 PartitionsCannotDecrease,

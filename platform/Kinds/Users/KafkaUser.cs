@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -17,8 +18,11 @@ public sealed record KafkaUser : Resource
 
     public KafkaUserStatus? Status { get; init; }
 
-    /// <summary>The name in Kafka: <c>spec.userName</c>, or <c>metadata.name</c> by default.</summary>
-    public string UserName => Spec.UserName ?? Metadata.Name;
+    /// <summary>
+    /// The name in Kafka: that of <c>spec.principal</c>, or <c>spec.userName</c>, or <c>metadata.name</c> by default.
+    /// </summary>
+    public string UserName =>
+        Spec.Principal is { } principal ? KafkaPrincipal.NameOf(principal) : Spec.UserName ?? Metadata.Name;
 
     /// <summary>The key of the user's cluster, which can be of either kind and in another namespace.</summary>
     public ResourceKey ClusterKey => Spec.ClusterRef.KeyFor(this);
@@ -32,6 +36,16 @@ public sealed record KafkaUserSpec
     [MinLength(1), MaxLength(249)]
     [Description("Name of the user in Kafka, without the \"User:\" prefix. Defaults to metadata.name. Immutable.")]
     public string? UserName { get; init; }
+
+    [
+        MaxLength(KafkaPrincipal.MaxLength),
+        RegularExpression(KafkaPrincipal.Pattern, ErrorMessage = KafkaPrincipal.PatternHint)
+    ]
+    [Description(
+        "A principal whose credentials are managed elsewhere, such as User:CN=orders,O=Example. Only its ACLs and "
+            + "quotas are managed. Cannot be combined with userName or authentication. Immutable."
+    )]
+    public string? Principal { get; init; }
 
     [Description(
         "How the user authenticates. If omitted, the operator manages only ACLs and quotas and "

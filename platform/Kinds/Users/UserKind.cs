@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Kinds.Users.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -30,6 +32,7 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
     public override ReferenceField? Parent { get; } =
         ReferenceField
             .Of<KafkaUser>("clusterRef", KafkaCluster.KindName, user => user.Spec.ClusterRef)
+            .OrKind(ExternalKafkaCluster.KindName)
             .InAnyNamespace();
 
     public override ImmutableArray<ReferenceField> OtherReferences => [];
@@ -50,6 +53,7 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
     internal override IEnumerable<Rule> Rules =>
         [
             .. UserNameRules.All,
+            .. PrincipalRules.All,
             .. CredentialRules.All,
             .. AclRules.All,
             .. GrantRules.All,
@@ -62,6 +66,8 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
     public object? SelectView(Resource resource, ObservedState observed)
     {
         var user = (KafkaUser)resource;
+        if (user.ClusterKey.IsExternalCluster())
+            return ExternalUserPlanning.StateOf(user, observed);
         return observed.Users.GetValueOrDefault(user.ClusterKey)?.GetValueOrDefault(user.UserName, UserView.None);
     }
 
@@ -75,7 +81,11 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
         TenantUserRules.FindWithSameName((KafkaUser)resource, related);
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
-        ResourceJson.TryRead<KafkaUser>(live.Json) is { } user && observed.Users.ContainsKey(user.ClusterKey);
+        ResourceJson.TryRead<KafkaUser>(live.Json) is { } user
+        && (observed.Users.ContainsKey(user.ClusterKey) || ExternalUserPlanning.StateOf(user, observed) is not null);
+
+    internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
+        ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
 
     protected override bool IsDeletionProtected(KafkaUser resource) => resource.Spec.DeletionProtection;
 
@@ -83,10 +93,14 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
         ResourceDifference difference,
         KafkaUser resource,
         ObservedState observed
-    ) => UserPlanning.Plan(difference, resource, observed);
+    ) =>
+        resource.ClusterKey.IsExternalCluster()
+            ? ExternalUserPlanning.Plan(difference, resource, observed)
+            : UserPlanning.Plan(difference, resource, observed);
 
-    /// <summary>Returns no effects, because a worker revokes the access during the teardown.</summary>
-    protected override IEnumerable<Effect> PlanDeletion(KafkaUser resource, ObservedState observed) => [];
+    /// <summary>Returns no writes, because a worker revokes the access during the teardown.</summary>
+    protected override IEnumerable<Effect> PlanDeletion(KafkaUser resource, ObservedState observed) =>
+        resource.ClusterKey.IsExternalCluster() ? ExternalUserPlanning.PlanDeletion(resource, observed) : [];
 
     protected override string? GuardedNameOf(KafkaUser resource) => resource.UserName;
 }

@@ -98,7 +98,7 @@ internal static class UserPlanning
     /// Returns the value of the rotation annotation, from Git or set with kubectl. Returns null if there is none or a
     /// worker has already handled it.
     /// </summary>
-    private static string? PendingRotationRequest(ResourceDifference difference, KafkaUser user) =>
+    internal static string? PendingRotationRequest(ResourceDifference difference, KafkaUser user) =>
         (
             user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate)
             ?? difference.Live?.Annotation(MetadataKeys.Rotate)
@@ -108,7 +108,7 @@ internal static class UserPlanning
             ? rotationRequest
             : null;
 
-    private static QuotaLimits ToLimits(UserQuotas? quotas) =>
+    internal static QuotaLimits ToLimits(UserQuotas? quotas) =>
         quotas is null
             ? QuotaLimits.None
             : new QuotaLimits
@@ -121,7 +121,7 @@ internal static class UserPlanning
 
     private static long? ToBytes(Quantity? rate) => rate is null ? null : long.CreateSaturating(rate.Value);
 
-    private static ImmutableArray<AclBinding> Sorted(IEnumerable<AclBinding> acls) =>
+    internal static ImmutableArray<AclBinding> Sorted(IEnumerable<AclBinding> acls) =>
         [.. acls.OrderBy(acl => acl.ToString(), StringComparer.Ordinal)];
 
     /// <summary>
@@ -187,7 +187,7 @@ internal static class UserPlanning
         };
 
     /// <summary>Blocks a rename, because the ACLs and the password would remain under the old name.</summary>
-    private static BlockReason? CheckRename(ResourceDifference difference, KafkaUser user) =>
+    internal static BlockReason? CheckRename(ResourceDifference difference, KafkaUser user) =>
         StatusField(difference, "userName") is { } name && name != user.UserName
             ? new BlockReason(
                 NameChange,
@@ -197,7 +197,7 @@ internal static class UserPlanning
             : null;
 
     /// <summary>Returns a string field from the status of the live user.</summary>
-    private static string? StatusField(ResourceDifference difference, string field) =>
+    internal static string? StatusField(ResourceDifference difference, string field) =>
         difference.Live?.At("status", field) is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
 
     private static JsonElement? ToJson<T>(T value) => value is null ? null : JsonSerializer.SerializeToElement(value);

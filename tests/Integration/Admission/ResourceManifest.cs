@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Kinds.Schemas;
@@ -60,6 +61,7 @@ internal static class ResourceManifest
             RestProxy proxy => proxy.Status,
             KafkaBackup backup => backup.Status,
             KafkaRestore restore => restore.Status,
+            ExternalKafkaCluster external => external.Status,
             GitSource source => source.Status,
             _ => ((KafkaCluster)resource).Status,
         };

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Kinds.Schemas;
@@ -162,6 +163,7 @@ internal sealed class CelServer : IAsyncDisposable
             RestProxy proxy => proxy.Spec,
             KafkaBackup backup => backup.Spec,
             KafkaRestore restore => restore.Spec,
+            ExternalKafkaCluster external => external.Spec,
             GitSource source => source.Spec,
             _ => ((KafkaCluster)resource).Spec,
         };

@@ -119,7 +119,8 @@ public sealed class GetCommandTests : IDisposable
     [Fact]
     public async Task Get_lists_the_kinds_when_the_kind_is_unknown() =>
         Assert.Equal(
-            "error: unknown kind deployments; valid kinds are gitsources (gkg), kafkaclusters (gkc), kafkatopics "
+            "error: unknown kind deployments; valid kinds are gitsources (gkg), kafkaclusters (gkc), "
+                + "externalkafkaclusters (gkek), kafkatopics "
                 + "(gkt), kafkausers (gku), schemaregistries (gksr), schemas (gks), kafkaconnects (gkco), "
                 + "kafkaconnectors (gkcr), restproxies (gkrp), kafkabackups (gkbk), kafkarestores (gkrs)\n",
             (await _harness.RunAsync("get", "deployments")).Error

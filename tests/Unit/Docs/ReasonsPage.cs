@@ -679,9 +679,17 @@ internal static class ReasonsPage
     ];
 
     public static IEnumerable<string> Names =>
-        new[] { Progress, Failures, Blocks, Sources, HealthChecks, BackupReasonRows.All, KubernetesEvents }.SelectMany(
-            rows => rows.Select(row => row[0])
-        );
+        new[]
+        {
+            Progress,
+            Failures,
+            Blocks,
+            Sources,
+            ExternalReasonRows.All,
+            HealthChecks,
+            BackupReasonRows.All,
+            KubernetesEvents,
+        }.SelectMany(rows => rows.Select(row => row[0]));
 
     public static string Generate()
     {
@@ -709,6 +717,11 @@ internal static class ReasonsPage
         page.Add("## Blocked changes");
         page.Add("These reasons appear in the condition `Blocked`, in `change.blocked` and in `gitopskafka plan`.");
         page.AddTable(header, Blocks.Select(Row));
+        page.Add("## External clusters");
+        page.Add(
+            "These reasons describe an [external cluster](../guides/external-clusters.md), its topics and its users."
+        );
+        page.AddTable(header, ExternalReasonRows.All.Select(Row));
         page.Add("## Git sources");
         page.Add("These reasons appear in the conditions of a GitSource.");
         page.AddTable(header, Sources.Select(Row));

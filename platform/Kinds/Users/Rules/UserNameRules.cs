@@ -1,5 +1,7 @@
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
@@ -45,7 +47,7 @@ internal static class UserNameRules
                 CheckNotReserved
             )
             .InPolicy(
-                NotReservedConstraint("metadata.name", "has(self.spec.userName)"),
+                NotReservedConstraint("metadata.name", "has(self.spec.userName) || has(self.spec.principal)"),
                 NotReservedConstraint("spec.userName", "!has(self.spec.userName)")
             ),
         Rule.State<KafkaUser>(
@@ -60,7 +62,7 @@ internal static class UserNameRules
             "The user name is immutable",
             "Clients would keep using the old credential, and the old user's ACLs would no longer be managed.",
             "userName",
-            user => user.UserName
+            user => user.Spec.UserName ?? user.Metadata.Name
         ),
     ];
 
@@ -87,6 +89,9 @@ internal static class UserNameRules
 
     private static IEnumerable<Finding> CheckMatchesClient(KafkaUser user, RuleInput input)
     {
+        if (user.Spec.Principal is not null)
+            yield break;
+
         var problem =
             user.UserName == "*"
                 ? "is Kafka's wildcard principal, so these ACLs apply to every client"
@@ -101,7 +106,7 @@ internal static class UserNameRules
             .Select(other =>
                 Finding.Duplicate(
                     NamePath(user),
-                    Print.Value($"User:{user.UserName}"),
+                    Print.Value(KafkaPrincipal.Of(user.UserName)),
                     TenantAccess.IsHiddenFrom(user, other)
                         ? "also managed in another namespace"
                         : $"also managed by KafkaUser {other.Metadata.Namespace}/{other.Metadata.Name}"
@@ -110,7 +115,7 @@ internal static class UserNameRules
 
     private static IEnumerable<Finding> CheckNotReserved(KafkaUser user, RuleInput input)
     {
-        if (user.UserName is Principals.Node or Principals.Operator)
+        if (user.UserName is Principals.Node or Principals.Operator && !user.TryParentKey().IsExternalCluster())
             yield return Finding.Forbidden(NamePath(user), $"{Print.Value(user.UserName)} {NameIsReserved}");
     }
 
@@ -119,7 +124,8 @@ internal static class UserNameRules
     private static CelConstraint NotReservedConstraint(string path, string skipCondition) =>
         new(
             path,
-            $"{skipCondition} || !(self.{path} in ['{Principals.Node}', '{Principals.Operator}'])",
+            $"has(self.spec.clusterRef.kind) && self.spec.clusterRef.kind == '{ExternalKafkaCluster.KindName}' || "
+                + $"{skipCondition} || !(self.{path} in ['{Principals.Node}', '{Principals.Operator}'])",
             FieldErrorType.Forbidden,
             $"\"%s\" {NameIsReserved}"
         )
@@ -128,5 +134,10 @@ internal static class UserNameRules
         };
 
     public static FieldPath NamePath(KafkaUser user) =>
-        user.Spec.UserName is null ? FieldPath.Name : FieldPath.Spec.Field("userName");
+        user.Spec switch
+        {
+            { Principal: not null } => FieldPath.Spec.Field("principal"),
+            { UserName: not null } => FieldPath.Spec.Field("userName"),
+            _ => FieldPath.Name,
+        };
 }

@@ -27,6 +27,7 @@ public sealed class WatchCachesTests
         Assert.Equal(
             [
                 "ConfigMap",
+                "ExternalKafkaCluster",
                 "GitSource",
                 "Ingress",
                 "KafkaBackup",

@@ -1,0 +1,11 @@
+using GitOpsKafka.Controllers.Runner;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Controllers.ExternalClusters;
+
+/// <summary>Registers the services that reconcile ExternalKafkaClusters, and the topics and users on them.</summary>
+internal static class ExternalClusterModule
+{
+    public static IServiceCollection AddExternalClusterModule(this IServiceCollection services) =>
+        services.AddKindController<ExternalClusterController>();
+}

@@ -1,0 +1,31 @@
+using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+
+/// <summary>Describes how the users of an external cluster connect. Pure.</summary>
+public static class ExternalClientAccess
+{
+    /// <summary>
+    /// Returns the listener of the connection if it authenticates with passwords. The address of another listener is
+    /// unknown, so the Secret of a user then has no client properties.
+    /// </summary>
+    public static ClientAccess Of(ResolvedConnection connection)
+    {
+        var trust = connection.Tls?.CaPem ?? "";
+        if (connection.Sasl is not SaslSettings.UserPassword)
+            return new ClientAccess([], trust, ClientsCaSecret: null);
+
+        var listener = new ClientListener(
+            "client",
+            ListenerAuthenticationType.ScramSha512,
+            connection.SecurityProtocol,
+            connection.BootstrapServers
+        )
+        {
+            Trust = trust,
+        };
+        return new ClientAccess([listener], trust, ClientsCaSecret: null);
+    }
+}

@@ -1,0 +1,72 @@
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+
+/// <summary>Adds the members of this module to the generic types, and answers what a cluster allows.</summary>
+public static class ExternalClusterExtensions
+{
+    extension(ResourceKinds)
+    {
+        /// <summary>The resource type of ExternalKafkaCluster.</summary>
+        public static ResourceType ExternalClusters => ExternalClusterKind.Instance.Type;
+    }
+
+    /// <summary>Returns whether the key belongs to an ExternalKafkaCluster.</summary>
+    public static bool IsExternalCluster(this ResourceKey? key) => key?.Kind == ExternalKafkaCluster.KindName;
+
+    /// <summary>Returns the live cluster, or null if it does not exist, is unreadable or was not observed.</summary>
+    public static ExternalKafkaCluster? FindExternalCluster(this ObservedState observed, ResourceKey key) =>
+        observed.Objects.ContainsKey(ResourceKinds.ExternalClusters)
+            ? new LiveRelatedResources(observed).Find(key) as ExternalKafkaCluster
+            : null;
+
+    /// <summary>Returns the ID that the cluster must report, or null before the first connection.</summary>
+    public static string? PinnedId(this ExternalKafkaCluster cluster) =>
+        cluster.Spec.ClusterId ?? cluster.Status?.ClusterId;
+
+    public static bool OwnsTopic(this ExternalKafkaCluster cluster, string topic) =>
+        cluster.Spec.Ownership?.HasTopic(topic) ?? true;
+
+    public static bool OwnsUser(this ExternalKafkaCluster cluster, string user) =>
+        cluster.Spec.Ownership?.HasUser(user) ?? true;
+
+    /// <summary>Returns whether a new ACL must not hide a resource from GitOpsKafka.</summary>
+    public static bool ChecksLockout(this ExternalKafkaCluster cluster) =>
+        cluster.Spec.LockoutCheck ?? cluster.Status?.LockoutCheck ?? false;
+
+    /// <summary>Returns the user names that GitOpsKafka may have on the cluster. May be empty.</summary>
+    public static IEnumerable<string> OwnUsers(this ExternalKafkaCluster cluster) =>
+        (cluster.Status?.Principals ?? [])
+            .Prepend(cluster.Spec.Principal)
+            .OfType<string>()
+            .Select(KafkaPrincipal.NameOf)
+            .Distinct(StringComparer.Ordinal);
+
+    /// <summary>
+    /// Returns whether the ACLs of a user may apply to GitOpsKafka, which includes the wildcard principal. Case is
+    /// ignored, because the mapping rules of a broker can change it.
+    /// </summary>
+    public static bool IsOwnUser(this ExternalKafkaCluster cluster, string user) =>
+        user == AclBinding.Wildcard || cluster.OwnUsers().Contains(user, StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Returns whether the deletion of a KafkaTopic may delete the topic.</summary>
+    public static bool MayDeleteTopic(this ExternalKafkaCluster cluster, string topic) =>
+        AllowsDeletion(cluster) && cluster.OwnsTopic(topic);
+
+    /// <summary>
+    /// Returns whether the deletion of a KafkaUser may revoke its access. A resource that was never applied to Kafka
+    /// has no name in its status, and the user then belongs to someone else.
+    /// </summary>
+    public static bool MayDeleteUser(this ExternalKafkaCluster cluster, KafkaUser user) =>
+        AllowsDeletion(cluster)
+        && user.Status?.UserName is { } name
+        && cluster.OwnsUser(name)
+        && !cluster.IsOwnUser(name);
+
+    private static bool AllowsDeletion(ExternalKafkaCluster cluster) =>
+        cluster.Spec is { AllowDeletion: true, Mode: ManagementMode.Manage };
+}

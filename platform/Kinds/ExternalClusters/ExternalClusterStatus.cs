@@ -1,0 +1,103 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+
+/// <summary>Computes the status of an ExternalKafkaCluster. Pure.</summary>
+public static class ExternalClusterStatus
+{
+    /// <summary>The condition that reports whether GitOpsKafka can read ACLs, passwords and quotas.</summary>
+    public const string UsersReadable = nameof(UsersReadable);
+
+    /// <summary>The property with which Kafka's authorizer allows everything on a resource that has no ACL.</summary>
+    public const string AllowEveryoneSetting = "allow.everyone.if.no.acl.found";
+
+    /// <summary>Returns the status of a cluster that responded with the expected ID, and pins that ID.</summary>
+    /// <param name="access">Null to keep the results of the last access check.</param>
+    public static ExternalKafkaClusterStatus Connected(
+        KubeObject live,
+        ResolvedConnection connection,
+        KafkaView view,
+        AccessCheck? access,
+        DateTimeOffset now
+    )
+    {
+        var cluster = ResourceJson.Read<ExternalKafkaCluster>(live.Json);
+        var health = new Health.Ready(ExternalReasons.Connected, $"connected to Kafka cluster {view.ClusterId}");
+        ImmutableArray<CheckResult>? checks = access is null ? null : [CheckUsers(access.Users)];
+        var status = WithHealth(live, cluster, health, checks, now);
+        return status with
+        {
+            ClusterId = view.ClusterId,
+            Brokers = view.Brokers.Length,
+            Principals = OwnPrincipals.Of(connection),
+            LockoutCheck = access is null ? status.LockoutCheck : MayAllowEveryone(cluster, connection, access),
+        };
+    }
+
+    /// <summary>Returns the status of a cluster that cannot be used. It keeps the pinned ID.</summary>
+    public static ExternalKafkaClusterStatus Failed(KubeObject live, KafkaAdminException failure, DateTimeOffset now) =>
+        WithHealth(
+            live,
+            ResourceJson.Read<ExternalKafkaCluster>(live.Json),
+            new Health.Stalled(ExternalReasons.Of(failure), failure.Message),
+            checks: null,
+            now
+        );
+
+    private static ExternalKafkaClusterStatus WithHealth(
+        KubeObject live,
+        ExternalKafkaCluster cluster,
+        Health health,
+        ImmutableArray<CheckResult>? checks,
+        DateTimeOffset now
+    )
+    {
+        var previous = cluster.Status ?? new ExternalKafkaClusterStatus();
+        return previous with
+        {
+            ObservedGeneration = live.Generation,
+            Conditions =
+            [
+                .. Conditions.Next(previous.Conditions, health, live.Generation, now),
+                .. Conditions.Next(previous.Conditions, checks, [UsersReadable], live.Generation, now),
+            ],
+            Commit = live.Annotation(MetadataKeys.Commit),
+        };
+    }
+
+    private static CheckResult CheckUsers(UserListing users) =>
+        users.Failures.FirstOrDefault() is { } first
+            ? CheckResult.Unhealthy(
+                UsersReadable,
+                ExternalReasons.Of(first),
+                string.Join("; ", users.Failures.Select(failure => failure.Message))
+            )
+            : CheckResult.Healthy(
+                UsersReadable,
+                ExternalReasons.Authorized,
+                "ACLs, SCRAM credentials and quotas can be read"
+            );
+
+    /// <summary>
+    /// Kafka reports that the property is set but hides its value, so any value counts. Amazon MSK enables it by
+    /// default. ACLs do not apply to an IAM principal.
+    /// </summary>
+    private static bool MayAllowEveryone(
+        ExternalKafkaCluster cluster,
+        ResolvedConnection connection,
+        AccessCheck access
+    ) =>
+        connection.Sasl is not SaslSettings.AwsIam
+        && (access.SetsAllowEveryone || cluster.Spec.Provider == KafkaProvider.AmazonMSK);
+}
+
+/// <summary>What a cluster revealed about its access control. Immutable.</summary>
+/// <param name="Users">The response to a request for one user, of which only the failures matter.</param>
+/// <param name="SetsAllowEveryone">Whether a broker sets <see cref="ExternalClusterStatus.AllowEveryoneSetting"/>.</param>
+public sealed record AccessCheck(UserListing Users, bool SetsAllowEveryone);

@@ -1,0 +1,30 @@
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+
+/// <summary>
+/// An effect that leaves an external cluster unchanged where a cluster of GitOpsKafka would be written to. The name of
+/// each case is stored in events, so it must not change. A closed hierarchy. Immutable.
+/// </summary>
+public abstract record ExternalEffect : Effect
+{
+    private ExternalEffect() { }
+
+    public sealed override RiskClass Risk => RiskClass.Safe;
+
+    public sealed record KeepTopic(string Topic) : ExternalEffect, IRetainEffect
+    {
+        public override string Describe() => $"keep topic {Topic} and its records in Kafka";
+    }
+
+    public sealed record KeepUser(string User) : ExternalEffect, IRetainEffect
+    {
+        public override string Describe() => $"keep the password, ACLs and quotas of user {User} in Kafka";
+    }
+
+    /// <summary>Writes the Secret of a user whose password Kafka already has.</summary>
+    public sealed record AdoptPassword(string User) : ExternalEffect
+    {
+        public override string Describe() => $"copy the password of user {User} to its Secret, and keep it in Kafka";
+    }
+}

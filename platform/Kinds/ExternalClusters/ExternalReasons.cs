@@ -1,0 +1,36 @@
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+
+/// <summary>The reasons that an external cluster, its topics and its users report.</summary>
+public static class ExternalReasons
+{
+    public const string Connected = nameof(Connected);
+    public const string Authorized = nameof(Authorized);
+    public const string ClusterIdMismatch = nameof(ClusterIdMismatch);
+    public const string WaitingForCluster = nameof(WaitingForCluster);
+    public const string WaitingForKafka = nameof(WaitingForKafka);
+    public const string ObserveOnly = nameof(ObserveOnly);
+    public const string Observed = nameof(Observed);
+    public const string TopicNotFound = nameof(TopicNotFound);
+
+    public const string PermissionDenied = nameof(PermissionDenied);
+    public const string RefusedByKafka = nameof(RefusedByKafka);
+    public const string IgnoredByKafka = nameof(IgnoredByKafka);
+
+    public const string NotOwned = nameof(NotOwned);
+    public const string UnsupportedByProvider = nameof(UnsupportedByProvider);
+    public const string ReplicationFactorFixed = nameof(ReplicationFactorFixed);
+    public const string UndeclaredAcls = nameof(UndeclaredAcls);
+    public const string PasswordExists = nameof(PasswordExists);
+    public const string SelfLockout = nameof(SelfLockout);
+
+    /// <summary>Returns whether the reason reports what Kafka did, so that only another attempt can end it.</summary>
+    public static bool IsRejection(string? reason) => reason is PermissionDenied or RefusedByKafka or IgnoredByKafka;
+
+    /// <summary>Returns the reason of a request that failed.</summary>
+    public static string Of(KafkaAdminException failure) =>
+        failure.Reason
+        ?? failure.ConnectionFailure?.ToString()
+        ?? (failure.IsRejection ? RefusedByKafka : "KafkaUnreachable");
+}

@@ -1,0 +1,28 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+
+namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+
+/// <summary>The names that GitOpsKafka may manage on a cluster that others share. Immutable.</summary>
+public sealed record OwnedNames
+{
+    private const int MaxPrefixes = 256;
+
+    [MaxLength(MaxPrefixes)]
+    [Description("Name prefixes of the topics that can be managed. Omit it for all topics, or use [] for none.")]
+    public IReadOnlyList<string>? TopicPrefixes { get; init; }
+
+    [MaxLength(MaxPrefixes)]
+    [Description(
+        "Name prefixes of the users that can be managed, without \"User:\". Omit it for all users, or use [] for none."
+    )]
+    public IReadOnlyList<string>? UserPrefixes { get; init; }
+
+    public bool HasTopic(string name) => Matches(TopicPrefixes, name);
+
+    public bool HasUser(string name) => Matches(UserPrefixes, name);
+
+    private static bool Matches(IReadOnlyList<string>? prefixes, string name) =>
+        prefixes is null
+        || prefixes.Any(prefix => !string.IsNullOrEmpty(prefix) && name.StartsWith(prefix, StringComparison.Ordinal));
+}

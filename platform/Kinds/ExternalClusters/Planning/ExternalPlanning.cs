@@ -1,0 +1,149 @@
+using System.Globalization;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
+
+/// <summary>
+/// Turns the <see cref="Comparison"/> of a topic or user into a change, according to the mode of its external cluster
+/// and to what Kafka has rejected. Only a worker can create the resource and settle its status, so the reconciler
+/// requests that part even if nothing may be written to Kafka. See decision 0058.
+/// </summary>
+internal sealed class ExternalPlanning(ResourceDifference difference, ExternalKafkaCluster cluster)
+{
+    private const int MaxListedFields = 10;
+
+    /// <summary>Only a worker continues a change.</summary>
+    private bool IsForWorker => difference.ChangeId is not null;
+
+    private bool IsStatusUnsettled => difference.IsUnsettled || difference.ClusterMissingSince is not null;
+
+    /// <summary>Plans a resource whose cluster was not observed. The result does not depend on the cluster.</summary>
+    public static Change? PlanUnobserved(ResourceDifference difference)
+    {
+        if (difference.MustApply)
+            return difference.ToChange([], ExternalDifferences.None, null);
+        return RejectionOf(difference) is { } rejection ? Blocked(difference, Comparison.Empty, rejection) : null;
+    }
+
+    /// <summary>Returns whether a block that depends on the state of Kafka may still apply.</summary>
+    public static bool MayStillBeBlocked(BlockReason reason, KubeObject live, bool isObserved) =>
+        (!isObserved || ReconcileProgress.IsReconciling(live))
+        && (
+            ExternalReasons.IsRejection(reason.Code)
+            || reason.Code
+                is ExternalReasons.NotOwned
+                    or ExternalReasons.UnsupportedByProvider
+                    or ExternalReasons.ReplicationFactorFixed
+                    or ExternalReasons.UndeclaredAcls
+                    or ExternalReasons.PasswordExists
+                    or ExternalReasons.SelfLockout
+        );
+
+    /// <summary>Plans a resource that must not be reconciled in either mode.</summary>
+    public Change Exclude(BlockReason block) => Block(Comparison.Empty, block);
+
+    public Change? Plan(Comparison comparison)
+    {
+        if (comparison.Unreadable is { } failure)
+            return PlanUnreadable(new BlockReason(ExternalReasons.Of(failure), failure.Message));
+        return cluster.Spec.Mode == ManagementMode.Observe ? PlanObservation(comparison) : PlanWrites(comparison);
+    }
+
+    /// <summary>The resource is applied despite the failure, so that its status can name the missing permission.</summary>
+    private Change PlanUnreadable(BlockReason failure)
+    {
+        if (IsForWorker)
+            return Blocked(difference, Comparison.Empty, failure);
+        return difference.MustApply || IsStatusUnsettled
+            ? Request(Comparison.Empty)
+            : Blocked(difference, Comparison.Empty, RejectionOf(difference) ?? failure);
+    }
+
+    private Change? PlanObservation(Comparison comparison)
+    {
+        var isReportedMissing = comparison.IsMissing && ReasonOf("Stalled") == ExternalReasons.TopicNotFound;
+        if (IsForWorker || difference.MustApply || IsStatusUnsettled || (difference.WasRejected && !isReportedMissing))
+            return Request(Comparison.Empty);
+        if (comparison.Deltas.IsEmpty)
+            return null;
+
+        var fields = string.Join(", ", comparison.Deltas.Take(MaxListedFields).Select(delta => delta.Path));
+        var omitted = comparison.Deltas.Length - MaxListedFields;
+        return Blocked(
+            difference,
+            comparison,
+            new BlockReason(
+                PolicyGate.DriftReportOnly,
+                $"Kafka differs from the manifest in {fields}{(omitted > 0 ? $" and {omitted} more" : "")}, and the "
+                    + $"mode of {cluster.Key} is Observe; update the manifest or Kafka, or set spec.mode to Manage"
+            )
+        );
+    }
+
+    private Change? PlanWrites(Comparison comparison)
+    {
+        // What was never reached is not drift, although it differs from an applied manifest.
+        if (difference.WasRejected)
+            comparison = comparison with { Deltas = [] };
+
+        if (comparison.Block is { } block)
+            return Block(comparison, block);
+        if (comparison.Effects.IsEmpty)
+        {
+            var isStatusOutdated =
+                IsStatusUnsettled || difference.WasRejected || ReasonOf("Ready") == ExternalReasons.Observed;
+            return difference.MustApply || isStatusOutdated ? Request(comparison) : null;
+        }
+
+        // The same request would fail again. RejectionBackoff decides when it is repeated.
+        return !IsForWorker && RejectionOf(difference) is { } rejection
+            ? Blocked(difference, comparison, rejection)
+            : Request(comparison);
+    }
+
+    private Change Block(Comparison comparison, BlockReason block) =>
+        IsForWorker || difference.MustApply || !IsStatusUnsettled
+            ? Blocked(difference, comparison, block)
+            : Request(Comparison.Empty);
+
+    /// <summary>
+    /// Returns a change for a worker. Each failure, each outage and each spec of the cluster is a separate occurrence,
+    /// because the reconciler does not repeat a recent request.
+    /// </summary>
+    private Change Request(Comparison comparison)
+    {
+        string?[] occurrences =
+        [
+            difference.ClusterMissingSince,
+            difference.Live?.ConditionSince("Stalled")?.ToString("O", CultureInfo.InvariantCulture),
+            cluster.Status?.ObservedGeneration.ToString(CultureInfo.InvariantCulture),
+            comparison.Rotation,
+        ];
+        return difference.ToChange(comparison.Effects, DifferencesOf(difference, comparison, occurrences), null);
+    }
+
+    private string? ReasonOf(string condition) =>
+        difference.Live is { } live
+            ? ReconcileProgress.FindTrueCondition(live, condition)?.GetProperty("reason").GetString()
+            : null;
+
+    /// <summary>The change gets another id than the request that failed, so that the block is reported promptly.</summary>
+    private static Change Blocked(ResourceDifference difference, Comparison comparison, BlockReason block) =>
+        difference.ToChange(comparison.Effects, DifferencesOf(difference, comparison, [block.Code]), block);
+
+    /// <summary>A new manifest is one change, whatever is known about Kafka, so it has no occurrences.</summary>
+    private static ExternalDifferences DifferencesOf(
+        ResourceDifference difference,
+        Comparison comparison,
+        string?[] occurrences
+    ) =>
+        ExternalDifferences.None.With(comparison.Deltas) with
+        {
+            Versions = difference.MustApply ? [] : [.. occurrences.OfType<string>()],
+        };
+
+    private static BlockReason? RejectionOf(ResourceDifference difference) =>
+        difference.MustApply ? null : RejectionBackoff.ReportedRejection(difference.Live!);
+}

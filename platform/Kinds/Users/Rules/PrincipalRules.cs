@@ -1,0 +1,44 @@
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Users.Rules;
+
+/// <summary>KU-30 and KU-31: validates a KafkaUser that names a principal whose credentials exist elsewhere.</summary>
+internal static class PrincipalRules
+{
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaUser>(
+            "KU-30",
+            Severity.Deny,
+            "A principal has only ACLs and, if it is a user, quotas",
+            "The principal replaces userName, and GitOpsKafka issues no credential for it. "
+                + "Kafka has quotas only for principals of the type User.",
+            CheckFields
+        ),
+        Rule.Transition<KafkaUser>(
+            "KU-31",
+            Severity.Deny,
+            "The principal is immutable",
+            "The ACLs of the old principal would no longer be managed.",
+            (old, user, _) =>
+                old.Spec.Principal == user.Spec.Principal
+                    ? []
+                    : [Finding.Forbidden(FieldPath.Spec.Field("principal"), "is immutable; create a new KafkaUser")]
+        ),
+    ];
+
+    private static IEnumerable<Finding> CheckFields(KafkaUser user, RuleInput input)
+    {
+        if (user.Spec.Principal is not { } principal)
+            yield break;
+
+        const string Exclusive = "cannot be combined with principal; remove one of them";
+        if (user.Spec.UserName is not null)
+            yield return Finding.Forbidden(FieldPath.Spec.Field("userName"), Exclusive);
+        if (user.Spec.Authentication is not null)
+            yield return Finding.Forbidden(FieldPath.Spec.Field("authentication"), Exclusive);
+        if (user.Spec.Quotas is not null && !KafkaPrincipal.IsUser(principal))
+            yield return Finding.Forbidden(FieldPath.Spec.Field("quotas"), "requires a principal of the type User");
+    }
+}

@@ -1,0 +1,16 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Platform.Observation;
+
+/// <summary>
+/// The topics of a cluster, as far as the client may read them. A topic that is in neither collection does not exist, or
+/// the client lacks the permission to describe it. Immutable.
+/// </summary>
+/// <param name="Topics">The topics by name.</param>
+public sealed record TopicListing(ImmutableSortedDictionary<string, TopicView> Topics)
+{
+    /// <summary>The topics that Kafka refused to describe, each with the rejection.</summary>
+    public ImmutableDictionary<string, KafkaAdminException> Unreadable { get; init; } =
+        ImmutableDictionary<string, KafkaAdminException>.Empty;
+}

@@ -1,0 +1,27 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Platform.Observation;
+
+/// <summary>
+/// The users of a cluster, as far as the client may read them. If a part has a failure, that part of every
+/// <see cref="UserView"/> is unknown, although it looks empty. Immutable.
+/// </summary>
+/// <param name="Users">The users by name. A missing user has no password, ACLs or quotas.</param>
+public sealed record UserListing(ImmutableSortedDictionary<string, UserView> Users)
+{
+    /// <summary>Why Kafka rejected the request for the SCRAM credentials, or null.</summary>
+    public KafkaAdminException? PasswordsFailure { get; init; }
+
+    /// <summary>Why Kafka rejected the request for the ACLs, or null.</summary>
+    public KafkaAdminException? AclsFailure { get; init; }
+
+    /// <summary>Why Kafka rejected the request for the quotas, or null.</summary>
+    public KafkaAdminException? QuotasFailure { get; init; }
+
+    /// <summary>The failures of all parts. May be empty.</summary>
+    public IEnumerable<KafkaAdminException> Failures =>
+        new[] { PasswordsFailure, AclsFailure, QuotasFailure }.OfType<KafkaAdminException>();
+
+    public UserView ViewOf(string user) => Users.GetValueOrDefault(user, UserView.None);
+}

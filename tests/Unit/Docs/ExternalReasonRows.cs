@@ -1,0 +1,83 @@
+namespace GitOpsKafka.Tests.Unit.Docs;
+
+/// <summary>The rows of <see cref="ReasonsPage"/> for external clusters, and for their topics and users.</summary>
+internal static class ExternalReasonRows
+{
+    public static readonly string[][] All =
+    [
+        [
+            "Authorized",
+            "The condition `UsersReadable` is true: ACLs, SCRAM credentials and quotas can be read.",
+            "None.",
+        ],
+        [
+            "ClusterIdMismatch",
+            "The brokers report another cluster ID than the pinned one, so GitOpsKafka does not use them.",
+            "Correct the address. If the cluster was replaced on purpose, set `spec.clusterId` to the new ID.",
+        ],
+        ["Connected", "The server accepted the credentials.", "None."],
+        [
+            "IgnoredByKafka",
+            "Kafka accepted a change of the topic, but did not report it within 20 seconds.",
+            "Remove the setting from the manifest, or stop the tool that reverts it.",
+        ],
+        [
+            "NotOwned",
+            "The name matches no prefix in `spec.ownership` of the cluster.",
+            "Add a prefix, or remove the resource.",
+        ],
+        [
+            "ObserveOnly",
+            "A write was not sent, because the mode is `Observe`.",
+            "Set `spec.mode` to `Manage` if the write is intended.",
+        ],
+        ["Observed", "The mode is `Observe`. The condition `Blocked` reports any drift.", "None."],
+        [
+            "ParentChangePending",
+            "The same commit changes `mode`, `ownership` or `allowDeletion` of the cluster, which is applied first.",
+            "None.",
+        ],
+        [
+            "PasswordExists",
+            "The user already has a password in Kafka, which a generated one would replace.",
+            "Set `spec.authentication.password` to the existing password, remove `spec.authentication`, or set the "
+                + "annotation `gitopskafka.io/rotate`.",
+        ],
+        [
+            "PermissionDenied",
+            "The principal of GitOpsKafka lacks a permission. The message names the operation.",
+            "Grant the [permission](../guides/external-clusters.md#permissions). The change is retried within 5 minutes.",
+        ],
+        [
+            "ReplicationFactorFixed",
+            "The topic has another replication factor, and GitOpsKafka moves no replicas on an external cluster.",
+            "Reassign the replicas with the cluster's own tools, or change or remove `spec.replicationFactor`.",
+        ],
+        [
+            "SelfLockout",
+            "The change could end the access of GitOpsKafka itself.",
+            "See [Lockout protection](../guides/external-clusters.md#lockout-protection).",
+        ],
+        [
+            "TopicNotFound",
+            "The topic does not exist, and the mode is `Observe`.",
+            "Create the topic, or remove the resource.",
+        ],
+        [
+            "UndeclaredAcls",
+            "The principal already has ACLs that the new KafkaUser omits, and adopting it would remove them.",
+            "Add them to `spec.acls`, or remove them in Kafka.",
+        ],
+        [
+            "UnsupportedByProvider",
+            "The service in `spec.provider` does not support the change through the Kafka protocol.",
+            "Change the manifest as the message says.",
+        ],
+        [
+            "WaitingForCluster",
+            "The ExternalKafkaCluster is not Ready for its current spec.",
+            "If this persists, check the `Ready` condition of the cluster.",
+        ],
+        ["WaitingForKafka", "Kafka accepted a change of the topic and does not report it yet.", "None."],
+    ];
+}

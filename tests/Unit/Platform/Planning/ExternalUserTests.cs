@@ -1,0 +1,187 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using static GitOpsKafka.Tests.Unit.Platform.Planning.ExternalWorld;
+
+namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+
+public sealed class ExternalUserTests
+{
+    private const string ReadsOrders =
+        """ "acls":[{"resource":{"type":"topic","name":"orders"},"operations":["Read"]}] """;
+    private const string Generated = """ "authentication":{"type":"scram-sha-512"} """;
+    private const string Provided =
+        """ "authentication":{"type":"scram-sha-512","password":{"secretKeyRef":{"name":"old","key":"password"}}} """;
+
+    private static readonly AclBinding ReadOrders = Allow(AclOperation.Read, "orders");
+
+    [Theory]
+    [InlineData("User:CN=checkout,O=Example")]
+    [InlineData("Group:ops")]
+    [InlineData("User:(Group:ops)")]
+    public void Adoption_of_a_principal_keeps_its_password_and_undeclared_quotas(string principal)
+    {
+        var name = KafkaPrincipal.NameOf(principal);
+        var world = new ExternalWorld().HasUser(name, new UserView(8192, [ReadOrders], new() { ProducerByteRate = 5 }));
+
+        Assert.Empty(world.HasInGit(User($""" "principal":"{principal}", {ReadsOrders}""")).Effects());
+        Assert.Equal(principal, KafkaPrincipal.Of(name));
+    }
+
+    [Fact]
+    public void Declared_quota_is_merged_with_the_others()
+    {
+        var world = new ExternalWorld()
+            .HasUser("checkout", UserView.None with { Quotas = new() { ProducerByteRate = 5 } })
+            .HasInGit(User(""" "quotas":{"consumerByteRate":7} """));
+
+        Assert.Equal(["set quotas of user checkout: producerByteRate=5, consumerByteRate=7"], world.Effects());
+    }
+
+    [Fact]
+    public void Undeclared_acl_blocks_adoption_and_is_drift_afterward()
+    {
+        var world = new ExternalWorld().HasUser("checkout", WithAcls(ReadOrders, Allow(AclOperation.Write, "ledger")));
+
+        Assert.Equal("UndeclaredAcls", world.HasInGit(User(ReadsOrders)).Change().Blocked?.Code);
+        Assert.Null(world.Has(User(ReadsOrders), Adopted("checkout")).Change().Blocked);
+        Assert.Equal(["ACLs of user checkout: remove allow Write on topic \"ledger\""], world.Effects());
+    }
+
+    [Fact]
+    public void Existing_password_is_never_replaced_by_adoption()
+    {
+        var world = new ExternalWorld().HasUser("checkout", UserView.None with { Iterations = 8192 });
+
+        Assert.Equal("PasswordExists", world.HasInGit(User(Generated)).Change().Blocked?.Code);
+        Assert.IsType<ExternalEffect.AdoptPassword>(world.HasInGit(User(Provided)).Change().Effects[^1]);
+        Assert.Null(world.Change().Blocked);
+    }
+
+    [Theory]
+    [InlineData("gitops", """ "acls":[] """)]
+    [InlineData("*", """ "acls":[] """)]
+    [InlineData(
+        "gitops",
+        """
+            "acls":[{"resource":{"type":"topic","name":"orders"},"operations":["Read"]},
+                    {"resource":{"type":"cluster"},"operations":["Alter"],"permission":"deny"}]
+            """
+    )]
+    [InlineData("gitops", $"{ReadsOrders},{Provided}")]
+    public void Own_permissions_and_password_are_never_taken_away(string name, string spec)
+    {
+        var world = new ExternalWorld(""", "allowDeletion":true """)
+            .HasUser(name, WithAcls(ReadOrders))
+            .Has(User($""" "userName":"{name}", {spec}"""), Adopted(name));
+
+        Assert.Equal("SelfLockout", world.Change().Blocked?.Code);
+    }
+
+    [Theory]
+    [InlineData("gitops", AclOperation.All, "*", AclPatternType.Literal, null)]
+    [InlineData("*", AclOperation.AlterConfigs, "ord", AclPatternType.Prefixed, null)]
+    [InlineData("gitops", AclOperation.All, "orders", AclPatternType.Literal, null)]
+    [InlineData("gitops", AclOperation.Describe, "*", AclPatternType.Literal, "SelfLockout")]
+    [InlineData("gitops", AclOperation.All, "orders.", AclPatternType.Prefixed, "SelfLockout")]
+    [InlineData("anna", AclOperation.All, "*", AclPatternType.Literal, "SelfLockout")]
+    public void Acl_on_an_open_cluster_needs_an_own_acl_on_the_same_resource(
+        string holder,
+        AclOperation operation,
+        string topic,
+        AclPatternType pattern,
+        string? reason
+    )
+    {
+        var world = new ExternalWorld(""", "lockoutCheck":true """)
+            .HasUser(holder, WithAcls(Allow(operation, topic, pattern)))
+            .HasInGit(User(ReadsOrders));
+
+        Assert.Equal(reason, world.Change().Blocked?.Code);
+    }
+
+    [Theory]
+    [InlineData("AmazonMSK", Generated, "UnsupportedByProvider")]
+    [InlineData("Aiven", Generated, "UnsupportedByProvider")]
+    [InlineData("Redpanda", Generated, null)]
+    [InlineData("AmazonMSK", ReadsOrders, null)]
+    [InlineData("AmazonMSKServerless", ReadsOrders, "UnsupportedByProvider")]
+    [InlineData("ConfluentCloud", """ "quotas":{"consumerByteRate":7} """, "UnsupportedByProvider")]
+    public void User_follows_the_limits_of_the_provider(string provider, string spec, string? reason) =>
+        Assert.Equal(
+            reason,
+            new ExternalWorld($""", "provider":"{provider}" """).HasInGit(User(spec)).Change().Blocked?.Code
+        );
+
+    [Theory]
+    [InlineData(ReadsOrders, null)]
+    [InlineData(Generated, "RefusedByKafka")]
+    public void Unsupported_scram_api_blocks_only_users_with_a_password(string spec, string? reason)
+    {
+        var world = new ExternalWorld().Has(User(spec), Adopted("checkout"));
+        world.Users = world.Users with { PasswordsFailure = new KafkaAdminException(isRejection: true, "unsupported") };
+
+        Assert.Equal(reason, world.Change().Blocked?.Code);
+    }
+
+    [Theory]
+    [InlineData(false, "checkout", true, true)]
+    [InlineData(true, "checkout", true, false)]
+    [InlineData(true, "checkout", false, true)]
+    [InlineData(true, "gitops", true, true)]
+    public void Pruning_revokes_only_an_adopted_user_and_only_if_allowed(
+        bool allowsDeletion,
+        string name,
+        bool isAdopted,
+        bool isKept
+    )
+    {
+        var world = new ExternalWorld(allowsDeletion ? """, "allowDeletion":true """ : "");
+        world.World.Has(User(ReadsOrders, name), isAdopted ? Adopted(name) : null);
+
+        Assert.Equal(isKept, world.Change().Effects[0] is ExternalEffect.KeepUser);
+    }
+
+    [Fact]
+    public void Own_principals_of_a_certificate_are_its_subject_and_its_common_name()
+    {
+        using var key = ECDsa.Create();
+        using var certificate = new CertificateRequest(
+            "CN=gitops, O=\"Example, Inc.\", C=DE",
+            key,
+            HashAlgorithmName.SHA256
+        ).CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddDays(1));
+        var tls = new TlsSettings { CertificatePem = certificate.ExportCertificatePem() };
+
+        Assert.Equal<string>(
+            [@"User:CN=gitops,O=Example\, Inc.,C=DE", "User:gitops"],
+            OwnPrincipals.Of(new ResolvedConnection("127.0.0.1:9093", tls)).AsEnumerable()
+        );
+    }
+
+    private static Action<JsonObject> Adopted(string name) => json => json["status"]!["userName"] = name;
+
+    private static UserView WithAcls(params AclBinding[] acls) => UserView.None with { Acls = [.. acls] };
+
+    private static AclBinding Allow(
+        AclOperation operation,
+        string topic,
+        AclPatternType pattern = AclPatternType.Literal
+    ) =>
+        new(
+            new AclResource
+            {
+                Type = AclResourceType.Topic,
+                Name = topic,
+                PatternType = pattern,
+            },
+            operation,
+            AclPermission.Allow,
+            "*"
+        );
+}
