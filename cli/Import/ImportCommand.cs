@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Cli.Import.Strimzi;
 using GitOpsKafka.Cli.Import.Writing;
 using GitOpsKafka.Cli.Output;
 
@@ -44,7 +45,7 @@ internal sealed class ImportCommand
     private ImportCommand(CliServices services)
     {
         _services = services;
-        _sources = [];
+        _sources = [new StrimziSource(services)];
     }
 
     public static Command Create(CliServices services) => new ImportCommand(services).Build();
