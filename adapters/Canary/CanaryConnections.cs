@@ -1,10 +1,11 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Net.Sockets;
-using System.Security.Authentication;
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Adapters.Canary;
@@ -23,6 +24,7 @@ internal sealed class CanaryConnections : IDisposable
 
     private readonly ConcurrentDictionary<(string Host, int Port), (Exception Error, long At)> _failures = new();
     private readonly ImmutableArray<BrokerView> _bootstrap;
+    private readonly ClientSecurity _security;
     private readonly TimeProvider _time;
     private readonly PortForwarder? _forwarder;
     private readonly BrokerPool _metadataPool;
@@ -32,6 +34,7 @@ internal sealed class CanaryConnections : IDisposable
     public CanaryConnections(KafkaEndpoint endpoint, TimeProvider time, PortForwarder? forwarder)
     {
         Endpoint = endpoint;
+        _security = endpoint.CreateSecurity(time);
         _time = time;
         _forwarder = forwarder;
         _bootstrap = KafkaMetadata.ParseServers(endpoint.Bootstrap);
@@ -71,15 +74,9 @@ internal sealed class CanaryConnections : IDisposable
             throw new IOException(last.Error.Message, last.Error);
         try
         {
-            return await BrokerSession.OpenAsync(
-                broker,
-                Endpoint.Credentials,
-                sasl: null,
-                _forwarder,
-                cancellationToken
-            );
+            return await _security.OpenAsync(broker, _forwarder, cancellationToken);
         }
-        catch (Exception error) when (error is SocketException or IOException or AuthenticationException)
+        catch (Exception error) when (error is SocketException or IOException or ConnectionException)
         {
             _failures[address] = (error, _time.GetTimestamp());
             throw;

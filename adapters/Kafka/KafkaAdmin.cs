@@ -4,6 +4,7 @@ using Confluent.Kafka.Admin;
 using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -26,7 +27,7 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     /// </summary>
     private static readonly TimeSpan MaxHealthTimeout = TimeSpan.FromSeconds(5);
 
-    private readonly IAdminClient _client;
+    private readonly LazyAdminClient _client;
     private readonly BrokerPool _pool;
     private readonly KafkaMetadata _metadata;
     private readonly KafkaTopics _topics;
@@ -52,12 +53,36 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         KafkaCredentials? credentials = null,
         PortForwarder? forwarder = null
     )
+        : this(new KafkaEndpoint(bootstrap, credentials), timeout, logger, forwarder) { }
+
+    /// <summary>Creates a client for a cluster that GitOpsKafka does not run.</summary>
+    /// <param name="timeout">The timeout of one request.</param>
+    /// <param name="forwarder">Null if every broker is reached directly.</param>
+    public KafkaAdmin(
+        ResolvedConnection connection,
+        TimeSpan timeout,
+        ILogger<KafkaAdmin> logger,
+        PortForwarder? forwarder = null
+    )
+        : this(KafkaEndpoint.Of(connection), timeout, logger, forwarder) { }
+
+    internal KafkaAdmin(KafkaEndpoint endpoint, TimeSpan timeout, ILogger<KafkaAdmin> logger, PortForwarder? forwarder)
     {
-        _pool = new BrokerPool(credentials, TimeProvider.System, forwarder);
-        _metadata = new KafkaMetadata(bootstrap, BrokerCalls.Pooled(_pool, timeout / 3));
-        _client = KafkaClients.CreateAdmin(bootstrap, credentials, logger, forwarder);
+        var security = endpoint.CreateSecurity(TimeProvider.System);
+        _pool = new BrokerPool(security, TimeProvider.System, forwarder);
+        _metadata = new KafkaMetadata(endpoint.Bootstrap, BrokerCalls.Pooled(_pool, timeout / 3));
+        _client = new LazyAdminClient(() => KafkaClients.CreateAdmin(security, logger, forwarder));
         _topics = new KafkaTopics(_metadata);
-        _topicWrites = new KafkaTopicWrites(_client, _metadata, timeout);
+        if (endpoint.IsExternal)
+        {
+            _topicWrites = new KafkaTopicWrites(GetClientIfReachableAsync, _metadata, timeout);
+        }
+        else
+        {
+            var client = _client.Get();
+            _topicWrites = new KafkaTopicWrites(() => Task.FromResult(client), _metadata, timeout);
+        }
+
         var calls = BrokerCalls.Pooled(_pool, timeout);
         _settings = new KafkaBrokerSettings(calls);
         _placement = new KafkaPlacement(_metadata, calls, DescribeClusterAsync, timeout);
@@ -68,8 +93,8 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         _offsets = new KafkaOffsets(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
         _health = new KafkaHealth(
             _metadata,
-            new BrokerCalls(credentials, timeout / 3, forwarder: forwarder),
-            new BrokerCalls(credentials, timeout < MaxHealthTimeout ? timeout : MaxHealthTimeout, forwarder: forwarder)
+            new BrokerCalls(security, timeout / 3, forwarder: forwarder),
+            new BrokerCalls(security, timeout < MaxHealthTimeout ? timeout : MaxHealthTimeout, forwarder: forwarder)
         );
     }
 
@@ -265,5 +290,15 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     {
         _pool.Dispose();
         _client.Dispose();
+    }
+
+    /// <summary>
+    /// Checks the connection with the protocol client, which fails immediately and names the cause. librdkafka would
+    /// repeat a rejected login in the background for as long as it exists, and report only a timeout.
+    /// </summary>
+    private async Task<IAdminClient> GetClientIfReachableAsync()
+    {
+        await DescribeClusterAsync(CancellationToken.None);
+        return _client.Get();
     }
 }

@@ -34,9 +34,21 @@ public sealed class KafkaAdminOptions
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(15);
 
     /// <value>
-    /// How long a client certificate is used before its Secret is read again, from 1 second to 1 hour. Default 30
-    /// seconds.
+    /// How long a certificate or a password is used before its Secret is read again, from 1 second to 1 hour. Default
+    /// 30 seconds.
     /// </value>
     [DurationRange("1s", "1h")]
     public TimeSpan CredentialsInterval { get; set; } = TimeSpan.FromSeconds(30);
+
+    /// <value>
+    /// The namespaces whose resources may authenticate to Amazon MSK with the AWS identity of this process, separated
+    /// by commas. <c>*</c> allows every namespace. Empty by default.
+    /// </value>
+    public string AmbientIdentityNamespaces { get; set; } = "";
+
+    /// <summary>Returns whether the resources of a namespace may use the cloud identity of this process.</summary>
+    public bool AllowsAmbientIdentity(string @namespace) =>
+        AmbientIdentityNamespaces
+            .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+            .Any(allowed => allowed == "*" || allowed == @namespace);
 }

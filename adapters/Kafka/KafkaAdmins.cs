@@ -65,6 +65,6 @@ public sealed class KafkaAdmins(
     {
         foreach (var admin in _admins.Values.Where(admin => admin.IsValueCreated))
             admin.Value.ReleaseIfIdle(IdleTimeout);
-        return new KafkaAdmin(endpoint.Bootstrap, options.Value.Timeout, logger, endpoint.Credentials, forwarder);
+        return new KafkaAdmin(endpoint, options.Value.Timeout, logger, forwarder);
     }
 }

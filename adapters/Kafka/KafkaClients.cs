@@ -1,6 +1,6 @@
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging;
 
@@ -13,20 +13,15 @@ internal static class KafkaClients
     /// Creates an admin client that logs at debug level. By default, librdkafka writes to standard error, including
     /// every failed connection to a cluster that is still starting. The errors that matter are returned by the calls.
     /// </summary>
-    /// <param name="credentials">Null for plaintext connections.</param>
     /// <exception cref="KafkaAdminException">
     /// The client cannot be created, because a certificate is unreadable or the system cannot start a thread.
     /// </exception>
-    public static IAdminClient CreateAdmin(
-        string bootstrap,
-        KafkaCredentials? credentials,
-        ILogger logger,
-        PortForwarder? forwarder = null
-    )
+    public static IAdminClient CreateAdmin(ClientSecurity security, ILogger logger, PortForwarder? forwarder = null)
     {
+        var bootstrap = security.Connection.BootstrapServers;
         try
         {
-            return LibrdkafkaResolver.BuildClient(forwarder, CreateConfig(bootstrap, credentials), Build);
+            return LibrdkafkaResolver.BuildClient(forwarder, security.Configure(CreateConfig()), Build);
         }
         catch (InvalidOperationException failure)
         {
@@ -34,15 +29,18 @@ internal static class KafkaClients
         }
 
         IAdminClient Build(IEnumerable<KeyValuePair<string, string>> config) =>
-            new AdminClientBuilder(config)
-                .SetLogHandler((_, message) => logger.ClientReported(bootstrap, message.Facility, message.Message))
-                .SetErrorHandler((_, error) => logger.ClientReported(bootstrap, error.Code.ToString(), error.Reason))
-                .Build();
+            security.Build(
+                new AdminClientBuilder(config)
+                    .SetLogHandler((_, message) => logger.ClientReported(bootstrap, message.Facility, message.Message))
+                    .SetErrorHandler(
+                        (_, error) => logger.ClientReported(bootstrap, error.Code.ToString(), error.Reason)
+                    )
+            );
     }
 
-    private static AdminClientConfig CreateConfig(string bootstrap, KafkaCredentials? credentials)
+    private static AdminClientConfig CreateConfig()
     {
-        var config = new AdminClientConfig { BootstrapServers = bootstrap, ClientId = "gitopskafka" };
+        var config = new AdminClientConfig { ClientId = "gitopskafka" };
 
         // The default of 10 s would delay the first call after an outage by up to that time.
         config.ReconnectBackoffMaxMs = 2000;
@@ -51,13 +49,6 @@ internal static class KafkaClients
         // broker has stopped. By default, it would read the metadata again only after 5 minutes. It ignores
         // a refresh within 10 s of the last one. Source: rd_kafka_metadata_refresh_cb in librdkafka's rdkafka.c.
         config.TopicMetadataRefreshIntervalMs = 11_000;
-        if (credentials is null)
-            return config;
-        config.SecurityProtocol = SecurityProtocol.Ssl;
-        config.SslCaPem = credentials.TrustPem;
-        config.SslCertificatePem = credentials.Certificate.ChainPem;
-        config.SslKeyPem = credentials.Certificate.Key.Reveal();
-        config.SslEndpointIdentificationAlgorithm = SslEndpointIdentificationAlgorithm.Https;
         return config;
     }
 }

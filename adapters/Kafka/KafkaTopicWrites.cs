@@ -14,7 +14,7 @@ internal sealed class KafkaTopicWrites
     /// <summary>The estimate for a topic that uses the cluster's default, which only the controller knows.</summary>
     private const int AssumedDefaultPartitions = 50;
 
-    private readonly IAdminClient _client;
+    private readonly Func<Task<IAdminClient>> _getClient;
     private readonly TopicPropagation _propagation;
     private readonly TimeSpan _timeout;
     private readonly KafkaBatcher<Creation, bool> _creations;
@@ -22,9 +22,9 @@ internal sealed class KafkaTopicWrites
     private readonly KafkaBatcher<Deletion, bool> _deletions;
 
     /// <param name="timeout">The timeout of one request.</param>
-    public KafkaTopicWrites(IAdminClient client, KafkaMetadata metadata, TimeSpan timeout)
+    public KafkaTopicWrites(Func<Task<IAdminClient>> getClient, KafkaMetadata metadata, TimeSpan timeout)
     {
-        _client = client;
+        _getClient = getClient;
         _propagation = new TopicPropagation(metadata, timeout / 2);
         _timeout = timeout;
         _creations = KafkaBatcher.ForWrites<Creation>(SendCreationsAsync);
@@ -48,7 +48,7 @@ internal sealed class KafkaTopicWrites
     {
         var options = new CreateTopicsOptions { RequestTimeout = _timeout, OperationTimeout = _timeout / 2 };
         var topics = writes.Select(write => write.Topic).ToList();
-        var results = await SendAsync(writes, () => _client.CreateTopicsAsync(topics, options));
+        var results = await SendAsync(writes, client => client.CreateTopicsAsync(topics, options));
         var created = writes.Where((_, index) => results[index].Failure is null);
         await _propagation.WaitAsync([.. created.Select(write => write.Name)]);
         return results;
@@ -62,7 +62,7 @@ internal sealed class KafkaTopicWrites
             Topic = write.Name,
             IncreaseTo = write.Count,
         });
-        return SendAsync(writes, () => _client.CreatePartitionsAsync([.. topics], options));
+        return SendAsync(writes, client => client.CreatePartitionsAsync([.. topics], options));
     }
 
     private Task<IReadOnlyList<CallResult<bool>>> SendDeletionsAsync(IReadOnlyList<Deletion> writes)
@@ -70,7 +70,7 @@ internal sealed class KafkaTopicWrites
         var options = new DeleteTopicsOptions { RequestTimeout = _timeout, OperationTimeout = _timeout / 2 };
         return SendAsync(
             writes,
-            () => _client.DeleteTopicsAsync([.. writes.Select(write => write.Name)], options),
+            client => client.DeleteTopicsAsync([.. writes.Select(write => write.Name)], options),
             notFound: ErrorCode.UnknownTopicOrPart
         );
     }
@@ -83,14 +83,18 @@ internal sealed class KafkaTopicWrites
     /// </summary>
     private async Task<IReadOnlyList<CallResult<bool>>> SendAsync(
         IReadOnlyList<IBatchedWrite> writes,
-        Func<Task> send,
+        Func<IAdminClient, Task> send,
         ErrorCode? notFound = null
     )
     {
         try
         {
-            await send().WaitAsync(_timeout * 2);
+            await send(await _getClient()).WaitAsync(_timeout * 2);
             return [.. writes.Select(_ => new CallResult<bool>(true))];
+        }
+        catch (KafkaAdminException failure)
+        {
+            return [.. writes.Select(_ => new CallResult<bool>(false, failure))];
         }
         catch (KafkaException failure)
         {

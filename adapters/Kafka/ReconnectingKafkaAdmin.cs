@@ -8,7 +8,7 @@ namespace GitOpsKafka.Adapters.Kafka;
 /// Thread-safe.
 /// </summary>
 /// <param name="resolveEndpoint">
-/// Resolves the endpoint. A plaintext endpoint is resolved again only after a failure.
+/// Resolves the endpoint. The plaintext endpoint of a managed cluster is resolved again only after a failure.
 /// </param>
 /// <param name="connect">Creates a client, which this instance then owns.</param>
 /// <param name="refreshInterval">How long credentials are used before they are read again.</param>
@@ -87,7 +87,7 @@ internal sealed class ReconnectingKafkaAdmin(
             if (
                 _lease is null
                 || _hasFailed
-                || (_endpoint is { Credentials: not null } && time.GetElapsedTime(_resolvedAt) >= refreshInterval)
+                || (_endpoint is { CanChange: true } && time.GetElapsedTime(_resolvedAt) >= refreshInterval)
             )
                 await RefreshAsync(cancellationToken);
             _lease!.Acquire();

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Platform.Backups;
 
 namespace GitOpsKafka.Backup.Kafka;
@@ -11,7 +12,7 @@ internal static class ClusterClientFactory
     /// Creates a client that connects on first use. It reads the certificate files for each new connection.
     /// </summary>
     /// <param name="properties">
-    /// Further security properties by their librdkafka names. They take precedence over the connection's files.
+    /// Further security properties by their librdkafka or Java names. They take precedence over the connection's files.
     /// </param>
     /// <exception cref="BackupException">An address or a security property is invalid or unsupported.</exception>
     public static ClusterClient Create(
@@ -26,7 +27,11 @@ internal static class ClusterClientFactory
         AddFile(config, "ssl.key.location", connection.KeyFile);
         foreach (var (name, value) in properties ?? Enumerable.Empty<KeyValuePair<string, string>>())
             config[name] = value;
-        return new ClusterClient(connection.Bootstrap, new ConnectionSecurity(config), RequestTimeout, time);
+        var security = new ConnectionSecurity(
+            () => ClientPropertiesResolver.Resolve(config, connection.Bootstrap),
+            time
+        );
+        return new ClusterClient(connection.Bootstrap, security, RequestTimeout, time);
     }
 
     private static void AddFile(Dictionary<string, string> config, string property, string? file)

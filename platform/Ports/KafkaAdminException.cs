@@ -30,5 +30,12 @@ public sealed class KafkaAdminException(bool isRejection, string message, Except
     public string? Reason { get; init; }
 
     /// <summary>Why no connection could be used, or null if the server responded to the request.</summary>
-    public ConnectionFailure? ConnectionFailure => ConnectionException.FailureOf(InnerException);
+    public ConnectionFailure? ConnectionFailure
+    {
+        get =>
+            field
+            ?? (InnerException as KafkaAdminException)?.ConnectionFailure
+            ?? ConnectionException.FailureOf(InnerException);
+        init;
+    }
 }

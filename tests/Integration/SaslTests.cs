@@ -1,12 +1,13 @@
 using System.Text;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
+using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using SaslMechanism = GitOpsKafka.Adapters.Kafka.Protocol.SaslMechanism;
 
 namespace GitOpsKafka.Tests.Integration;
 
@@ -35,14 +36,18 @@ public sealed class SaslTests
         );
         await CreateScramCredentialsAsync(broker);
 
-        foreach (var mechanism in new[] { SaslMechanism.Plain, SaslMechanism.ScramSha256, SaslMechanism.ScramSha512 })
+        foreach (var mechanism in new[] { SaslSettings.Plain, SaslSettings.ScramSha256, SaslSettings.ScramSha512 })
         {
             await Eventually.TrueAsync(
-                () => CanAuthenticateAsync(port, new SaslCredentials(mechanism, User, Password)),
+                () =>
+                    CanAuthenticateAsync(
+                        port,
+                        new SaslSettings.UserPassword(mechanism, User, new SensitiveText(Password))
+                    ),
                 $"authentication with {mechanism} to succeed"
             );
             var failure = await Assert.ThrowsAsync<KafkaAdminException>(() =>
-                QueryVersionsAsync(port, new SaslCredentials(mechanism, User, "another"))
+                QueryVersionsAsync(port, new SaslSettings.UserPassword(mechanism, User, new SensitiveText("another")))
             );
             Assert.False(failure.IsRejection);
             Assert.Equal(ErrorCode.SaslAuthenticationFailed, (ErrorCode?)failure.Code);
@@ -71,7 +76,7 @@ public sealed class SaslTests
         }
     }
 
-    private static async Task<bool> CanAuthenticateAsync(LoopbackPort port, SaslCredentials credentials)
+    private static async Task<bool> CanAuthenticateAsync(LoopbackPort port, SaslSettings credentials)
     {
         try
         {
@@ -83,10 +88,9 @@ public sealed class SaslTests
         }
     }
 
-    private static Task<BrokerVersions> QueryVersionsAsync(LoopbackPort port, SaslCredentials? credentials) =>
-        new BrokerCalls(null, TimeSpan.FromSeconds(5), credentials).RequestAsync(
-            new BrokerView(1, LoopbackPort.Host, port.Number, null),
-            ApiVersionsMessage.Request,
-            default
-        );
+    private static Task<BrokerVersions> QueryVersionsAsync(LoopbackPort port, SaslSettings? credentials) =>
+        new BrokerCalls(
+            new ClientSecurity(new ResolvedConnection(port.Address, Sasl: credentials), TimeProvider.System),
+            TimeSpan.FromSeconds(5)
+        ).RequestAsync(new BrokerView(1, LoopbackPort.Host, port.Number, null), ApiVersionsMessage.Request, default);
 }

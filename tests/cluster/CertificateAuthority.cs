@@ -46,10 +46,22 @@ public sealed class CertificateAuthority : IDisposable
     /// Issues a server certificate, with its key, for 127.0.0.1, localhost and <paramref name="names"/> (DNS names or
     /// IP addresses).
     /// </summary>
-    public X509Certificate2 IssueServerCertificate(params IEnumerable<string> names)
+    public X509Certificate2 IssueServerCertificate(params IEnumerable<string> names) =>
+        Issue("localhost", "1.3.6.1.5.5.7.3.1", names);
+
+    /// <summary>Issues a client certificate with the common name, and returns it and its key in PEM format.</summary>
+    public (string Certificate, string Key) IssueClientCertificate(string name)
+    {
+        using var issued = Issue(name, "1.3.6.1.5.5.7.3.2", []);
+        using var key = issued.GetECDsaPrivateKey()!;
+        return (issued.ExportCertificatePem() + "\n", key.ExportPkcs8PrivateKeyPem() + "\n");
+    }
+
+    /// <param name="usage">The OID of the extended key usage.</param>
+    private X509Certificate2 Issue(string name, string usage, IEnumerable<string> names)
     {
         using var serverKey = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest("CN=localhost", serverKey, HashAlgorithmName.SHA256);
+        var request = new CertificateRequest($"CN={name}", serverKey, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(
             new X509BasicConstraintsExtension(
                 certificateAuthority: false,
@@ -61,9 +73,7 @@ public sealed class CertificateAuthority : IDisposable
         request.CertificateExtensions.Add(
             new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, critical: true)
         );
-        request.CertificateExtensions.Add(
-            new X509EnhancedKeyUsageExtension([new Oid("1.3.6.1.5.5.7.3.1")], critical: false)
-        );
+        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(usage)], critical: false));
         request.CertificateExtensions.Add(
             X509AuthorityKeyIdentifierExtension.CreateFromCertificate(
                 _certificate,

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Net.Sockets;
-using System.Security.Authentication;
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 
@@ -19,25 +19,17 @@ internal sealed class BrokerCalls
     public const int UnknownBrokerId = -1;
 
     private readonly BrokerPool? _pool;
-    private readonly KafkaCredentials? _credentials;
-    private readonly SaslCredentials? _sasl;
+    private readonly ClientSecurity? _security;
     private readonly PortForwarder? _forwarder;
     private readonly TimeSpan _timeout;
 
     /// <summary>Creates a client that opens a new connection for each request.</summary>
-    /// <param name="credentials">Null for plaintext connections.</param>
+    /// <param name="security">Null for plaintext connections without authentication.</param>
     /// <param name="timeout">The timeout for one broker.</param>
-    /// <param name="sasl">Null if the client authenticates with a certificate or not at all.</param>
-    public BrokerCalls(
-        KafkaCredentials? credentials,
-        TimeSpan timeout,
-        SaslCredentials? sasl = null,
-        PortForwarder? forwarder = null
-    )
+    public BrokerCalls(ClientSecurity? security, TimeSpan timeout, PortForwarder? forwarder = null)
     {
-        _credentials = credentials;
+        _security = security;
         _timeout = timeout;
-        _sasl = sasl;
         _forwarder = forwarder;
     }
 
@@ -70,7 +62,7 @@ internal sealed class BrokerCalls
             when (exception
                     is SocketException
                         or IOException
-                        or AuthenticationException
+                        or ConnectionException
                         or TimeoutException
                         or NotControllerException
                         or UnsupportedApiVersionException
@@ -83,6 +75,7 @@ internal sealed class BrokerCalls
             )
             {
                 Code = (int?)ErrorOf(exception),
+                ConnectionFailure = FailureOf(exception),
             };
         }
     }
@@ -108,7 +101,9 @@ internal sealed class BrokerCalls
             }
             catch (KafkaAdminException exception) when (exception.InnerException is not null)
             {
-                failure = exception;
+                // A broker that is down must not hide that the others reject this client.
+                if (!IsMisconfigured(failure) || IsMisconfigured(exception))
+                    failure = exception;
             }
         }
 
@@ -151,9 +146,17 @@ internal sealed class BrokerCalls
         {
             NotControllerException => ErrorCode.NotController,
             UnsupportedApiVersionException => ErrorCode.UnsupportedVersion,
-            AuthenticationException { InnerException: KafkaException rejection } => rejection.Error.Code,
+            ConnectionException { InnerException.InnerException: KafkaException rejection } => rejection.Error.Code,
             _ => null,
         };
+
+    private static ConnectionFailure? FailureOf(Exception exception) =>
+        exception is NotControllerException or UnsupportedApiVersionException
+            ? null
+            : ConnectionException.FailureOf(exception) ?? ConnectionFailure.BrokerUnreachable;
+
+    private static bool IsMisconfigured(KafkaAdminException failure) =>
+        failure.ConnectionFailure is not (null or ConnectionFailure.BrokerUnreachable);
 
     private static string DisplayName(BrokerView broker) =>
         broker.Id == UnknownBrokerId ? $"{broker.Host}:{broker.Port}" : $"broker {broker.Id}";
@@ -166,12 +169,13 @@ internal sealed class BrokerCalls
         {
             if (_pool is not null)
                 return await _pool.SendAsync(broker, request, deadline.Token);
-            using var session = await BrokerSession.OpenAsync(broker, _credentials, _sasl, _forwarder, deadline.Token);
+            using var session = await BrokerSession.OpenAsync(broker, _security, _forwarder, deadline.Token);
             return await session.SendAsync(request, deadline.Token);
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new TimeoutException($"no response within {_timeout.TotalSeconds:0} s", exception);
+            var cause = exception.InnerException as ConnectionException;
+            throw new TimeoutException(cause?.Message ?? $"no response within {_timeout.TotalSeconds:0} s", exception);
         }
     }
 }

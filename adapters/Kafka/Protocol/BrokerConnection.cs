@@ -2,10 +2,9 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
-using System.Security.Authentication;
-using System.Security.Cryptography.X509Certificates;
+using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Platform.Connections;
 
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
@@ -19,7 +18,7 @@ internal sealed class BrokerConnection : IDisposable
 
     private readonly TcpClient _socket = new() { NoDelay = true };
 
-    /// <summary>A TLS stream if the connection has credentials, and otherwise the stream of the transport.</summary>
+    /// <summary>A TLS stream if the connection uses TLS, and otherwise the stream of the transport.</summary>
     private Stream _stream = Stream.Null;
     private bool _isForwarded;
 
@@ -44,22 +43,13 @@ internal sealed class BrokerConnection : IDisposable
         }
     }
 
-    /// <summary>Connects to a broker.</summary>
-    /// <param name="credentials">
-    /// The TLS credentials; null for a plaintext connection. Only their CAs are trusted, and the broker's certificate
-    /// must match the host name.
-    /// </param>
+    /// <summary>Connects to a broker, without TLS.</summary>
     /// <param name="forwarder">Null if every broker is reached directly.</param>
     /// <exception cref="PortForwardException">The API server did not forward the connection.</exception>
     /// <exception cref="SocketException">The broker is unreachable.</exception>
-    /// <exception cref="AuthenticationException">
-    /// The broker's certificate is not valid. If the broker rejects the client certificate, the failure appears only at
-    /// the first response.
-    /// </exception>
     public static async Task<BrokerConnection> OpenAsync(
         string host,
         int port,
-        KafkaCredentials? credentials,
         PortForwarder? forwarder,
         CancellationToken cancellationToken
     )
@@ -70,8 +60,6 @@ internal sealed class BrokerConnection : IDisposable
             var forwarded = forwarder is null ? null : await forwarder.TryConnectAsync(host, port, cancellationToken);
             connection._isForwarded = forwarded is not null;
             connection._stream = forwarded ?? await connection.ConnectSocketAsync(host, port, cancellationToken);
-            if (credentials is not null)
-                await connection.StartTlsAsync(host, credentials, cancellationToken);
             return connection;
         }
         catch
@@ -81,33 +69,15 @@ internal sealed class BrokerConnection : IDisposable
         }
     }
 
-    /// <summary>Connects to a broker without port forwarding.</summary>
-    /// <param name="tls">Null for a plaintext connection.</param>
-    /// <exception cref="SocketException">The broker is unreachable.</exception>
-    /// <exception cref="AuthenticationException">The broker's certificate is not valid.</exception>
-    public static async Task<BrokerConnection> OpenDirectAsync(
-        string host,
-        int port,
-        SslClientAuthenticationOptions? tls,
-        CancellationToken cancellationToken
-    )
+    /// <summary>
+    /// Switches to TLS. If the broker rejects the client certificate, the failure may appear only at the first response.
+    /// </summary>
+    /// <inheritdoc cref="TlsHandshake.PerformAsync"/>
+    public Task StartTlsAsync(TlsSettings tls, string host, CancellationToken cancellationToken)
     {
-        var connection = new BrokerConnection();
-        try
-        {
-            connection._stream = await connection.ConnectSocketAsync(host, port, cancellationToken);
-            if (tls is null)
-                return connection;
-            var tlsStream = new SslStream(connection._stream);
-            connection._stream = tlsStream;
-            await tlsStream.AuthenticateAsClientAsync(tls, cancellationToken);
-            return connection;
-        }
-        catch
-        {
-            connection.Dispose();
-            throw;
-        }
+        var tlsStream = new SslStream(_stream);
+        _stream = tlsStream;
+        return TlsHandshake.PerformAsync(tlsStream, tls, host, cancellationToken);
     }
 
     /// <summary>Sends a request and reads its response.</summary>
@@ -132,9 +102,7 @@ internal sealed class BrokerConnection : IDisposable
         await _stream.ReadExactlyAsync(size, cancellationToken);
         var length = BinaryPrimitives.ReadInt32BigEndian(size);
         if (length < 0 || length > (getBuffer is null ? MaxResponseBytes : MaxBufferedResponseBytes))
-            throw new IOException(
-                $"invalid response size of {length} bytes; the server does not use the Kafka protocol"
-            );
+            throw InvalidSize(size, length);
         var response = getBuffer?.Invoke(length) ?? new byte[length];
         await _stream.ReadExactlyAsync(response.AsMemory(0, length), cancellationToken);
         return response;
@@ -166,54 +134,12 @@ internal sealed class BrokerConnection : IDisposable
             )
             .WaitAsync(cancellationToken);
 
-    private async Task StartTlsAsync(string host, KafkaCredentials credentials, CancellationToken cancellationToken)
+    private static IOException InvalidSize(byte[] size, int length)
     {
-        var tlsStream = new SslStream(_stream);
-        _stream = tlsStream;
-        using var certificate = ReadClientCertificate(credentials);
-        await tlsStream.AuthenticateAsClientAsync(
-            new SslClientAuthenticationOptions
-            {
-                TargetHost = host,
-                ClientCertificateContext = SslStreamCertificateContext.Create(
-                    certificate,
-                    ReadCertificates(string.Concat(credentials.Certificate.Chain.Skip(1).Select(link => link.Pem))),
-                    offline: true
-                ),
-                CertificateChainPolicy = CreateTrustPolicy(credentials.TrustPem),
-            },
-            cancellationToken
-        );
-    }
-
-    private static X509Certificate2 ReadClientCertificate(KafkaCredentials credentials)
-    {
-        var certificate = X509Certificate2.CreateFromPem(
-            credentials.Certificate.ChainPem,
-            credentials.Certificate.Key.Reveal()
-        );
-        if (!OperatingSystem.IsWindows())
-            return certificate;
-        // TLS on Windows cannot use a key that exists only in memory.
-        using (certificate)
-            return X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), password: null);
-    }
-
-    private static X509ChainPolicy CreateTrustPolicy(string pem)
-    {
-        var policy = new X509ChainPolicy
-        {
-            TrustMode = X509ChainTrustMode.CustomRootTrust,
-            RevocationMode = X509RevocationMode.NoCheck,
-        };
-        policy.CustomTrustStore.AddRange(ReadCertificates(pem));
-        return policy;
-    }
-
-    private static X509Certificate2Collection ReadCertificates(string pem)
-    {
-        var certificates = new X509Certificate2Collection();
-        certificates.ImportFromPem(pem);
-        return certificates;
+        // A TLS server responds to plaintext with an alert record.
+        var message = size is [0x15, 0x03, ..]
+            ? "the listener uses TLS; turn TLS on, or use the port of a plaintext listener"
+            : $"invalid response size of {length} bytes; the server does not use the Kafka protocol";
+        return new IOException(message, new ConnectionException(ConnectionFailure.ProtocolMismatch, message));
     }
 }

@@ -36,24 +36,48 @@ internal static class SaslMessage
     /// <exception cref="IOException">The response is malformed.</exception>
     public static void ReadHandshake(string mechanism, ReadOnlySpan<byte> bytes)
     {
+        var (error, mechanisms) = ParseHandshake(bytes);
+        if (error == ErrorCode.IllegalSaslState)
+            throw Rejection(
+                error,
+                "the listener does not use SASL; remove the authentication, or use another listener"
+            );
+        if (error != ErrorCode.NoError)
+            throw Rejection(
+                error,
+                mechanisms is [] ? mechanism : $"{mechanism}; use {string.Join(" or ", mechanisms)}"
+            );
+    }
+
+    /// <summary>Returns the error code of the handshake response, and the mechanisms of the listener.</summary>
+    /// <exception cref="IOException">The response is malformed.</exception>
+    public static (ErrorCode Error, List<string> Mechanisms) ParseHandshake(ReadOnlySpan<byte> bytes)
+    {
         var response = FlexibleResponse.WithoutHeader(bytes);
         response.ReadInt32(); // correlation id
-        if ((ErrorCode)response.ReadInt16() is not ErrorCode.NoError and var error)
-            throw Rejection(error, mechanism);
+        var error = (ErrorCode)response.ReadInt16();
+        var mechanisms = new List<string>();
+        for (var count = response.ReadInt32(); count > 0; count--)
+            mechanisms.Add(response.ReadNonCompactString());
+        mechanisms.Sort(StringComparer.Ordinal);
+        return (error, mechanisms);
     }
 
     public static byte[] Authenticate(ReadOnlySpan<byte> authBytes) =>
         new FlexibleRequest(AuthenticateKey, 2).Bytes(authBytes).NoTags().ToArray();
 
     /// <summary>Parses an authentication response.</summary>
-    /// <returns>The broker's SASL message.</returns>
+    /// <returns>The broker's SASL message, and the lifetime of the session if it expires (KIP-368).</returns>
     /// <exception cref="AuthenticationException">The broker rejected the credentials.</exception>
     /// <exception cref="IOException">The response is malformed.</exception>
-    public static byte[] ReadAuthenticate(ReadOnlySpan<byte> bytes)
+    public static (byte[] Message, TimeSpan? SessionLifetime) ReadAuthenticate(ReadOnlySpan<byte> bytes)
     {
         var response = new FlexibleResponse(bytes);
         var (error, message) = ((ErrorCode)response.ReadInt16(), response.ReadString());
-        return error == ErrorCode.NoError ? response.ReadBytes() : throw Rejection(error, message);
+        if (error != ErrorCode.NoError)
+            throw Rejection(error, message);
+        var (authBytes, lifetimeMs) = (response.ReadBytes(), response.ReadInt64());
+        return (authBytes, lifetimeMs > 0 ? TimeSpan.FromMilliseconds(Math.Min(lifetimeMs, int.MaxValue)) : null);
     }
 
     private static AuthenticationException Rejection(ErrorCode error, string? reason) =>

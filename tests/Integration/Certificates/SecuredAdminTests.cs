@@ -239,7 +239,8 @@ public sealed class SecuredAdminTests(ITestOutputHelper output)
     )
     {
         var broker = new BrokerView(environment.BrokerId, host, environment.Replication.Number, null);
-        var settings = new KafkaBrokerSettings(new BrokerCalls(credentials, TimeSpan.FromSeconds(5)));
+        var security = new KafkaEndpoint("", credentials).CreateSecurity(TimeProvider.System);
+        var settings = new KafkaBrokerSettings(new BrokerCalls(security, TimeSpan.FromSeconds(5)));
         return Assert.ThrowsAsync<KafkaAdminException>(() =>
             settings.AlterAsync(
                 [broker],

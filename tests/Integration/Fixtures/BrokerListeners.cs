@@ -19,6 +19,20 @@ internal static class BrokerListeners
     )
     {
         await broker.StopAsync(default);
+        await ConfigureAsync(broker, name, port, protocol, settings);
+        await broker.StartAsync(default);
+    }
+
+    /// <summary>Adds a listener to the configuration of a broker that is stopped.</summary>
+    /// <inheritdoc cref="AddAsync"/>
+    public static async Task ConfigureAsync(
+        KafkaBroker broker,
+        string name,
+        LoopbackPort port,
+        string protocol,
+        params string[] settings
+    )
+    {
         var lines = await File.ReadAllLinesAsync(broker.SettingsFile);
         await File.WriteAllLinesAsync(
             broker.SettingsFile,
@@ -34,6 +48,5 @@ internal static class BrokerListeners
                 .. settings.Select(setting => $"listener.name.{name.ToLowerInvariant()}.{setting}"),
             ]
         );
-        await broker.StartAsync(default);
     }
 }

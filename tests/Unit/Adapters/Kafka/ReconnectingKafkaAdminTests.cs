@@ -168,7 +168,12 @@ public sealed class ReconnectingKafkaAdminTests : IDisposable
     public void Unreadable_certificate_is_a_retriable_admin_error()
     {
         var failure = Assert.Throws<KafkaAdminException>(() =>
-            KafkaClients.CreateAdmin("kafka:9091", IssueCredentials() with { TrustPem = "none" }, NullLogger.Instance)
+            KafkaClients.CreateAdmin(
+                new KafkaEndpoint("kafka:9091", IssueCredentials() with { TrustPem = "none" }).CreateSecurity(
+                    TimeProvider.System
+                ),
+                NullLogger.Instance
+            )
         );
 
         Assert.StartsWith("connect to kafka:9091: ", failure.Message, StringComparison.Ordinal);

@@ -3,10 +3,12 @@ using System.Security.Authentication;
 using System.Security.Cryptography;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -72,7 +74,7 @@ public sealed class ForwardedKafkaTests : IAsyncLifetime, IDisposable
     [InlineData("payments-0.payments.streaming.svc", false)]
     public async Task Librdkafka_verifies_the_certificate_against_the_name_of_the_broker(string name, bool isAccepted)
     {
-        using var admin = KafkaClients.CreateAdmin($"{Broker}:9091", Credentials(), NullLogger.Instance, _forwarder);
+        using var admin = KafkaClients.CreateAdmin(Security(), NullLogger.Instance, _forwarder);
 
         Assert.Equal(isAccepted, await ReceivesRequestAsync(name));
     }
@@ -88,11 +90,14 @@ public sealed class ForwardedKafkaTests : IAsyncLifetime, IDisposable
         var receiving = ReceivesRequestAsync(name);
 
         var failure = await Record.ExceptionAsync(() =>
-            BrokerSession.OpenAsync(new(0, Broker, 9091, null), Credentials(), sasl: null, _forwarder, None)
+            BrokerSession.OpenAsync(new(0, Broker, 9091, null), Security(), _forwarder, None)
         );
 
         Assert.Equal(isAccepted, await receiving);
-        Assert.Equal(isAccepted, failure is not AuthenticationException);
+        Assert.Equal(
+            isAccepted,
+            failure is not ConnectionException { Failure: ConnectionFailure.CertificateUntrusted }
+        );
     }
 
     [Fact]
@@ -130,6 +135,9 @@ public sealed class ForwardedKafkaTests : IAsyncLifetime, IDisposable
             StringComparison.Ordinal
         );
     }
+
+    private ClientSecurity Security() =>
+        new KafkaEndpoint($"{Broker}:9091", Credentials()).CreateSecurity(TimeProvider.System);
 
     private KafkaCredentials Credentials()
     {

@@ -19,7 +19,7 @@ public sealed class BrokerPoolTests : IAsyncLifetime, IDisposable
 
     public BrokerPoolTests()
     {
-        _pool = new BrokerPool(credentials: null, _time);
+        _pool = new BrokerPool(security: null, _time);
         _broker = new ScriptedBroker(1, Respond);
     }
 

@@ -1,6 +1,8 @@
 using System.Security.Authentication;
 using System.Security.Cryptography;
+using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
@@ -81,7 +83,7 @@ public sealed class SaslTests
         SaslMessage.ReadHandshake("PLAIN", Bytes("00000000 0000 00000001 0005 504c41494e"));
         Assert.Equal(
             "abc"u8.ToArray(),
-            SaslMessage.ReadAuthenticate(Bytes("00000000 00 0000 00 04 616263 0000000000000000 00"))
+            SaslMessage.ReadAuthenticate(Bytes("00000000 00 0000 00 04 616263 0000000000000000 00")).Message
         );
         Assert.Throws<IOException>(() => SaslMessage.ReadAuthenticate(Bytes("00000000 00 0000 00 04 6162")));
         Assert.Throws<IOException>(() => SaslMessage.ReadHandshake("PLAIN", Bytes("00000000 00")));
@@ -104,9 +106,8 @@ public sealed class SaslTests
     {
         await using var broker = new ScriptedBroker(7, (key, _) => key == 17 ? handshake : authenticate);
         var calls = new BrokerCalls(
-            null,
-            TimeSpan.FromSeconds(1),
-            new SaslCredentials(SaslMechanism.Plain, "anna", "pencil")
+            new ClientSecurity(new ResolvedConnection("", Sasl: Login(SaslSettings.Plain)), TimeProvider.System),
+            TimeSpan.FromSeconds(1)
         );
 
         var failure = await Assert.ThrowsAsync<KafkaAdminException>(() =>
@@ -120,10 +121,10 @@ public sealed class SaslTests
 
     [Fact]
     public void Credentials_do_not_print_the_password() =>
-        Assert.Equal(
-            "anna (SCRAM-SHA-512)",
-            new SaslCredentials(SaslMechanism.ScramSha512, "anna", "pencil").ToString()
-        );
+        Assert.Equal("SCRAM-SHA-512", Login(SaslSettings.ScramSha512).ToString());
+
+    private static SaslSettings.UserPassword Login(string mechanism) =>
+        new(mechanism, "anna", new SensitiveText("pencil"));
 
     private static ScramClient Scram() => new(HashAlgorithmName.SHA256, "user", "pencil", Nonce);
 

@@ -1,0 +1,6 @@
+using GitOpsKafka.Platform.Connections;
+
+namespace GitOpsKafka.Adapters.Kafka.Connections.Tokens;
+
+/// <summary>A bearer token for SASL OAUTHBEARER. Immutable. Its string form does not contain the token.</summary>
+internal sealed record AccessToken(SensitiveText Value, DateTimeOffset IssuedAt, DateTimeOffset ExpiresAt);
