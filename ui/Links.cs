@@ -29,7 +29,7 @@ public static class Links
     public static string Resource(ResourceKey key) =>
         key.Kind switch
         {
-            "KafkaCluster" => Path("/clusters", key.Namespace, key.Name),
+            "KafkaCluster" or "ExternalKafkaCluster" => Path("/clusters", key.Namespace, key.Name),
             "KafkaTopic" => Path(Topics, key.Namespace, key.Name),
             "KafkaUser" => Path(Users, key.Namespace, key.Name),
             "KafkaConnector" => Path(Connectors, key.Namespace, key.Name),

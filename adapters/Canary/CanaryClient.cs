@@ -54,7 +54,10 @@ internal sealed class CanaryClient(
         broker ??= connections.NextBootstrapServer();
         var cluster = await SendAsync(connections.Metadata, broker, MetadataRequest, cancellationToken);
         var partitions = cluster.Topics.GetValueOrDefault(CanaryTopic.Name)?.Partitions ?? [];
-        return new CanaryMetadata(cluster.Brokers, [.. partitions.Select(ToCanaryPartition)]);
+        return new CanaryMetadata(cluster.Brokers, [.. partitions.Select(ToCanaryPartition)])
+        {
+            ClusterId = cluster.ClusterId,
+        };
     }
 
     public async Task<long> ProduceAsync(CanaryPartition partition, string value, CancellationToken cancellationToken)

@@ -194,6 +194,130 @@ spec:
                 enum:
                 - Manage
                 - Observe
+              monitoring:
+                description: Configures the canary, service level objectives and consumer lag. The canary needs the mode Manage.
+                type: object
+                properties:
+                  canary:
+                    description: Configures the canary, which produces to and consumes from every broker. Disabled by default.
+                    type: object
+                    properties:
+                      enabled:
+                        description: If true, the worker creates a canary topic and sends probes to every broker.
+                        default: false
+                        type: boolean
+                      interval:
+                        description: Time between two probes of one broker, from 100ms to 1m.
+                        default: "1s"
+                        type: string
+                        minLength: 2
+                        maxLength: 16
+                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                      timeout:
+                        description: Time in which a probe must be acknowledged and consumed, including retries, from 1s to 1m.
+                        default: "5s"
+                        type: string
+                        minLength: 2
+                        maxLength: 16
+                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                  consumerLag:
+                    description: Configures the consumer lag metrics. Enabled by default.
+                    type: object
+                    properties:
+                      enabled:
+                        description: If true, the worker polls the consumer groups and exports their lag as metrics.
+                        default: true
+                        type: boolean
+                      groups:
+                        description: Consumer groups to poll. Defaults to all groups.
+                        type: object
+                        properties:
+                          exclude:
+                            description: Names to exclude, even if they are included. An asterisk (*) matches any text.
+                            type: array
+                            items:
+                              type: string
+                            maxItems: 256
+                            x-kubernetes-list-type: atomic
+                          include:
+                            description: Names to include. An asterisk (*) matches any text. If omitted, all names are included.
+                            type: array
+                            items:
+                              type: string
+                            maxItems: 256
+                            x-kubernetes-list-type: atomic
+                      interval:
+                        description: Time between two polls, from 1s to 1h.
+                        default: "30s"
+                        type: string
+                        minLength: 2
+                        maxLength: 16
+                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                      maxSeries:
+                        description: Maximum number of lag series that the worker exports for this cluster, from 100 to 1000000.
+                        default: 10000
+                        type: integer
+                        format: int32
+                        minimum: 100
+                        maximum: 1000000
+                      topics:
+                        description: Topics whose lag is reported. Defaults to all topics.
+                        type: object
+                        properties:
+                          exclude:
+                            description: Names to exclude, even if they are included. An asterisk (*) matches any text.
+                            type: array
+                            items:
+                              type: string
+                            maxItems: 256
+                            x-kubernetes-list-type: atomic
+                          include:
+                            description: Names to include. An asterisk (*) matches any text. If omitted, all names are included.
+                            type: array
+                            items:
+                              type: string
+                            maxItems: 256
+                            x-kubernetes-list-type: atomic
+                  objectives:
+                    description: Service level objectives, which are measured with the canary. Requires canary.enabled.
+                    type: object
+                    properties:
+                      availability:
+                        description: Percentage of probes that must succeed, from 50 to 99.9999, such as 99.9. If omitted, availability has no objective.
+                        maxItems: 0
+                        maxProperties: 0
+                        x-kubernetes-preserve-unknown-fields: true
+                      latencyP99:
+                        description: Time in which 99% of the successful probes must be produced and consumed, such as 250ms. Must be less than canary.timeout. If omitted, latency has no objective.
+                        type: string
+                        minLength: 2
+                        maxLength: 16
+                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                      pauseBurnRate:
+                        description: Burn rate at which changes pause, from 1 to 1000. At a rate of 1, the error budget lasts for one window.
+                        default: 10
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 1000
+                      pauseChanges:
+                        description: If true, a rolling restart or a rebalance pauses while an error budget burns at pauseBurnRate or faster.
+                        default: true
+                        type: boolean
+                      pauseWindow:
+                        description: Period over which the burn rate for pauses is measured, from 10s to 30m. A paused change resumes at most this long after the last failed or slow probe.
+                        default: "1m"
+                        type: string
+                        minLength: 2
+                        maxLength: 16
+                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                      window:
+                        description: Rolling period to which the objectives and their error budgets apply, from 1h to 90d.
+                        default: "30d"
+                        type: string
+                        minLength: 2
+                        maxLength: 16
+                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
               ownership:
                 description: Limits the topics and users that resources can manage. If omitted, they can manage any name.
                 type: object
@@ -356,6 +480,32 @@ spec:
                 items:
                   type: string
                 x-kubernetes-list-type: atomic
+              sla:
+                description: Service levels that the canary measured. Updated every 5 minutes, and when the condition SlaHealthy changes.
+                type: object
+                properties:
+                  availability:
+                    description: Percentage of probes that succeeded, such as 99.982%.
+                    type: string
+                  availabilityBudgetRemaining:
+                    description: Unused part of the availability objective's error budget, such as 82%. Negative if overspent.
+                    type: string
+                  lastChange:
+                    description: What the canary measured during the last change of the cluster.
+                    type: string
+                  latencyBudgetRemaining:
+                    description: Unused part of the latency objective's error budget, such as 82%. Negative if overspent.
+                    type: string
+                  latencyP99:
+                    description: Time in which 99% of the successful probes were produced and consumed, such as 12ms.
+                    type: string
+                  lostRecords:
+                    description: Number of canary records that Kafka acknowledged and then lost.
+                    type: integer
+                    format: int64
+                  window:
+                    description: Period that the figures cover, such as 30d.
+                    type: string
         required:
         - spec
     subresources:

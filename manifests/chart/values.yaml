@@ -270,6 +270,9 @@ console:
   # The KafkaClusters with `internalTls` whose super user certificate the console can read, by namespace, such as
   # `{streaming: [orders]}`. Without the certificate, the console shows no partitions, ACLs or consumer groups for them.
   tlsClusters: {}
+  # The Secrets of ExternalKafkaClusters that the console can read, by namespace, such as `{streaming: [legacy-admin]}`.
+  # Without them, the console shows no partitions, ACLs or consumer groups for those clusters.
+  connectionSecrets: {}
   # The size limit of the `emptyDir` volume for the index of the audit log.
   scratchSize: 1Gi
   # The CPU and memory of the container.

@@ -7,6 +7,9 @@ namespace GitOpsKafka.Platform.Canary;
 /// <param name="Partitions">The partitions, sorted by number from 0. Empty if the topic does not exist.</param>
 public sealed record CanaryMetadata(ImmutableArray<BrokerView> Brokers, ImmutableArray<CanaryPartition> Partitions)
 {
+    /// <summary>The ID that the responding broker reported.</summary>
+    public string? ClusterId { get; init; }
+
     /// <summary>
     /// The partitions that receive probes, which is one for each preferred leader. The topic has further partitions
     /// after a scale-in, because Kafka cannot remove them.

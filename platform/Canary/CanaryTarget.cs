@@ -7,7 +7,7 @@ namespace GitOpsKafka.Platform.Canary;
 /// <param name="MinInSyncReplicas">The <c>min.insync.replicas</c> of the cluster.</param>
 public sealed record CanaryTarget(int Brokers, int MinInSyncReplicas)
 {
-    private const int UsualReplicationFactor = 3;
+    internal const int UsualReplicationFactor = 3;
 
     /// <summary>The replication factor of the canary topic.</summary>
     public int ReplicationFactor => Math.Min(Brokers, Math.Max(UsualReplicationFactor, MinInSyncReplicas + 1));
@@ -34,4 +34,12 @@ public sealed record CanaryTarget(int Brokers, int MinInSyncReplicas)
     public ImmutableSortedSet<int> UnusedBrokers { get; init; } = [];
 
     public bool IsSuspended { get; init; }
+
+    /// <summary>
+    /// The pinned ID of a cluster that someone else runs; null for a cluster that GitOpsKafka runs.
+    /// </summary>
+    public string? ExternalClusterId { get; init; }
+
+    /// <summary>Whether the canary must leave replicas and leaders alone, and must not delete its topic.</summary>
+    public bool IsExternal => ExternalClusterId is not null;
 }

@@ -11,6 +11,12 @@ public static class CanaryTopic
 
     internal const string MinInSyncKey = "min.insync.replicas";
 
+    /// <summary>The configuration on an external cluster. It has only keys that the managed services accept.</summary>
+    internal static ImmutableSortedDictionary<string, string> ExternalConfig { get; } =
+        Config(minInSync: 1)
+            .Where(setting => setting.Key is "cleanup.policy" or "message.timestamp.type" or "retention.ms")
+            .ToImmutableSortedDictionary(StringComparer.Ordinal);
+
     /// <summary>Returns the health of the cluster without the partitions of the canary topic.</summary>
     public static KafkaHealthView WithoutCanary(this KafkaHealthView health) =>
         health with

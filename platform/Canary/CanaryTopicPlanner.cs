@@ -26,6 +26,8 @@ public static class CanaryTopicPlanner
     {
         if (target.IsSuspended || brokers.IsEmpty)
             return new CanaryTopicStep.None();
+        if (target.IsExternal)
+            return PlanExternal(brokers.Length, topic);
         if (topic is null)
             return PlanCreation(target, brokers.Length, isOverdue);
         if (PlanConfig(target, topic) is { } configure)
@@ -48,6 +50,20 @@ public static class CanaryTopicPlanner
             return [];
         var used = view.Partitions.SelectMany(placed => placed.Replicas);
         return [.. view.Cluster.Brokers.Select(broker => broker.Id).Except(used)];
+    }
+
+    /// <summary>Keeps one partition per broker. Kafka, or the provider, decides where the replicas are.</summary>
+    private static CanaryTopicStep PlanExternal(int brokers, TopicView? topic)
+    {
+        if (topic is null)
+        {
+            var replicationFactor = Math.Min(brokers, CanaryTarget.UsualReplicationFactor);
+            return new CanaryTopicStep.Create(brokers, replicationFactor, CanaryTopic.ExternalConfig);
+        }
+
+        return topic.Partitions.Length < brokers
+            ? new CanaryTopicStep.AddPartitions(brokers)
+            : new CanaryTopicStep.None();
     }
 
     private static CanaryTopicStep PlanCreation(CanaryTarget target, int liveBrokers, bool isOverdue)

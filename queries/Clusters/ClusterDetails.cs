@@ -1,21 +1,29 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Sla;
 
 namespace GitOpsKafka.Queries.Clusters;
 
 /// <summary>One Kafka cluster. A null figure is unknown. Immutable.</summary>
-/// <param name="Version">The lowest version that a node runs, or the desired version if no node runs.</param>
+/// <param name="Version">
+/// The lowest version that a node runs, or the desired version if no node runs. Null for an external cluster.
+/// </param>
 /// <param name="Nodes">The controllers or ZooKeeper servers, and then the brokers.</param>
 public sealed record ClusterDetails(
-    string Version,
+    string? Version,
     int DesiredBrokers,
     int ReadyBrokers,
-    ImmutableArray<NodeRow> Nodes,
-    ImmutableArray<DataSourceProblem> Problems
+    ImmutableArray<NodeRow> Nodes
 )
 {
+    public ImmutableArray<DataSourceProblem> Problems { get; init; } = [];
+
+    /// <summary>Null for a cluster that GitOpsKafka runs.</summary>
+    public ExternalClusterFacts? External { get; init; }
+
     public bool UsesZooKeeper { get; init; }
 
     public string? MetadataVersion { get; init; }
@@ -44,9 +52,13 @@ public sealed record ClusterDetails(
     public ImmutableArray<ChangeMark> Changes { get; init; } = [];
 }
 
+/// <summary>How GitOpsKafka uses a cluster that someone else runs.</summary>
+public sealed record ExternalClusterFacts(string BootstrapServers, ManagementMode Mode, KafkaProvider Provider);
+
 /// <param name="Topics">The number of topics in Kafka, including internal and unmanaged topics.</param>
 public sealed record PartitionSummary(int Topics, int Total, int UnderReplicated, int Offline);
 
+/// <param name="Pod">The name of the pod, or the address of a broker of an external cluster.</param>
 /// <param name="State">The state of the pod as in <c>status.nodes</c>, or <c>Missing</c>.</param>
 /// <param name="Host">The Kubernetes node.</param>
 /// <param name="Load">Null for a node that is not a broker, and if the partitions are unknown.</param>

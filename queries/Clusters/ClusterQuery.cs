@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
@@ -11,7 +12,7 @@ using GitOpsKafka.Queries.Sla;
 
 namespace GitOpsKafka.Queries.Clusters;
 
-/// <summary>Describes one KafkaCluster. Thread-safe.</summary>
+/// <summary>Describes one KafkaCluster or ExternalKafkaCluster. Thread-safe.</summary>
 public sealed class ClusterQuery(
     LiveResources resources,
     KafkaStatePoller kafka,
@@ -24,12 +25,31 @@ public sealed class ClusterQuery(
 
     private readonly ResourceViewQuery _views = new(resources, index);
 
+    /// <param name="key">The namespace and the name select the cluster, whatever its kind.</param>
     /// <param name="range">The period of the charts.</param>
     /// <returns>Null if the cluster does not exist or the viewer may not read it.</returns>
     public ResourceView<ClusterDetails>? Run(Viewer viewer, ResourceKey key, ChartRange range) =>
-        _views.Run<KafkaCluster, ClusterDetails>(viewer, key, (cluster, entry) =>
-            Describe(viewer, cluster, entry, range)
+        _views.Run<Resource, ClusterDetails>(viewer, resources.ResolveCluster(viewer, key), (_, entry) =>
+            Describe(viewer, entry, range)
         );
+
+    /// <summary>Kafka reports only the brokers that are running, so an external cluster has no others.</summary>
+    private static ClusterDetails DescribeExternal(ExternalKafkaCluster cluster, ClusterState state)
+    {
+        ImmutableArray<NodeRow> brokers =
+        [
+            .. from broker in state.Layout.Value?.Cluster.Brokers ?? []
+            orderby broker.Id
+            let row = new NodeRow(broker.Id, $"{broker.Host}:{broker.Port}", "broker", "Ready", null, null, null)
+            select WithLoad(row, state),
+        ];
+        var count = brokers.IsEmpty ? cluster.Status?.Brokers ?? 0 : brokers.Length;
+        return new ClusterDetails(Version: null, count, count, brokers)
+        {
+            ClusterId = cluster.Status?.ClusterId,
+            External = new(cluster.Spec.Connection.BootstrapServers, cluster.Spec.Mode, cluster.Spec.Provider),
+        };
+    }
 
     private static ImmutableArray<NodeRow> NodesOf(KafkaCluster cluster, ClusterState state)
     {
@@ -72,23 +92,50 @@ public sealed class ClusterQuery(
         return new ChangeMark(change.Id, startedAt, change.EndedAt, change.State, title);
     }
 
-    private ClusterDetails Describe(Viewer viewer, KafkaCluster cluster, ResourceEntry entry, ChartRange range)
+    private ClusterDetails Describe(Viewer viewer, ResourceEntry entry, ChartRange range)
     {
         var key = entry.Key;
         var state = kafka.Watch(viewer, key);
-        var problem = kafka.ProblemOf(viewer, key, "Partitions and disks", state.Layout)
-            ?? kafka.ProblemOf(viewer, key, "Disks", state.Disks)
-            ?? kafka.ProblemOf(viewer, key, "Reassignments", state.Reassignments);
-        var pods = resources.Observe(key.Namespace, ResourceType.Pods, ResourceType.StatefulSets);
-        var open = index.Changes(viewer, new ChangeFilter { Resource = key, States = ChangeStates.Open }, 0, MaxMarks);
-        var running = open.Items.FirstOrDefault(change => change.StartedAt is not null);
+        var problem = kafka.ProblemOf(viewer, key, "Partitions and disks", state.Layout);
+        ClusterDetails details;
+        if (entry.Resource is KafkaCluster cluster)
+        {
+            details = DescribeManaged(viewer, cluster, entry, state);
+            problem ??= kafka.ProblemOf(viewer, key, "Disks", state.Disks)
+                ?? kafka.ProblemOf(viewer, key, "Reassignments", state.Reassignments);
+        }
+        else
+        {
+            // Managed services usually deny the requests for disks and reassignments, which is no fault.
+            details = DescribeExternal((ExternalKafkaCluster)entry.Resource!, state);
+        }
+
         var summary = sla.Summarize(viewer, key, range);
+        return details with
+        {
+            Problems = problem is null ? [] : [problem],
+            Partitions = state.Layout.Value is { } layout
+                ? new PartitionSummary(layout.Topics, layout.Partitions, layout.UnderReplicated, layout.Offline)
+                : null,
+            Groups = groups.SnapshotOf(viewer, key) is { ObservedAt: not null } lag ? lag.Groups.Count : null,
+            Sla = summary,
+            Range = range.Name,
+            Changes = summary is null ? [] : MarksSince(viewer, key, summary.Availability.From),
+        };
+    }
+
+    private ClusterDetails DescribeManaged(Viewer viewer, KafkaCluster cluster, ResourceEntry entry, ClusterState state)
+    {
+        var pods = resources.Observe(entry.Key.Namespace, ResourceType.Pods, ResourceType.StatefulSets);
+        var filter = new ChangeFilter { Resource = entry.Key, States = ChangeStates.Open };
+        var running = index
+            .Changes(viewer, filter, 0, MaxMarks)
+            .Items.FirstOrDefault(change => change.StartedAt is not null);
         return new ClusterDetails(
             cluster.Status?.Version ?? cluster.Spec.Version,
             cluster.Spec.Brokers.Replicas,
             cluster.Status?.ReadyBrokers ?? 0,
-            NodesOf(cluster, state),
-            problem is null ? [] : [problem]
+            NodesOf(cluster, state)
         )
         {
             UsesZooKeeper = cluster.Spec.Zookeeper is not null,
@@ -96,14 +143,7 @@ public sealed class ClusterQuery(
             ClusterId = cluster.Status?.ClusterId,
             HasAuthorizer = cluster.Spec.Authorization is not null,
             Listeners = cluster.Status?.Listeners ?? [],
-            Partitions = state.Layout.Value is { } layout
-                ? new PartitionSummary(layout.Topics, layout.Partitions, layout.UnderReplicated, layout.Offline)
-                : null,
-            Groups = groups.SnapshotOf(viewer, key) is { ObservedAt: not null } lag ? lag.Groups.Count : null,
             Progress = ClusterProgressReader.Read(cluster, entry.Live, pods, state, running),
-            Sla = summary,
-            Range = range.Name,
-            Changes = summary is null ? [] : MarksSince(viewer, key, summary.Availability.From),
         };
     }
 

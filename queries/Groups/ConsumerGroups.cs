@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Lag;
 using GitOpsKafka.Platform.Backups;
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Lag;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.KafkaState;
 using GitOpsKafka.Queries.Live;
 using GitOpsKafka.Queries.Resources;
@@ -14,7 +14,7 @@ namespace GitOpsKafka.Queries.Groups;
 
 /// <summary>
 /// Runs the lag poller for the console, and keeps the recent lag of each group. The groups of a cluster are visible to
-/// the viewers who may read its KafkaCluster. Thread-safe, but only one <see cref="RunAsync"/> may run at a time.
+/// the viewers who may read its resource. Thread-safe, but only one <see cref="RunAsync"/> may run at a time.
 /// </summary>
 public sealed class ConsumerGroups(
     LiveResources resources,
@@ -47,7 +47,7 @@ public sealed class ConsumerGroups(
     {
         const string Subject = "Consumer groups";
         var source = $"{Subject} of {cluster.Namespace}/{cluster.Name}";
-        if (resources.Find(viewer, cluster)?.Resource is KafkaCluster live && live.ConsumerLag() is null)
+        if (resources.Find(viewer, cluster)?.Resource is IMonitoredCluster live && live.ConsumerLag() is null)
         {
             return new DataSourceProblem(source, "Consumer lag is not measured for this cluster.")
             {
@@ -92,13 +92,13 @@ public sealed class ConsumerGroups(
     /// </summary>
     private Dictionary<ResourceKey, LagSettings> SelectClusters()
     {
-        var clusters = resources.List(Viewer.Unrestricted, KafkaCluster.KindName).ToList();
+        var clusters = resources.ListClusters(Viewer.Unrestricted).ToList();
         var minInterval = IntervalPerCluster * clusters.Count;
         var selected = new Dictionary<ResourceKey, LagSettings>();
         foreach (var entry in clusters)
         {
             var isReached = kafka.StateOf(Viewer.Unrestricted, entry.Key).Layout.Value is not null;
-            if (isReached && (entry.Resource as KafkaCluster)?.ConsumerLag() is { } settings)
+            if (isReached && (entry.Resource as IMonitoredCluster)?.ConsumerLag() is { } settings)
                 selected[entry.Key] =
                     settings.Interval < minInterval ? settings with { Interval = minInterval } : settings;
         }

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Queries.Resources;
 
@@ -29,7 +29,7 @@ public sealed class GroupListQuery(LiveResources resources, ConsumerGroups group
     /// <exception cref="InvalidQueryException">The list has no such column.</exception>
     public GroupList Run(Viewer viewer, ListRequest request, ResourceFilter filter)
     {
-        var clusters = resources.List(viewer, KafkaCluster.KindName).Select(entry => entry.Key).ToList();
+        var clusters = resources.ListClusters(viewer).Select(entry => entry.Key).ToList();
         var selected = clusters.FindAll(cluster =>
             request.MatchesNamespace(cluster.Namespace) && (filter.Parent is null || filter.Parent == cluster.Name)
         );
@@ -49,7 +49,7 @@ public sealed class GroupListQuery(LiveResources resources, ConsumerGroups group
         );
         var problems = selected
             .Select(cluster => groups.ProblemOf(viewer, cluster))
-            .Prepend(resources.ProblemOf(KafkaCluster.KindName));
+            .Prepend(resources.ProblemOf(LiveClusters.KindNames));
         return new GroupList(PageOf(viewer, rows, request), facets, [.. problems.OfType<DataSourceProblem>()]);
     }
 

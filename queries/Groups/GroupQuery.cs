@@ -1,9 +1,9 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Lag;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Charts;
+using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Queries.Resources;
 
@@ -34,10 +34,13 @@ public sealed class GroupQuery(LiveResources resources, ConsumerGroups groups)
         int memberPage = 1
     )
     {
+        cluster = resources.ResolveCluster(viewer, cluster);
         if (!viewer.CanRead(cluster))
             return null;
         if (resources.Find(viewer, cluster) is null)
-            return resources.ProblemOf(KafkaCluster.KindName) is { } unknown ? new(cluster, id, [unknown], null) : null;
+            return resources.ProblemOf(LiveClusters.KindNames) is { } unknown
+                ? new(cluster, id, [unknown], null)
+                : null;
         var problem = groups.ProblemOf(viewer, cluster);
         var snapshot = groups.SnapshotOf(viewer, cluster);
         if (snapshot?.Groups.GetValueOrDefault(id) is not { } lag)

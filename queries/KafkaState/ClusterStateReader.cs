@@ -7,7 +7,7 @@ namespace GitOpsKafka.Queries.KafkaState;
 internal sealed class ClusterStateReader(IKafkaAdmin admin, TimeProvider time)
 {
     /// <summary>Returns the next state. A part that cannot be read keeps its value and reports the failure.</summary>
-    /// <param name="clusterId">The ID in the status of the KafkaCluster; null if it has none yet.</param>
+    /// <param name="clusterId">The ID in the status of the resource; null if it has none yet.</param>
     /// <param name="topics">The topics whose configuration is read.</param>
     public async Task<ClusterState> ReadAsync(
         ClusterState previous,

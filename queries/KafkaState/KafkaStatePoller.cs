@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
-using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.Live;
 using GitOpsKafka.Queries.Resources;
 
@@ -51,8 +52,8 @@ public sealed class KafkaStatePoller(
         var source = $"{subject} of {cluster.Namespace}/{cluster.Name}";
         if (!viewer.CanRead(cluster))
         {
-            const string Message = "Data from Kafka requires permission to read the KafkaCluster.";
-            return new DataSourceProblem(source, Message) { Level = StatusLevel.Neutral };
+            var denial = $"Data from Kafka requires permission to read the {cluster.Kind}.";
+            return new DataSourceProblem(source, denial) { Level = StatusLevel.Neutral };
         }
         if (part.Error is { } error)
         {
@@ -60,14 +61,14 @@ public sealed class KafkaStatePoller(
             {
                 LastUpdatedAt = part.ObservedAt,
                 Remedy =
-                    "Check that the brokers are running and that the console can reach them. For a cluster with "
-                    + "internalTls, the console must also be allowed to read the Secret with the client certificate.",
+                    "Check that the brokers are running and that the console can reach them. For an external "
+                    + "cluster, or one with internalTls, the console must also be allowed to read its Secrets.",
             };
         }
         if (part.Value is not null)
             return null;
         var isPolled = resources.Find(viewer, cluster) is not null;
-        var message = isPolled ? "Waiting for the first response from Kafka." : "The KafkaCluster was not found.";
+        var message = isPolled ? "Waiting for the first response from Kafka." : $"The {cluster.Kind} was not found.";
         return new DataSourceProblem(source, message) { Level = StatusLevel.Neutral };
     }
 
@@ -105,7 +106,7 @@ public sealed class KafkaStatePoller(
     /// <summary>Returns the live clusters, and discards the state of the others.</summary>
     private List<(ResourceEntry Entry, PolledCluster Polled)> TrackClusters()
     {
-        var entries = resources.List(Viewer.Unrestricted, KafkaCluster.KindName).ToList();
+        var entries = resources.ListClusters(Viewer.Unrestricted).ToList();
         foreach (var removed in _clusters.Keys.Except(entries.Select(entry => entry.Key)))
             _clusters.TryRemove(removed, out _);
         foreach (var entry in entries.Where(entry => _clusters.GetValueOrDefault(entry.Key)?.Uid != entry.Live.Uid))
@@ -116,7 +117,7 @@ public sealed class KafkaStatePoller(
     private async Task PollAsync(ResourceEntry entry, PolledCluster polled, CancellationToken cancellationToken)
     {
         var startedAt = time.GetUtcNow();
-        var clusterId = (entry.Resource as KafkaCluster)?.Status?.ClusterId;
+        var clusterId = (entry.Resource as IMonitoredCluster)?.ClusterId;
         var state = polled.State.WithError("the request failed unexpectedly; see the log of the console");
         try
         {

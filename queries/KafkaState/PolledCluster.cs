@@ -1,7 +1,7 @@
 namespace GitOpsKafka.Queries.KafkaState;
 
 /// <summary>The state of one cluster, and the schedule of its polls. Thread-safe.</summary>
-/// <param name="uid">The UID of the KafkaCluster. A recreated cluster starts with no state.</param>
+/// <param name="uid">The UID of the resource. A recreated cluster starts with no state.</param>
 internal sealed class PolledCluster(string uid)
 {
     /// <summary>The time between polls while a page of the cluster is open.</summary>

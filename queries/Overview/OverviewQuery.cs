@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Queries.Resources;
@@ -22,8 +24,8 @@ public sealed class OverviewQuery(LiveResources resources, AttentionScanner scan
     {
         var (attention, problems) = scanner.Scan(viewer);
         var attentionByResource = attention.ToDictionary(item => item.Resource);
-        var clusters = PageOf(KafkaCluster.KindName, clusterPage);
-        var sources = PageOf(GitSource.KindName, sourcePage);
+        var clusters = PageOf(resources.ListClusters(viewer), clusterPage);
+        var sources = PageOf(resources.List(viewer, GitSource.KindName), sourcePage);
         var topicCounts = resources
             .List(viewer, KafkaTopic.KindName)
             .Select(topic => topic.Parent)
@@ -45,9 +47,9 @@ public sealed class OverviewQuery(LiveResources resources, AttentionScanner scan
             problems
         );
 
-        PagedList<ResourceEntry> PageOf(string kind, int page) =>
+        PagedList<ResourceEntry> PageOf(IEnumerable<ResourceEntry> entries, int page) =>
             new ListRequest { Page = page, PageSize = PageSize }.PageOf([
-                .. resources.List(viewer, kind).OrderBy(entry => !attentionByResource.ContainsKey(entry.Key)),
+                .. entries.OrderBy(entry => !attentionByResource.ContainsKey(entry.Key)),
             ]);
     }
 
@@ -79,6 +81,7 @@ public sealed class OverviewQuery(LiveResources resources, AttentionScanner scan
     )
     {
         var cluster = entry.Resource as KafkaCluster;
+        var external = entry.Resource as ExternalKafkaCluster;
         var status = cluster?.Status ?? new KafkaClusterStatus();
         var nodes = status.Nodes.Select(node => new NodeOverview(
             node.Pod,
@@ -95,13 +98,16 @@ public sealed class OverviewQuery(LiveResources resources, AttentionScanner scan
             entry.State,
             status.Version,
             status.ReadyBrokers,
-            cluster?.Spec.Brokers.Replicas ?? 0,
+            cluster?.Spec.Brokers.Replicas ?? external?.Status?.Brokers ?? 0,
             [.. nodes],
             hasAllTopics ? topicsByCluster.GetValueOrDefault(entry.Key) : null,
             attention,
             sla.Summarize(viewer, entry.Key),
             change
-        );
+        )
+        {
+            ExternalMode = external?.Spec.Mode,
+        };
     }
 
     private static SourceOverview DescribeSource(ResourceEntry entry, Dictionary<string, int> managedCounts)

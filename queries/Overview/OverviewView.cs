@@ -41,7 +41,11 @@ public sealed record ClusterOverview(
     AttentionItem? Attention,
     SlaSummary? Sla,
     ChangeItem? Change
-);
+)
+{
+    /// <summary>Null for a cluster that GitOpsKafka runs. An external cluster has no nodes.</summary>
+    public ManagementMode? ExternalMode { get; init; }
+}
 
 /// <param name="State">The state of the pod, such as <c>Ready</c>.</param>
 public sealed record NodeOverview(string Pod, bool IsBroker, string? Rack, string State);

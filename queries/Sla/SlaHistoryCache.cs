@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.Live;
 using GitOpsKafka.Queries.Resources;
 using Microsoft.Extensions.Logging;
@@ -34,7 +35,11 @@ public sealed class SlaHistoryCache
         _watchesClusters = clusters is not null;
         var scope = new WatchScope(ResourceType.ConfigMaps, clusters?.Scope.Namespace, SlaHistoryConfigMap.Label);
         _configMaps = new WatchCaches([scope], api, time, new Random(), loggers);
-        _configMaps.ObjectChanged += key => updates.Publish(KafkaCluster.KindName, key.Namespace);
+        _configMaps.ObjectChanged += key =>
+        {
+            foreach (var kind in LiveClusters.KindNames)
+                updates.Publish(kind, key.Namespace);
+        };
     }
 
     private WatchCache Cache => _configMaps.Of(ResourceType.ConfigMaps);

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;
@@ -14,7 +13,7 @@ public sealed class SlaQuery(LiveResources resources, SlaHistoryCache histories,
     /// <returns>Null if the cluster has no canary, does not exist, or the viewer may not read it.</returns>
     public SlaSummary? Summarize(Viewer viewer, ResourceKey cluster, ChartRange? range = null)
     {
-        if (resources.Find(viewer, cluster) is not { Resource: KafkaCluster live } entry)
+        if (resources.Find(viewer, cluster) is not { Resource: IMonitoredCluster live } entry)
             return null;
         if (live.Objectives() is not { } objectives)
             return null;

@@ -33,7 +33,7 @@ public sealed record PrincipalAccess(
 
 public enum AccessMode
 {
-    /// <summary>The KafkaCluster does not exist or the viewer may not read it, so its authorizer is unknown.</summary>
+    /// <summary>The cluster is external, does not exist or is not visible, so its authorizer is unknown.</summary>
     Unknown,
 
     /// <summary>The cluster has no authorizer, so every client that can connect may read and write.</summary>

@@ -67,7 +67,7 @@ public sealed partial class ModuleTests
         ("cli/Check/", ["Sources"]),
         // The queries behind the console's page for each kind.
         ("queries/Backups/", ["Backups"]),
-        ("queries/Clusters/", ["Clusters"]),
+        ("queries/Clusters/", ["Clusters", "ExternalClusters"]),
         ("queries/Connectors/", ["Connectors"]),
         ("queries/Groups/", ["Clusters", "Topics"]),
         ("queries/KafkaState/", ["Clusters"]),
@@ -76,7 +76,7 @@ public sealed partial class ModuleTests
         ("queries/Topics/", ["Backups", "Clusters", "Topics", "Users"]),
         ("queries/Users/", ["Clusters", "Users"]),
         // The overview of the console shows clusters with their topics, and sources.
-        ("queries/Overview/", ["Clusters", "Sources", "Topics"]),
+        ("queries/Overview/", ["Clusters", "ExternalClusters", "Sources", "Topics"]),
         // The console has a page for each kind.
         ("ui/", [AnyModule]),
         // The demo and its simulated servers.

@@ -2,7 +2,6 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -47,27 +46,20 @@ internal sealed class CanaryLoop(
     /// <param name="runs">The runs by the UID of their cluster.</param>
     private async Task ReconcileAsync(Dictionary<string, Run> runs, CancellationToken cancellationToken)
     {
-        var owned = ReadableClusters
+        var owned = MonitoredClusters
             .Of(Observe())
-            .Where(live => !live.IsTerminating && assignment.Owns(ResourceKinds.ResourceOf(live.Key)))
-            .OrderBy(live => live.Uid, StringComparer.Ordinal)
+            .Where(found => assignment.Owns(found.Cluster.Key))
+            .OrderBy(found => found.Live.Uid, StringComparer.Ordinal)
             .ToList();
-        foreach (var uid in runs.Keys.Except(owned.Select(live => live.Uid), StringComparer.Ordinal).ToList())
+        foreach (var uid in runs.Keys.Except(owned.Select(found => found.Live.Uid), StringComparer.Ordinal).ToList())
             await StopAsync(runs, uid);
-        foreach (var live in owned)
+        foreach (var (live, cluster) in owned)
         {
-            var run = runs.GetValueOrDefault(live.Uid);
-            if (run is not null && run.Generation == live.Generation)
+            var settings = cluster.Canary();
+            if (runs.TryGetValue(live.Uid, out var run) && run.Settings == settings)
                 continue;
-            var settings = ResourceJson.Read<KafkaCluster>(live.Json).Canary();
-            if (run is not null && run.Settings == settings)
-            {
-                runs[live.Uid] = run with { Generation = live.Generation };
-                continue;
-            }
-
             await StopAsync(runs, live.Uid);
-            runs[live.Uid] = new Run(live.Generation, settings, Start(live, settings, cancellationToken));
+            runs[live.Uid] = new Run(settings, Start(live, settings, cancellationToken));
         }
     }
 
@@ -93,11 +85,8 @@ internal sealed class CanaryLoop(
         CanaryTarget? FindTarget()
         {
             var observed = Observe();
-            return
-                observed.Find(live.Key) is { IsTerminating: false } current
-                && current.Uid == live.Uid
-                && ReadableClusters.Contains(current)
-                ? CanaryTargets.Of(current, observed)
+            return observed.Find(live.Key) is { IsTerminating: false } current && current.Uid == live.Uid
+                ? MonitoredClusters.TryRead(current)?.ToCanaryTarget(current, observed)
                 : null;
         }
     }
@@ -111,5 +100,5 @@ internal sealed class CanaryLoop(
     private ObservedState Observe() => ObservedState.Unknown with { Objects = caches.Observe() };
 
     /// <param name="Settings">Null if the canary is disabled.</param>
-    private sealed record Run(long Generation, CanarySettings? Settings, ConcurrentTasks Tasks);
+    private sealed record Run(CanarySettings? Settings, ConcurrentTasks Tasks);
 }

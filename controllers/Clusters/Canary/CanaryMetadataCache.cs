@@ -11,6 +11,7 @@ namespace GitOpsKafka.Controllers.Clusters.Canary;
 internal sealed class CanaryMetadataCache(
     ICanaryClient client,
     TimeSpan timeout,
+    Func<CanaryTarget?> findTarget,
     ConcurrentTasks tasks,
     CanaryReporter reporter,
     TimeProvider time
@@ -70,6 +71,13 @@ internal sealed class CanaryMetadataCache(
         try
         {
             var response = await client.DescribeAsync(broker, linked.Token);
+            if (findTarget()?.ExternalClusterId is { } pinned && response.ClusterId != pinned)
+            {
+                // Without partitions, no probe starts, and those in progress have no result.
+                response = new CanaryMetadata([], []);
+                reporter.ReportObstacle("the address leads to a different Kafka cluster");
+            }
+
             lock (_gate)
             {
                 _current = _current?.UpdatedWith(response) ?? response;

@@ -21,6 +21,9 @@ internal sealed class CanaryProber(
     ILogger<CanaryProber> logger
 )
 {
+    /// <summary>The broker IDs of an external cluster are unknown until a broker has responded.</summary>
+    private const int UnknownBroker = -1;
+
     private static readonly TimeSpan EndpointInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MetadataInterval = TimeSpan.FromSeconds(1);
 
@@ -42,7 +45,7 @@ internal sealed class CanaryProber(
             await Task.Delay(EndpointInterval, time, cancellationToken);
 
         await using var tasks = new ConcurrentTasks(cancellationToken);
-        var metadata = new CanaryMetadataCache(client, settings.Timeout, tasks, reporter, time);
+        var metadata = new CanaryMetadataCache(client, settings.Timeout, findTarget, tasks, reporter, time);
         tasks.Start(token => RefreshEndpointAsync(client, reporter, findTarget, token));
         tasks.Start(token => PollAsync(metadata, token));
         await WaitForMetadataAsync(metadata, settings, findTarget, reporter, tasks, cancellationToken);
@@ -108,7 +111,10 @@ internal sealed class CanaryProber(
             {
                 nextFailureAt = now + settings.Interval;
                 var reason = $"no broker has responded: {metadata.LastFailure}";
-                foreach (var broker in Enumerable.Range(0, target.Brokers))
+                var brokers = target.IsExternal
+                    ? Enumerable.Repeat(UnknownBroker, target.Brokers)
+                    : Enumerable.Range(0, target.Brokers);
+                foreach (var broker in brokers)
                     reporter.Report(new ProbeResult(now, broker, ProbeOutcome.ProduceFailed, null, null), reason);
             }
 

@@ -68,7 +68,7 @@ internal sealed class CanaryTopicReconciler(
         while (true)
         {
             var isRemoved =
-                findTarget() is { HasReadyBroker: true, IsSuspended: false }
+                findTarget() is { HasReadyBroker: true, IsSuspended: false, IsExternal: false }
                 && await TryRemoveAsync(cluster, cancellationToken);
             await Task.Delay(isRemoved ? RemovalInterval : RemovalRetryDelay, time, cancellationToken);
         }
@@ -82,7 +82,7 @@ internal sealed class CanaryTopicReconciler(
         CancellationToken cancellationToken
     )
     {
-        if (findTarget() is not { HasReadyBroker: true, IsSuspended: false })
+        if (findTarget() is not { HasReadyBroker: true, IsSuspended: false } target)
             return new CanaryTopicStep.None();
         try
         {
@@ -92,7 +92,7 @@ internal sealed class CanaryTopicReconciler(
             if (time.GetElapsedTime(unused.ReadAt) >= UnusedBrokersLifetime)
                 unused.Ids = [];
             var step = Plan(findTarget(), brokers, topic, unused, isOverdue);
-            if (step is CanaryTopicStep.AddPartitions or CanaryTopicStep.Reassign)
+            if (!target.IsExternal && step is (CanaryTopicStep.AddPartitions or CanaryTopicStep.Reassign))
             {
                 unused.Ids = CanaryTopicPlanner.FindUnusedBrokers(
                     await admin.DescribePlacementAsync(cancellationToken)

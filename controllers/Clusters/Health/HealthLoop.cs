@@ -3,6 +3,7 @@ using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -50,7 +51,9 @@ internal sealed class HealthLoop(
         var clusters = ReadableClusters.Of(observed).Where(cluster => !cluster.IsTerminating).ToList();
         var uids = clusters.Select(cluster => cluster.Uid).ToHashSet(StringComparer.Ordinal);
         resultCache.RetainOnly(uids);
-        sla.RetainOnly(uids);
+        sla.RetainOnly(
+            MonitoredClusters.Of(observed).Select(found => found.Live.Uid).ToHashSet(StringComparer.Ordinal)
+        );
         metrics.RetainOnly(clusters.Select(cluster => ResourceKinds.ResourceOf(cluster.Key)).ToHashSet());
         await Task.WhenAll(clusters.Select(cluster => CheckAsync(cluster, observed, cancellationToken)));
     }

@@ -3,7 +3,6 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Adapters.Lag;
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Lag;
 using GitOpsKafka.Platform.Planning;
@@ -49,7 +48,7 @@ internal sealed class LagLoop(
 
     private IReadOnlyDictionary<ResourceKey, LagSettings> SelectClusters()
     {
-        var version = caches.WorkloadVersion;
+        var version = caches.WorkloadVersion + MonitoredClusters.Kinds.Sum(kind => caches.Of(kind.Type).Version);
         if (version != _observedVersion)
         {
             _running = FindRunningClusters();
@@ -65,10 +64,9 @@ internal sealed class LagLoop(
     {
         var observed = ObservedState.Unknown with { Objects = caches.Observe() };
         var running = new Dictionary<ResourceKey, LagSettings>();
-        foreach (var live in ReadableClusters.Of(observed).Where(live => !live.IsTerminating))
+        foreach (var (_, cluster) in MonitoredClusters.Of(observed))
         {
-            var cluster = ResourceJson.Read<KafkaCluster>(live.Json);
-            if (cluster.ConsumerLag() is { } settings && ClusterNodes.Of(cluster, observed).Roles[^1].Ready > 0)
+            if (cluster.ConsumerLag() is { } settings && cluster.HasReadyBroker(observed))
                 running[cluster.Key] = settings;
         }
 

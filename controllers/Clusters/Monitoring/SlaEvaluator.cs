@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Objects;
@@ -38,7 +37,7 @@ internal sealed class SlaEvaluator(SlaHistoryStore store, WorkerAssignment assig
     /// </returns>
     public async Task<CheckResult?> EvaluateAsync(
         KubeObject live,
-        KafkaCluster cluster,
+        IMonitoredCluster cluster,
         CancellationToken cancellationToken
     )
     {
@@ -58,7 +57,7 @@ internal sealed class SlaEvaluator(SlaHistoryStore store, WorkerAssignment assig
         var result = SlaCheck.Evaluate(objectives, report);
         if (report.Totals.Probes > 0)
         {
-            var lastChange = probes.LastChange ?? cluster.Status?.Sla?.LastChange;
+            var lastChange = probes.LastChange ?? cluster.Sla?.LastChange;
             Update(live.Uid, new Figures(SlaStatus.Of(report, lastChange), objectives, result, time.GetTimestamp()));
         }
 

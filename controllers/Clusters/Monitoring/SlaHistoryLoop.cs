@@ -1,7 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Sla;
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
@@ -67,9 +66,8 @@ internal sealed class SlaHistoryLoop(
     {
         foreach (var probes in recorder.All)
         {
-            var live = caches
-                .Of(ResourceKinds.Clusters)
-                .Snapshot.GetValueOrDefault(ResourceKinds.ObjectOf(probes.Cluster));
+            var key = ResourceKinds.ObjectOf(probes.Cluster);
+            var live = caches.Of(key.Type).Snapshot.GetValueOrDefault(key);
             if (live is null || live.IsTerminating || (probes.Uid ?? live.Uid) != live.Uid)
                 Forget(probes);
             else
@@ -84,7 +82,7 @@ internal sealed class SlaHistoryLoop(
         CancellationToken cancellationToken
     )
     {
-        var objectives = ResourceJson.TryRead<KafkaCluster>(live.Json)?.Objectives();
+        var objectives = MonitoredClusters.TryRead(live)?.Objectives();
         probes.DropRecentBefore(time.GetUtcNow() - (objectives?.Pause?.Window ?? TimeSpan.Zero));
         var isMeasured = objectives is not null && assignment.Owns(probes.Cluster);
         if (!isMeasured)

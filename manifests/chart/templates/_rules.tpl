@@ -155,6 +155,12 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 - {apiGroups: [""], resources: [secrets], resourceNames: {{ toJson $names }}, verbs: [get]}
 {{- end }}
 
+{{/* It takes the names of Secrets. The list must not be empty either. */}}
+{{- define "gitopskafka.rules.consoleConnections" }}
+{{- if not . }}{{ fail "each namespace in console.connectionSecrets must list at least one Secret" }}{{ end }}
+- {apiGroups: [""], resources: [secrets], resourceNames: {{ toJson . }}, verbs: [get]}
+{{- end }}
+
 {{- define "gitopskafka.rules.eventRequests" }}
 - {apiGroups: [""], resources: [configmaps], resourceNames: [gitopskafka-event-requests], verbs: [get, patch]}
 {{- end }}

@@ -13,6 +13,9 @@
 {{- range $namespace, $clusters := $console.tlsClusters }}
 {{ include "gitopskafka.role" (merge (dict "name" (print "gitopskafka-console-certificates" (include "gitopskafka.suffix" $)) "namespace" $namespace "rules" (include "gitopskafka.rules.consoleCertificates" $clusters)) $self) }}
 {{- end }}
+{{- range $namespace, $names := $console.connectionSecrets }}
+{{ include "gitopskafka.role" (merge (dict "name" (print "gitopskafka-console-connections" (include "gitopskafka.suffix" $)) "namespace" $namespace "rules" (include "gitopskafka.rules.consoleConnections" $names)) $self) }}
+{{- end }}
 ---
 apiVersion: v1
 kind: Service

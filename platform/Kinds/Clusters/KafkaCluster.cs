@@ -1,6 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;
@@ -13,7 +15,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
     "A Kafka cluster, consisting of brokers and the KRaft controllers or ZooKeeper ensemble that store "
         + "the cluster metadata."
 )]
-public sealed record KafkaCluster : Resource
+public sealed record KafkaCluster : Resource, IMonitoredCluster
 {
     public const string KindName = "KafkaCluster";
 
@@ -21,6 +23,20 @@ public sealed record KafkaCluster : Resource
     public KafkaClusterSpec Spec { get; init; } = new();
 
     public KafkaClusterStatus? Status { get; init; }
+
+    MonitoringSpec? IMonitoredCluster.Monitoring => Spec.Monitoring;
+
+    string? IMonitoredCluster.ClusterId => Status?.ClusterId;
+
+    SlaStatus? IMonitoredCluster.Sla => Status?.Sla;
+
+    bool IMonitoredCluster.AllowsCanary => true;
+
+    bool IMonitoredCluster.HasReadyBroker(ObservedState observed) =>
+        ClusterNodes.Of(this, observed).Roles[^1].Ready > 0;
+
+    CanaryTarget IMonitoredCluster.ToCanaryTarget(KubeObject live, ObservedState observed) =>
+        CanaryTargets.Of(this, live, observed);
 }
 
 public sealed record KafkaClusterSpec

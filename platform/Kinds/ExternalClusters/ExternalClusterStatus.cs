@@ -1,9 +1,12 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Sla;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
@@ -49,6 +52,27 @@ public static class ExternalClusterStatus
             checks: null,
             now
         );
+
+    /// <summary>Returns the next status of a cluster with the results of its canary.</summary>
+    /// <param name="result">Null if the cluster has no objectives.</param>
+    /// <param name="figures">Null to keep the figures that the cluster reports.</param>
+    public static ExternalKafkaClusterStatus WithServiceLevel(
+        this ExternalKafkaClusterStatus next,
+        ExternalKafkaCluster cluster,
+        CheckResult? result,
+        SlaStatus? figures,
+        DateTimeOffset now
+    )
+    {
+        ImmutableArray<CheckResult> checks = result is null ? [] : [result];
+        var previous = cluster.Status?.Conditions ?? [];
+        var generation = next.ObservedGeneration;
+        return next with
+        {
+            Conditions = [.. next.Conditions, .. Conditions.Next(previous, checks, [SlaCheck.Type], generation, now)],
+            Sla = cluster.Canary() is null ? null : figures ?? next.Sla,
+        };
+    }
 
     private static ExternalKafkaClusterStatus WithHealth(
         KubeObject live,

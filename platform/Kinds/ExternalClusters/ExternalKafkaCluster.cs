@@ -1,8 +1,13 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Sla;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
 
@@ -11,7 +16,7 @@ namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
     "A Kafka cluster that GitOpsKafka does not run, such as a managed service. "
         + "Deleting the resource never changes the cluster."
 )]
-public sealed record ExternalKafkaCluster : Resource
+public sealed record ExternalKafkaCluster : Resource, IMonitoredCluster
 {
     public const string KindName = "ExternalKafkaCluster";
 
@@ -19,6 +24,29 @@ public sealed record ExternalKafkaCluster : Resource
     public ExternalKafkaClusterSpec Spec { get; init; } = new();
 
     public ExternalKafkaClusterStatus? Status { get; init; }
+
+    MonitoringSpec? IMonitoredCluster.Monitoring => Spec.Monitoring;
+
+    string? IMonitoredCluster.ClusterId => Status?.ClusterId;
+
+    SlaStatus? IMonitoredCluster.Sla => Status?.Sla;
+
+    bool IMonitoredCluster.AllowsCanary => Spec.Mode == ManagementMode.Manage && WasReached;
+
+    /// <summary>Whether the cluster with the pinned ID has responded at least once.</summary>
+    private bool WasReached => Status?.ClusterId is { } reported && reported == this.PinnedId();
+
+    /// <summary>Returns true also during an outage, so that the metrics show the failed polls.</summary>
+    bool IMonitoredCluster.HasReadyBroker(ObservedState observed) => WasReached;
+
+    CanaryTarget IMonitoredCluster.ToCanaryTarget(KubeObject live, ObservedState observed) =>
+        new(Status?.Brokers ?? 0, MinInSyncReplicas: 1)
+        {
+            HasStarted = WasReached,
+            HasReadyBroker = live.IsConditionTrue("Ready"),
+            IsSuspended = Suspension.IsAnnotated(live),
+            ExternalClusterId = this.PinnedId() ?? "",
+        };
 }
 
 public sealed record ExternalKafkaClusterSpec
@@ -69,6 +97,9 @@ public sealed record ExternalKafkaClusterSpec
     )]
     public bool? LockoutCheck { get; init; }
 
+    [Description("Configures the canary, service level objectives and consumer lag. The canary needs the mode Manage.")]
+    public MonitoringSpec? Monitoring { get; init; }
+
     [MaxLength(Tenant.MaxCount), Description(Tenant.ListDescription)]
     public IReadOnlyList<Tenant>? Tenants { get; init; }
 }
@@ -86,4 +117,9 @@ public sealed record ExternalKafkaClusterStatus : ResourceStatus
 
     [Description("The default of spec.lockoutCheck for this cluster.")]
     public bool? LockoutCheck { get; init; }
+
+    [Description(
+        "Service levels that the canary measured. Updated every 5 minutes, and when the condition SlaHealthy changes."
+    )]
+    public SlaStatus? Sla { get; init; }
 }

@@ -31,6 +31,7 @@ public sealed class ConsoleChartTests : IDisposable
               eventsSecretName: auditor
               scratchSize: 2Gi
               tlsClusters: {streaming: [orders]}
+              connectionSecrets: {payments: [legacy-admin]}
               ingress: {enabled: true, className: nginx, tlsSecretName: tls, annotations: {a: b}}
               extraEnv: [{name: HTTPS_PROXY, value: "http://proxy:3128"}]
               oidc:
@@ -89,6 +90,12 @@ public sealed class ConsoleChartTests : IDisposable
         AssertIs(
             """[{apiGroups: [""], resources: [secrets], resourceNames: [orders-operator-certs], verbs: [get]}]""",
             certificates["rules"]
+        );
+        var connections = chart.Get("Role", $"{Name}-connections");
+        AssertIs("payments", connections["metadata"]!["namespace"]);
+        AssertIs(
+            """[{apiGroups: [""], resources: [secrets], resourceNames: [legacy-admin], verbs: [get]}]""",
+            connections["rules"]
         );
     }
 

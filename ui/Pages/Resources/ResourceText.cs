@@ -17,6 +17,7 @@ public static class ResourceText
         {
             "GitSource" => "Sources",
             "KafkaCluster" => "Clusters",
+            "ExternalKafkaCluster" => "External clusters",
             "KafkaTopic" => "Topics",
             "KafkaUser" => "Users",
             "SchemaRegistry" => "Schema registries",
@@ -32,7 +33,7 @@ public static class ResourceText
     public static string Singular(string kind) =>
         kind switch
         {
-            "KafkaCluster" => "Cluster",
+            "KafkaCluster" or "ExternalKafkaCluster" => "Cluster",
             "KafkaUser" => "User",
             "SchemaRegistry" => "Registry",
             "KafkaConnect" => "Connect cluster",

@@ -8,11 +8,10 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 
 /// <summary>Derives what the canary needs to know from a live KafkaCluster and its pods. Pure.</summary>
-public static class CanaryTargets
+internal static class CanaryTargets
 {
-    public static CanaryTarget Of(KubeObject live, ObservedState observed)
+    public static CanaryTarget Of(KafkaCluster cluster, KubeObject live, ObservedState observed)
     {
-        var cluster = ResourceJson.Read<KafkaCluster>(live.Json);
         var nodes = ClusterNodes.Of(cluster, observed);
         var minInSync = Math.Clamp(cluster.EffectiveNumber(SafeReplication.MinIsrName) ?? 1, 1, short.MaxValue);
         return new CanaryTarget(cluster.Spec.Brokers.Replicas, (int)minInSync)

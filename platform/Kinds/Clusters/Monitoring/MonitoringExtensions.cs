@@ -12,9 +12,9 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 public static class MonitoringExtensions
 {
     /// <returns>Null if the canary is disabled.</returns>
-    public static CanarySettings? Canary(this KafkaCluster cluster)
+    public static CanarySettings? Canary(this IMonitoredCluster cluster)
     {
-        if (cluster.Spec.Monitoring?.Canary is not { Enabled: true } canary)
+        if (!cluster.AllowsCanary || cluster.Monitoring?.Canary is not { Enabled: true } canary)
             return null;
         return new CanarySettings(
             MonitoringDuration.CanaryInterval.Read(canary.Interval),
@@ -23,9 +23,9 @@ public static class MonitoringExtensions
     }
 
     /// <returns>Null if the canary is disabled. Without objectives, the result has only the default window.</returns>
-    public static Objectives? Objectives(this KafkaCluster cluster)
+    public static Objectives? Objectives(this IMonitoredCluster cluster)
     {
-        if (cluster.Spec.Monitoring is not { Canary.Enabled: true } monitoring)
+        if (!cluster.AllowsCanary || cluster.Monitoring is not { Canary.Enabled: true } monitoring)
             return null;
         var spec = monitoring.Objectives ?? new ObjectivesSpec();
         return new Objectives(
@@ -39,9 +39,9 @@ public static class MonitoringExtensions
     }
 
     /// <returns>Null if polling is disabled. It is enabled for a cluster without <c>spec.monitoring</c>.</returns>
-    public static LagSettings? ConsumerLag(this KafkaCluster cluster)
+    public static LagSettings? ConsumerLag(this IMonitoredCluster cluster)
     {
-        var spec = cluster.Spec.Monitoring?.ConsumerLag ?? new ConsumerLagSpec();
+        var spec = cluster.Monitoring?.ConsumerLag ?? new ConsumerLagSpec();
         if (!spec.Enabled)
             return null;
         return new LagSettings(MonitoringDuration.LagInterval.Read(spec.Interval))

@@ -45,7 +45,7 @@ public static class SlaHistoryConfigMap
     /// </summary>
     public static string? WriteIdOf(KubeObject? configMap) => ValueOf(configMap, WriteIdKey);
 
-    /// <param name="cluster">The live KafkaCluster, which owns the ConfigMap.</param>
+    /// <param name="cluster">The live cluster, which owns the ConfigMap.</param>
     /// <param name="stored">The ConfigMap to replace, or null. The write fails if it was modified since.</param>
     public static KubeObject Render(KubeObject cluster, SlaHistory history, string writeId, KubeObject? stored)
     {
@@ -59,7 +59,7 @@ public static class SlaHistoryConfigMap
                 new JsonObject
                 {
                     ["apiVersion"] = ResourceKinds.ApiVersion,
-                    ["kind"] = KafkaCluster.KindName,
+                    ["kind"] = cluster.Key.Type.Kind,
                     ["name"] = cluster.Key.Name,
                     ["uid"] = cluster.Uid,
                 }

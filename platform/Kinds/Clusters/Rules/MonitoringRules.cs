@@ -1,53 +1,83 @@
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 
-/// <summary>KC-150 to KC-153: the canary, the objectives and consumer lag.</summary>
+/// <summary>KC-150 to KC-154: the canary, the objectives and consumer lag, for every kind of cluster.</summary>
 internal static class MonitoringRules
 {
     private static readonly FieldPath CanaryPath = FieldPath.Spec.Field("monitoring").Field("canary");
     private static readonly FieldPath ObjectivesPath = FieldPath.Spec.Field("monitoring").Field("objectives");
     private static readonly FieldPath LagPath = FieldPath.Spec.Field("monitoring").Field("consumerLag");
 
-    public static IEnumerable<Rule> All { get; } =
-    [
-        Rule.State<KafkaCluster>(
-            "KC-150",
-            Severity.Deny,
-            "Monitoring durations are within their ranges",
-            "Shorter intervals overload the worker and the brokers, and longer ones measure too little. "
-                + "The history covers 90 days.",
-            CheckDurations
-        ),
-        Rule.State<KafkaCluster>(
-            "KC-151",
-            Severity.Deny,
-            "Objectives require the canary",
-            "Only the canary measures availability and latency. Without it, no alert fires and no change pauses.",
-            CheckCanary
-        ),
-        Rule.State<KafkaCluster>(
-            "KC-152",
-            Severity.Deny,
-            "Objectives can be measured",
-            "An availability of 100% leaves no error budget, a probe that exceeds the timeout has no latency, "
-                + "and a pause window must contain probes.",
-            CheckObjectives
-        ),
-        Rule.State<KafkaCluster>(
-            "KC-153",
-            Severity.Warn,
-            "Consumer lag patterns are not regular expressions",
-            "Patterns that are copied from kafka_exporter match nothing, so the lag of those groups is not reported.",
-            CheckPatterns
-        ),
-    ];
+    public static IEnumerable<Rule> All =>
+        [
+            CreateRule(
+                "KC-150",
+                Severity.Deny,
+                "Monitoring durations are within their ranges",
+                "Shorter intervals overload the worker and the brokers, and longer ones measure too little. "
+                    + "The history covers 90 days.",
+                CheckDurations
+            ),
+            CreateRule(
+                "KC-151",
+                Severity.Deny,
+                "Objectives require the canary",
+                "Only the canary measures availability and latency. Without it, no alert fires and no change pauses.",
+                CheckCanary
+            ),
+            CreateRule(
+                "KC-152",
+                Severity.Deny,
+                "Objectives can be measured",
+                "An availability of 100% leaves no error budget, a probe that exceeds the timeout has no latency, "
+                    + "and a pause window must contain probes.",
+                CheckObjectives
+            ),
+            CreateRule(
+                "KC-153",
+                Severity.Warn,
+                "Consumer lag patterns are not regular expressions",
+                "Patterns that are copied from kafka_exporter match nothing, so the lag of those groups is not reported.",
+                CheckPatterns
+            ),
+            Rule.State<Resource>(
+                    "KC-154",
+                    Severity.Deny,
+                    "Clusters of different kinds have different names",
+                    "Metrics, alerts and the console identify a cluster by its namespace and its name.",
+                    CheckName
+                )
+                .For(MonitoredClusters.Includes),
+        ];
 
-    private static IEnumerable<Finding> CheckDurations(KafkaCluster cluster, RuleInput input)
+    private static Rule CreateRule(
+        string id,
+        Severity severity,
+        string title,
+        string why,
+        Func<IMonitoredCluster, IEnumerable<Finding>> check
+    ) =>
+        Rule.State<Resource>(id, severity, title, why, (cluster, _) => check((IMonitoredCluster)cluster))
+            .For(MonitoredClusters.Includes);
+
+    private static IEnumerable<Finding> CheckName(Resource cluster, RuleInput input) =>
+        from kind in MonitoredClusters.Kinds
+        where kind.Name != cluster.Kind
+        let other = ResourceKey.TryOf(kind.Name, cluster.Metadata.Namespace, cluster.Metadata.Name)
+        where other is { } key && input.Related.Find(key) is not null
+        select Finding.Invalid(
+            FieldPath.Name,
+            Print.Value(cluster.Metadata.Name),
+            $"is also the name of the {kind.Name} in this namespace; choose another name"
+        );
+
+    private static IEnumerable<Finding> CheckDurations(IMonitoredCluster cluster)
     {
-        if (cluster.Spec.Monitoring is not { } spec)
+        if (cluster.Monitoring is not { } spec)
             yield break;
         (FieldPath Path, string? Text, MonitoringDuration Range)[] fields =
         [
@@ -65,18 +95,18 @@ internal static class MonitoringRules
         }
     }
 
-    private static IEnumerable<Finding> CheckCanary(KafkaCluster cluster, RuleInput input)
+    private static IEnumerable<Finding> CheckCanary(IMonitoredCluster cluster)
     {
-        if (cluster.Spec.Monitoring is { Objectives: not null, Canary: null or { Enabled: false } })
+        if (cluster.Monitoring is { Objectives: not null, Canary: null or { Enabled: false } })
             yield return Finding.Forbidden(
                 ObjectivesPath,
                 "requires the canary; set spec.monitoring.canary.enabled to true, or remove the objectives"
             );
     }
 
-    private static IEnumerable<Finding> CheckObjectives(KafkaCluster cluster, RuleInput input)
+    private static IEnumerable<Finding> CheckObjectives(IMonitoredCluster cluster)
     {
-        if (cluster.Spec.Monitoring is not { Objectives: { } objectives } monitoring)
+        if (cluster.Monitoring is not { Objectives: { } objectives } monitoring)
             yield break;
         if (objectives is { Availability: null, LatencyP99: null })
             yield return Finding.Required(ObjectivesPath.Field("availability"), "set availability, latencyP99 or both");
@@ -103,9 +133,9 @@ internal static class MonitoringRules
             );
     }
 
-    private static IEnumerable<Finding> CheckPatterns(KafkaCluster cluster, RuleInput input)
+    private static IEnumerable<Finding> CheckPatterns(IMonitoredCluster cluster)
     {
-        var lag = cluster.Spec.Monitoring?.ConsumerLag;
+        var lag = cluster.Monitoring?.ConsumerLag;
         return
         [
             .. CheckSelection(LagPath.Field("groups"), lag?.Groups),

@@ -6,7 +6,7 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
 
-/// <summary>EK-01, KT-40, KU-32 and KU-33: validates an external cluster, and the topics and users on it.</summary>
+/// <summary>EK-01, EK-10, KT-40, KU-32 and KU-33: validates an external cluster, and the topics and users on it.</summary>
 internal static class ExternalClusterRules
 {
     public static IEnumerable<Rule> All { get; } =
@@ -17,6 +17,13 @@ internal static class ExternalClusterRules
             "Ownership prefixes are plain, non-empty text",
             "A prefix is not a pattern, so an entry such as orders.* would match no name.",
             CheckPrefixes
+        ),
+        Rule.State<ExternalKafkaCluster>(
+            "EK-10",
+            Severity.Warn,
+            "The canary requires the mode Manage",
+            "The canary creates a topic and writes records, and the mode Observe writes nothing.",
+            CheckCanary
         ),
         Rule.State<KafkaTopic>(
             "KT-40",
@@ -62,6 +69,17 @@ internal static class ExternalClusterRules
                 yield return Finding.Invalid(path, Print.Value(prefix), "is a prefix and not a pattern; remove the *");
             else if (prefix.StartsWith("User:", StringComparison.Ordinal))
                 yield return Finding.Invalid(path, Print.Value(prefix), "matches no name; remove \"User:\"");
+        }
+    }
+
+    private static IEnumerable<Finding> CheckCanary(ExternalKafkaCluster cluster, RuleInput input)
+    {
+        if (cluster.Spec is { Mode: ManagementMode.Observe, Monitoring.Canary.Enabled: true })
+        {
+            yield return Finding.Remark(
+                FieldPath.Spec.Field("monitoring").Field("canary").Field("enabled"),
+                "the canary does not run in the mode Observe; set spec.mode to Manage"
+            );
         }
     }
 

@@ -128,7 +128,7 @@ public sealed class CanaryProbeTests : ICanaryClient, IProbeSink
         {
             var timeout = TimeSpan.FromSeconds(5);
             await using var tasks = new ConcurrentTasks(CancellationToken.None);
-            var metadata = new CanaryMetadataCache(this, timeout, tasks, reporter, _clock);
+            var metadata = new CanaryMetadataCache(this, timeout, () => null, tasks, reporter, _clock);
             metadata.Refresh();
             var context = new ProbeContext(this, metadata, reporter, timeout, _clock);
             await new CanaryProbe(

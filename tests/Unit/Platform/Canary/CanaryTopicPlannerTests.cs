@@ -41,6 +41,20 @@ public sealed class CanaryTopicPlannerTests
     }
 
     [Fact]
+    public void Topic_on_an_external_cluster_is_only_created_and_extended()
+    {
+        var external = Three with { ExternalClusterId = "pinned" };
+        var uneven = Topic(1, [0, 1, 2], [1, 2, 0], [1, 0, 2]);
+
+        var create = Assert.IsType<CanaryTopicStep.Create>(Next(external, 4, null));
+
+        Assert.Equal((4, 3), (create.Partitions, create.ReplicationFactor));
+        Assert.Equal(["cleanup.policy", "message.timestamp.type", "retention.ms"], create.Config.Keys);
+        Assert.IsType<CanaryTopicStep.None>(Next(external, 3, uneven));
+        Assert.Equal(new CanaryTopicStep.AddPartitions(4), Next(external, 4, uneven));
+    }
+
+    [Fact]
     public void Healthy_topic_needs_no_step() => Assert.IsType<CanaryTopicStep.None>(Next(Three, 3, Healthy));
 
     [Fact]

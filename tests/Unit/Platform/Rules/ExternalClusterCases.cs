@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Users;
@@ -83,6 +84,19 @@ internal static class ExternalClusterCases
             Create(Owning("billing-"))
         ),
         Warns(
+            "EK-10",
+            Create(WithCanary(ManagementMode.Observe)),
+            "the canary does not run in the mode Observe; set spec.mode to Manage",
+            Create(WithCanary(ManagementMode.Manage))
+        ),
+        Denies(
+            "KC-154",
+            Create(Legacy with { Metadata = Prod.Metadata }, Prod),
+            "metadata.name: Invalid value: \"prod\": is also the name of the KafkaCluster in this namespace; choose "
+                + "another name",
+            Create(Legacy, Prod)
+        ),
+        Warns(
             "KT-40",
             Create(Topic, Owning("billing.")),
             "topic \"orders\" matches no prefix in spec.ownership.topicPrefixes of "
@@ -163,6 +177,12 @@ internal static class ExternalClusterCases
         {
             Oauth = new OAuthClientSpec { TokenEndpoint = endpoint },
         };
+
+    private static ExternalKafkaCluster WithCanary(ManagementMode mode)
+    {
+        var monitoring = new MonitoringSpec { Canary = new CanarySpec { Enabled = true } };
+        return Legacy with { Spec = Legacy.Spec with { Mode = mode, Monitoring = monitoring } };
+    }
 
     private static ExternalKafkaCluster Owning(string prefix) =>
         Legacy with
