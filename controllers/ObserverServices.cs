@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Connectors;
+using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Controllers.Schemas;
 using GitOpsKafka.Controllers.Topics;
@@ -22,6 +23,8 @@ public static class ObserverServices
             .AddKindObserver<TopicObserver>()
             .AddKindObserver<UserObserver>()
             .AddKindObserver<BrokerConfigObserver>()
+            .AddKindObserver<ExternalTopicObserver>()
+            .AddKindObserver<ExternalUserObserver>()
             .AddKindObserver<SchemaObserver>()
             .AddKindObserver<ConnectorObserver>();
 

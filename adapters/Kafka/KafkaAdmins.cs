@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
+using GitOpsKafka.Adapters.Kafka.External;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Adapters.Registries;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
@@ -9,7 +11,7 @@ using Microsoft.Extensions.Options;
 namespace GitOpsKafka.Adapters.Kafka;
 
 /// <summary>
-/// Creates one client for each managed cluster and each schema registry on first use, and caches it. Thread-safe.
+/// Creates one client for each Kafka cluster and each schema registry on first use, and caches it. Thread-safe.
 /// </summary>
 /// <param name="kubernetes">
 /// Provides the client certificates for clusters with <c>internalTls</c>, and the listener addresses.
@@ -31,11 +33,18 @@ public sealed class KafkaAdmins(
 
     private readonly KafkaEndpointResolver _endpoints = new(kubernetes, options.Value);
     private readonly ConcurrentDictionary<ResourceKey, Lazy<ReconnectingKafkaAdmin>> _admins = new();
+    private readonly ExternalClusterResolver _externalClusters = new(kubernetes, options.Value);
+    private readonly ConcurrentDictionary<ResourceKey, ExternalClusterGuard> _guards = new();
     private readonly RegistryConnectionFactory _registryConnections = new(kubernetes, options.Value, forwarder);
     private readonly ConcurrentDictionary<ResourceKey, RegistryClient> _registries = new();
 
-    public IKafkaAdmin For(ResourceKey cluster) =>
-        _admins.GetOrAdd(cluster, key => new Lazy<ReconnectingKafkaAdmin>(() => Create(key))).Value;
+    public IKafkaAdmin For(ResourceKey cluster)
+    {
+        var admin = _admins.GetOrAdd(cluster, key => new Lazy<ReconnectingKafkaAdmin>(() => Create(key))).Value;
+        return cluster.IsExternalCluster()
+            ? _guards.GetOrAdd(cluster, key => new ExternalClusterGuard(key, _externalClusters, admin))
+            : admin;
+    }
 
     public ISchemaRegistry ForRegistry(ResourceKey registry) =>
         _registries.GetOrAdd(registry, key => new RegistryClient(
@@ -47,11 +56,15 @@ public sealed class KafkaAdmins(
         foreach (var admin in _admins.Values.Where(admin => admin.IsValueCreated))
             admin.Value.Dispose();
         _admins.Clear();
+        _guards.Clear();
     }
 
     private ReconnectingKafkaAdmin Create(ResourceKey cluster) =>
         new(
-            cancellationToken => _endpoints.ResolveAsync(cluster, cancellationToken),
+            cancellationToken =>
+                cluster.IsExternalCluster()
+                    ? _externalClusters.ResolveAsync(cluster, cancellationToken)
+                    : _endpoints.ResolveAsync(cluster, cancellationToken),
             Connect,
             options.Value.CredentialsInterval,
             time

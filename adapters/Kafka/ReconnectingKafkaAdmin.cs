@@ -33,6 +33,15 @@ internal sealed class ReconnectingKafkaAdmin(
         _gate.Dispose();
     }
 
+    /// <summary>Makes the next call resolve the endpoint again.</summary>
+    /// <param name="reconnect">Whether to replace the client even if the endpoint is unchanged.</param>
+    public void Invalidate(bool reconnect)
+    {
+        if (reconnect)
+            _brokenLease = _lease;
+        _hasFailed = true;
+    }
+
     /// <summary>
     /// Releases the client if it has been unused for the given time. The next call creates a new one.
     /// </summary>

@@ -7,5 +7,13 @@ namespace GitOpsKafka.Controllers.ExternalClusters;
 internal static class ExternalClusterModule
 {
     public static IServiceCollection AddExternalClusterModule(this IServiceCollection services) =>
-        services.AddKindController<ExternalClusterController>();
+        services
+            .AddKindController<ExternalClusterController>()
+            .AddSingleton<ExternalClusterReader>()
+            .AddSingleton<ExternalClusterChecker>()
+            .AddSingleton<ExternalTopicReconciler>()
+            .AddSingleton<ExternalUserReconciler>()
+            .AddSingleton<ExternalUserRemover>()
+            .AddLoop<ExternalClusterLoop>()
+            .AddLoop<RejectionRetryLoop>();
 }

@@ -16,6 +16,9 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
     /// <summary>The timestamp at which the reason for waiting was last reported in the status.</summary>
     public long WaitReportedAt { get; set; }
 
+    /// <summary>The timestamp of the writes that the run waits to observe; null if there were none.</summary>
+    public long? WrittenAt { get; set; }
+
     public MoveProgress Moves { get; } = new();
 
     /// <summary>The mover of this run; null until replicas must be moved.</summary>

@@ -61,6 +61,7 @@ internal sealed class DependencyWait(
             throw new KafkaAdminException(isRejection: false, DescribeSkippedCall(failure), failure)
             {
                 Server = failure.Server,
+                Reason = failure.Reason,
             };
         _calledAt = time.GetTimestamp();
         var result = await call();

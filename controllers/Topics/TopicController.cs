@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Backups;
+using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -21,6 +23,7 @@ internal sealed class TopicController(
     IKafkaAdminProvider kafka,
     TopicWriter topics,
     TopicReplicator replicator,
+    ExternalTopicReconciler external,
     StatusWriter status
 ) : DependentController(resources, cache)
 {
@@ -28,13 +31,10 @@ internal sealed class TopicController(
 
     public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaTopic)desired.Value).ClusterKey;
 
-    public override async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
-        await checkpoints.AwaitForTopicAsync(run, cancellationToken)
-        ?? await deleter.DeleteFromParentAsync(
-            run,
-            (cluster, effect) => topics.WriteAsync(cluster, effect, cancellationToken),
-            cancellationToken
-        );
+    public override Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
+        ResourceKinds.ParentOf(run.Live).IsExternalCluster() && !KeptObjects.IsKept(run.Change)
+            ? external.DeleteAsync(run, () => DeleteFromKafkaAsync(run, cancellationToken), cancellationToken)
+            : DeleteFromKafkaAsync(run, cancellationToken);
 
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
         WriteStatusAsync(run, view: null, health, cancellationToken);
@@ -45,6 +45,9 @@ internal sealed class TopicController(
     protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
     {
         var topic = (KafkaTopic)run.Desired.Value;
+        if (topic.ClusterKey.IsExternalCluster())
+            return await external.ObserveAsync(run, cancellationToken);
+
         var views = await kafka.For(topic.ClusterKey).DescribeTopicsAsync([topic.TopicName], cancellationToken);
         return run.Resource.ToObservedState().WithView(topic.ClusterKey, views);
     }
@@ -56,6 +59,9 @@ internal sealed class TopicController(
     )
     {
         var topic = (KafkaTopic)run.Desired.Value;
+        if (topic.ClusterKey.IsExternalCluster())
+            return await external.ReconcileAsync(run, observed, cancellationToken);
+
         var change = run.Plan(observed);
         if (change?.Blocked is { } blocked)
         {
@@ -75,6 +81,14 @@ internal sealed class TopicController(
         await WriteStatusAsync(run, ViewOf(topic, current), ready, cancellationToken);
         return run.Complete(observed);
     }
+
+    private async Task<StepResult> DeleteFromKafkaAsync(DeleteRun run, CancellationToken cancellationToken) =>
+        await checkpoints.AwaitForTopicAsync(run, cancellationToken)
+        ?? await deleter.DeleteFromParentAsync(
+            run,
+            (cluster, effect) => topics.WriteAsync(cluster, effect, cancellationToken),
+            cancellationToken
+        );
 
     /// <returns>Null if the topic is up to date; otherwise the result of the step.</returns>
     private async Task<StepResult?> AlterInKafkaAsync(

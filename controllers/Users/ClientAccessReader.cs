@@ -1,6 +1,8 @@
+using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
@@ -9,7 +11,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Users;
 
 /// <summary>Reads how clients connect to a cluster from the live KafkaCluster and its Secrets. Thread-safe.</summary>
-internal sealed class ClientAccessReader(IKubernetesApi kubernetes)
+internal sealed class ClientAccessReader(IKubernetesApi kubernetes, ExternalClusterReader externalClusters)
 {
     private readonly CoalescedReads<ResourceKey, Awaited<ClientAccess>> _reads = new();
 
@@ -23,6 +25,8 @@ internal sealed class ClientAccessReader(IKubernetesApi kubernetes)
 
     private async Task<Awaited<ClientAccess>> ReadLiveAsync(ResourceKey cluster, CancellationToken cancellationToken)
     {
+        if (cluster.IsExternalCluster())
+            return await externalClusters.ReadAccessAsync(cluster, cancellationToken);
         if (
             await kubernetes.GetAsync(ResourceKinds.ObjectOf(cluster), cancellationToken) is not { } live
             || ResourceJson.TryRead<KafkaCluster>(live.Json) is not { } kafkaCluster

@@ -28,6 +28,7 @@ internal sealed class CredentialReconciler(
     /// because a worker may have crashed between the two writes and setting it again is harmless.
     /// </summary>
     /// <param name="live">The live KafkaUser.</param>
+    /// <param name="keepsKafkaPassword">Whether Kafka already has the password, so that only the Secret is written.</param>
     /// <returns>
     /// The credential, which is null if GitOpsKafka does not manage one for the user, or the reason to wait for one of
     /// its inputs.
@@ -35,7 +36,8 @@ internal sealed class CredentialReconciler(
     public async Task<Awaited<CredentialInfo?>> ProvisionAsync(
         KubeObject live,
         ClientAccess access,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        bool keepsKafkaPassword = false
     )
     {
         var user = ResourceJson.Read<KafkaUser>(live.Json);
@@ -47,7 +49,7 @@ internal sealed class CredentialReconciler(
             {
                 // A user without a status rarely has a Secret, so it is not read. The write is create-only, so it
                 // cannot replace the credential that an interrupted attempt or another owner has stored.
-                return await ProvisionAsync(live, user, secret: null, access, cancellationToken);
+                return await ProvisionAsync(live, user, secret: null, access, keepsKafkaPassword, cancellationToken);
             }
             catch (KubernetesApiException exists) when (exists.IsConflict)
             {
@@ -56,7 +58,7 @@ internal sealed class CredentialReconciler(
         }
 
         var secret = await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken);
-        return await ProvisionAsync(live, user, secret, access, cancellationToken);
+        return await ProvisionAsync(live, user, secret, access, keepsKafkaPassword, cancellationToken);
     }
 
     /// <param name="secret">The user's Secret; null if it does not exist.</param>
@@ -65,6 +67,7 @@ internal sealed class CredentialReconciler(
         KafkaUser user,
         KubeObject? secret,
         ClientAccess access,
+        bool keepsKafkaPassword,
         CancellationToken cancellationToken
     )
     {
@@ -96,7 +99,7 @@ internal sealed class CredentialReconciler(
             requestedRotation,
             cancellationToken
         );
-        if (credential is UserCredential.WithPassword { Password: var password })
+        if (credential is UserCredential.WithPassword { Password: var password } && !keepsKafkaPassword)
             await kafka
                 .For(user.ClusterKey)
                 .SetPasswordAsync(

@@ -1,4 +1,6 @@
+using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -21,7 +23,8 @@ internal sealed class UserController(
     ClientAccessReader accessReader,
     CredentialReconciler credentials,
     ReconciledSecrets reconciled,
-    UserWriter users
+    UserWriter users,
+    ExternalUserReconciler external
 ) : DependentController(resources, cache)
 {
     public override string Kind => KafkaUser.KindName;
@@ -40,6 +43,9 @@ internal sealed class UserController(
     protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
     {
         var user = (KafkaUser)run.Desired.Value;
+        if (user.ClusterKey.IsExternalCluster())
+            return await external.ObserveAsync(run, cancellationToken);
+
         var views = await kafka.For(user.ClusterKey).DescribeUsersAsync(user.UserName, cancellationToken);
         return run.Resource.ToObservedState().WithView(user.ClusterKey, views);
     }
@@ -51,6 +57,8 @@ internal sealed class UserController(
     )
     {
         var user = (KafkaUser)run.Desired.Value;
+        if (user.ClusterKey.IsExternalCluster())
+            return await external.ReconcileAsync(run, observed, cancellationToken);
         if (run.Plan(observed) is not { } change)
             return run.Complete(observed);
         if (change.Blocked is { } blocked)

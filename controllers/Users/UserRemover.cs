@@ -1,6 +1,9 @@
+using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
@@ -15,6 +18,7 @@ internal sealed class UserRemover(
     IKubernetesApi kubernetes,
     UncachedObserver observer,
     UserWriter users,
+    ExternalUserRemover external,
     StatusWriter status,
     TenantGuard tenants,
     ILogger<UserRemover> logger
@@ -24,7 +28,15 @@ internal sealed class UserRemover(
         KubeObject live,
         ResourceKey cluster,
         CancellationToken cancellationToken
-    ) => users.RemoveAsync(cluster, UserNameOf(live), cancellationToken);
+    ) =>
+        cluster.IsExternalCluster()
+            ? external.RemoveAsync(live, cluster, cancellationToken)
+            : users.RemoveAsync(
+                cluster,
+                UserNameOf(live),
+                keepsPassword: PrincipalOf(live) is not null,
+                cancellationToken
+            );
 
     protected override async Task<bool> MustRemoveAsync(
         KubeObject live,
@@ -45,5 +57,12 @@ internal sealed class UserRemover(
     /// Returns the name under which the user was created in Kafka, regardless of later changes to the spec.
     /// </summary>
     private static string UserNameOf(KubeObject live) =>
-        live.At("status", "userName")?.GetString() ?? live.At("spec", "userName")?.GetString() ?? live.Key.Name;
+        live.At("status", "userName")?.GetString() ?? DeclaredNameOf(live);
+
+    private static string DeclaredNameOf(KubeObject live) =>
+        PrincipalOf(live) is { } principal
+            ? KafkaPrincipal.NameOf(principal)
+            : live.At("spec", "userName")?.GetString() ?? live.Key.Name;
+
+    private static string? PrincipalOf(KubeObject live) => live.At("spec", "principal")?.GetString();
 }

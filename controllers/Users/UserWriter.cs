@@ -36,12 +36,18 @@ internal sealed class UserWriter(IKafkaAdminProvider kafka)
     }
 
     /// <summary>Removes the password, ACLs and quotas of a user. It succeeds if they are already removed.</summary>
-    public async Task RemoveAsync(ResourceKey cluster, string user, CancellationToken cancellationToken)
+    /// <param name="keepsPassword">Whether the password belongs to someone else.</param>
+    public async Task RemoveAsync(
+        ResourceKey cluster,
+        string user,
+        bool keepsPassword,
+        CancellationToken cancellationToken
+    )
     {
         var admin = kafka.For(cluster);
         if (!(await admin.DescribeUsersAsync(user, cancellationToken)).TryGetValue(user, out var view))
             return;
-        if (view.Iterations is not null)
+        if (view.Iterations is not null && !keepsPassword)
             await admin.RemovePasswordAsync(user, cancellationToken);
         if (!view.Acls.IsEmpty)
             await admin.RemoveAclsAsync(user, view.Acls, cancellationToken);

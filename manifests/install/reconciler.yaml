@@ -29,10 +29,10 @@ rules:
     resources: [poddisruptionbudgets]
     verbs: [list, watch]
   # END generated
-  # The reconciler reads these resources to find out whether a cluster uses internalTls and how to connect to a
-  # registry.
+  # The reconciler reads these resources to find out whether a cluster uses internalTls and how to connect to an
+  # external cluster or a registry.
   - apiGroups: [gitopskafka.io]
-    resources: [kafkaclusters, schemaregistries]
+    resources: [kafkaclusters, externalkafkaclusters, schemaregistries]
     verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -47,7 +47,7 @@ subjects:
 # - NAME-operator-certs of each cluster with internalTls, which holds the client certificate of GitOpsKafka
 # - the certificate and user Secrets of each schema registry
 # - gitopskafka-events, which holds the client certificate for the event cluster
-# - the Secrets that GitSources refer to
+# - the Secrets that GitSources and ExternalKafkaClusters refer to
 # RBAC cannot match names by pattern, so this role covers all Secrets. To restrict it, replace the ClusterRoleBinding
 # with a RoleBinding in each namespace that has such resources, or use a Role with resourceNames. Without access to a
 # Secret, the reconciler cannot observe the affected cluster or registry, or read the affected GitSource. Other

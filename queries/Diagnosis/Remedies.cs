@@ -10,6 +10,7 @@ internal static partial class Remedies
 {
     public const string Failures = "Failures and waits";
     public const string Blocks = "Blocked changes";
+    public const string ExternalClusters = "External clusters";
     public const string Sources = "Git sources";
     public const string HealthChecks = "Cluster health";
 

@@ -31,7 +31,9 @@ public static class ResourceFindings
             conditions.Find(condition => condition is { Type: ReportedBlock.ConditionType, Status: "True" }) is
             { } block
         )
-            findings.Add(Describe(key, block, StatusLevel.Error, Remedies.Blocks, Remedies.Failures));
+            findings.Add(
+                Describe(key, block, StatusLevel.Error, Remedies.Blocks, Remedies.Failures, Remedies.ExternalClusters)
+            );
         // A suspension or a block already explains why the status is missing or outdated.
         if (findings.Count == 0 && DescribeMissingStatus(key, live, conditions) is { } missing)
             findings.Add(missing);
@@ -54,7 +56,7 @@ public static class ResourceFindings
         return new StatusFinding(key, state.Level, state.Reason, state.Message.Length > 0 ? state.Message : waiting)
         {
             Since = live.At("metadata", "deletionTimestamp")?.GetDateTimeOffset(),
-            Remedy = Remedies.Find(state.Reason, Remedies.Blocks) ?? CheckProcesses,
+            Remedy = Remedies.Find(state.Reason, Remedies.Blocks, Remedies.ExternalClusters) ?? CheckProcesses,
         };
     }
 
@@ -100,7 +102,7 @@ public static class ResourceFindings
         var finding =
             ResourceKinds.Get(key.Kind).Category == KindCategory.Source
                 ? Describe(key, cause, level, Remedies.Sources, Remedies.Blocks)
-                : Describe(key, cause, level, Remedies.Failures, Remedies.Blocks);
+                : Describe(key, cause, level, Remedies.Failures, Remedies.Blocks, Remedies.ExternalClusters);
         var fallback = level == StatusLevel.Warning ? "Wait. The change is in progress." : "Follow the message.";
         return finding with { Remedy = finding.Remedy ?? fallback };
     }

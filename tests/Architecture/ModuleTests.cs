@@ -37,6 +37,8 @@ public sealed partial class ModuleTests
         // The clients of the servers that one kind runs. They find a server's address and credentials in its resource.
         ("adapters/Kafka/KafkaEndpointResolver.cs", ["Clusters"]),
         ("adapters/Kafka/OperatorCredentials.cs", ["Clusters"]),
+        ("adapters/Kafka/KafkaAdmins.cs", ["ExternalClusters"]),
+        ("adapters/Kafka/External/", ["ExternalClusters"]),
         ("adapters/Backups/", ["Backups"]),
         ("adapters/Connect/", ["Connect", "Connectors"]),
         ("adapters/Registries/", ["Karapace", "Registries", "Schemas"]),

@@ -316,7 +316,10 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
         output.WriteLine($"{entries.Count} requests used {used.Count} of {granted.Count} permissions");
         Assert.Empty(used.Except(granted));
         Assert.All(granted.Except(used).Except(RbacPermission.ForEventCluster), permission =>
-            Assert.True(IsForSchemas(permission), $"{permission} is granted but not used")
+            Assert.True(
+                IsForSchemas(permission) || IsForExternalServers(permission),
+                $"{permission} is granted but not used"
+            )
         );
     }
 
@@ -327,6 +330,10 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
         permission.Resource.StartsWith("schemas.", StringComparison.Ordinal)
         || permission
             is { Account: "gitopskafka-reconciler", Verb: "get", Resource: "schemaregistries.gitopskafka.io" };
+
+    /// <summary>Returns whether the permission is for a kind such as ExternalKafkaCluster. The test has none.</summary>
+    private static bool IsForExternalServers(RbacPermission permission) =>
+        permission.Resource.StartsWith("external", StringComparison.Ordinal);
 
     private Task<string> KubectlAsync(params IEnumerable<string> arguments) =>
         platform.Cluster.Kubectl.GetAsync(None, ["--namespace", Namespace, .. arguments]);

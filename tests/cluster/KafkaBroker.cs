@@ -43,6 +43,9 @@ public sealed class KafkaBroker : IAsyncDisposable
     /// <summary>Additional JVM options, such as an agent. Set them while the node is stopped.</summary>
     public IReadOnlyList<string> JavaOptions { get; set; } = [];
 
+    /// <summary>Additional folders or archives with classes, such as a policy. Set them while the node is stopped.</summary>
+    public IReadOnlyList<string> ClassPath { get; set; } = [];
+
     /// <summary>The HOST:PORT of the client listener, which uses neither authentication nor TLS.</summary>
     public string BootstrapServers => $"{_host}:{_port}";
 
@@ -130,7 +133,7 @@ public sealed class KafkaBroker : IAsyncDisposable
             .. KafkaClassArchives.ServerOptions(Distribution),
             .. JavaOptions,
             "-cp",
-            Path.Combine(Distribution.Home, "libs", "*"),
+            string.Join(Path.PathSeparator, [Path.Combine(Distribution.Home, "libs", "*"), .. ClassPath]),
             "kafka.Kafka",
             SettingsFile,
         ];

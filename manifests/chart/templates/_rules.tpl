@@ -32,7 +32,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
   resources: [poddisruptionbudgets]
   verbs: [list, watch]
 # END generated
-- {apiGroups: [gitopskafka.io], resources: [kafkaclusters, schemaregistries], verbs: [get]}
+- {apiGroups: [gitopskafka.io], resources: [kafkaclusters, externalkafkaclusters, schemaregistries], verbs: [get]}
 {{- end }}
 
 {{- define "gitopskafka.clusterRules.reconciler" }}{{ end }}

@@ -55,18 +55,18 @@ public static class ExternalClusterExtensions
 
     /// <summary>Returns whether the deletion of a KafkaTopic may delete the topic.</summary>
     public static bool MayDeleteTopic(this ExternalKafkaCluster cluster, string topic) =>
-        AllowsDeletion(cluster) && cluster.OwnsTopic(topic);
+        cluster.AllowsDeletion() && cluster.OwnsTopic(topic);
 
     /// <summary>
     /// Returns whether the deletion of a KafkaUser may revoke its access. A resource that was never applied to Kafka
     /// has no name in its status, and the user then belongs to someone else.
     /// </summary>
     public static bool MayDeleteUser(this ExternalKafkaCluster cluster, KafkaUser user) =>
-        AllowsDeletion(cluster)
+        cluster.AllowsDeletion()
         && user.Status?.UserName is { } name
         && cluster.OwnsUser(name)
         && !cluster.IsOwnUser(name);
 
-    private static bool AllowsDeletion(ExternalKafkaCluster cluster) =>
+    internal static bool AllowsDeletion(this ExternalKafkaCluster cluster) =>
         cluster.Spec is { AllowDeletion: true, Mode: ManagementMode.Manage };
 }

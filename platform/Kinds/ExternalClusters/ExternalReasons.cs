@@ -24,6 +24,7 @@ public static class ExternalReasons
     public const string UndeclaredAcls = nameof(UndeclaredAcls);
     public const string PasswordExists = nameof(PasswordExists);
     public const string SelfLockout = nameof(SelfLockout);
+    public const string DependentDeletionPending = nameof(DependentDeletionPending);
 
     /// <summary>Returns whether the reason reports what Kafka did, so that only another attempt can end it.</summary>
     public static bool IsRejection(string? reason) => reason is PermissionDenied or RefusedByKafka or IgnoredByKafka;

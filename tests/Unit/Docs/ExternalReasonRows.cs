@@ -17,6 +17,12 @@ internal static class ExternalReasonRows
         ],
         ["Connected", "The server accepted the credentials.", "None."],
         [
+            "DependentDeletionPending",
+            "The cluster has `allowDeletion`, and its topics or users are still being deleted in Kafka.",
+            "If this persists, check the status of those resources. To leave them in Kafka, delete the cluster with "
+                + "kubectl.",
+        ],
+        [
             "IgnoredByKafka",
             "Kafka accepted a change of the topic, but did not report it within 20 seconds.",
             "Remove the setting from the manifest, or stop the tool that reverts it.",

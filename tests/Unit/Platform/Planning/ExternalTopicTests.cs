@@ -167,6 +167,16 @@ public sealed class ExternalTopicTests
     }
 
     [Theory]
+    [InlineData("", null)]
+    [InlineData(""", "allowDeletion":true """, "DependentDeletionPending")]
+    public void Cluster_is_pruned_after_the_topics_that_it_must_delete(string spec, string? reason)
+    {
+        var world = new World().Has(Cluster(spec)).Has(Topic(Retention)).HasInGit(World.Topic());
+
+        Assert.Equal(reason, world.Plan().Changes.Single(change => change.Key == Key).Blocked?.Code);
+    }
+
+    [Theory]
     [InlineData("PermissionDenied", 0, 30)]
     [InlineData("PermissionDenied", 120, 120)]
     [InlineData("PermissionDenied", 90_000, 300)]

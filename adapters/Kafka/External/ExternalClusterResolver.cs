@@ -1,0 +1,45 @@
+using GitOpsKafka.Adapters.Kafka.Connections;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Adapters.Kafka.External;
+
+/// <summary>Reads a live ExternalKafkaCluster, and the Secrets in its own namespace. Thread-safe.</summary>
+internal sealed class ExternalClusterResolver(IKubernetesApi kubernetes, KafkaAdminOptions options)
+{
+    private readonly ConnectionResolver _connections = new(kubernetes, options);
+
+    /// <exception cref="KafkaAdminException">The resource or a Secret does not exist or cannot be used.</exception>
+    public async Task<KafkaEndpoint> ResolveAsync(ResourceKey key, CancellationToken cancellationToken)
+    {
+        var (cluster, _) = await GetAsync(key, cancellationToken);
+        return KafkaEndpoint.Of(
+            await _connections.ResolveAsync(key.Namespace, cluster.Spec.Connection, cancellationToken)
+        );
+    }
+
+    /// <returns>The cluster, and a value that changes with its spec.</returns>
+    /// <exception cref="KafkaAdminException">The resource does not exist or cannot be read.</exception>
+    public async Task<(ExternalKafkaCluster Cluster, string Version)> GetAsync(
+        ResourceKey key,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var live = await kubernetes.GetAsync(ResourceKinds.ObjectOf(key), cancellationToken)
+                ?? throw Failure(key, "the resource does not exist");
+            var cluster = ResourceJson.TryRead<ExternalKafkaCluster>(live.Json)
+                ?? throw Failure(key, "the live resource does not match the schema of its kind");
+            return (cluster, $"{live.Uid}/{live.Generation}");
+        }
+        catch (KubernetesApiException failure)
+        {
+            throw Failure(key, failure.Message, failure);
+        }
+    }
+
+    private static KafkaAdminException Failure(ResourceKey key, string reason, Exception? cause = null) =>
+        new(isRejection: false, $"connect to {key}: {reason}", cause);
+}

@@ -1,0 +1,16 @@
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.ExternalClusters;
+
+internal static partial class ExternalClusterLog
+{
+    [LoggerMessage(EventId = 2090, Message = "The connection to {ResourceKey} changed to {Reason}: {Explanation}")]
+    public static partial void ConnectionChanged(
+        this ILogger logger,
+        LogLevel level,
+        ResourceKey resourceKey,
+        string reason,
+        string explanation
+    );
+}

@@ -1,0 +1,68 @@
+using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.ExternalClusters;
+
+/// <summary>Observes the topics of external clusters. A topic that cannot be read does not hide the others.</summary>
+internal sealed class ExternalTopicObserver(IKafkaAdminProvider kafka) : KindObserver<TopicListing>
+{
+    public override ResourceType Type => ResourceKinds.Topics;
+
+    public override ResourceType ServerType => ResourceKinds.ExternalClusters;
+
+    public override Task ProbeAsync(ResourceKey server, CancellationToken cancellationToken) =>
+        kafka.For(server).DescribeClusterAsync(cancellationToken);
+
+    public override Task<TopicListing> ObserveAsync(ResourceKey server, CancellationToken cancellationToken) =>
+        kafka.For(server).ListTopicsAsync(cancellationToken);
+
+    /// <summary>
+    /// Also requests the declared topics that Kafka did not list. It lists no topic on which the Describe permission is
+    /// missing, and such a topic would look deleted.
+    /// </summary>
+    public override async Task<TopicListing> RefreshAsync(
+        ViewRefresh refresh,
+        TopicListing? previous,
+        CancellationToken cancellationToken
+    )
+    {
+        var listing = await ObserveAsync(refresh.Server, cancellationToken);
+        var unlisted = new LiveRelatedResources(refresh.Live)
+            .TopicsOf(refresh.Server)
+            .Select(topic => topic.TopicName)
+            .Where(name => !listing.Topics.ContainsKey(name) && !listing.Unreadable.ContainsKey(name))
+            .ToList();
+        var admin = kafka.For(refresh.Server);
+        var rejections = await Task.WhenAll(
+            unlisted.Select(name => FindRejectionAsync(admin, name, cancellationToken))
+        );
+        var unreadable = unlisted
+            .Zip(rejections)
+            .Where(topic => topic.Second is not null)
+            .Select(topic => KeyValuePair.Create(topic.First, topic.Second!));
+        return listing with { Unreadable = listing.Unreadable.SetItems(unreadable) };
+    }
+
+    private static async Task<KafkaAdminException?> FindRejectionAsync(
+        IKafkaAdmin admin,
+        string topic,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await admin.DescribeTopicsAsync([topic], cancellationToken);
+            return null;
+        }
+        catch (KafkaAdminException rejection) when (rejection.IsRejection)
+        {
+            return rejection;
+        }
+    }
+}

@@ -1,0 +1,102 @@
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Integration.Fixtures;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
+using Xunit.Abstractions;
+using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
+
+namespace GitOpsKafka.Tests.Integration.External;
+
+/// <summary>Adopts a broker that GitOpsKafka does not run, as the guide describes.</summary>
+[Collection(OldServerCollection.Name)]
+public sealed class ExternalClusterTests(OldServerPlatform platform, ITestOutputHelper output)
+    : LiveTests(platform, output)
+{
+    private const SecuredListener Listener = SecuredListener.ScramSha512;
+    private const string Invoices = "KafkaTopic/invoices";
+
+    [SkippableFact]
+    public Task Existing_cluster_is_observed_then_managed_and_keeps_what_is_pruned() =>
+        RunOnPlatformAsync(async () =>
+        {
+            await using var kafka = await SecuredKafka.StartAsync();
+            using var admin = new KafkaAdmin(
+                kafka.Broker.BootstrapServers,
+                TimeSpan.FromSeconds(15),
+                NullLogger<KafkaAdmin>.Instance
+            );
+            var config = new Dictionary<string, string> { ["retention.ms"] = "3600000", ["segment.ms"] = "600000" };
+            await admin.CreateTopicAsync("invoices", 1, 1, config, default);
+            await using var team = await CreateAsync(Platform, "billing");
+            await team.SetSecretAsync(kafka.SecretData(Listener, SecuredKafka.Admin));
+            var connection = kafka.Spec(Listener, Legacy);
+            var resources =
+                team.Topic("invoices", "config: {retention.ms: 7200000}")
+                + team.User("export", $"principal: 'User:CN=export', {Acl("invoices", "Read")}");
+
+            await team.PushAsync(team.Cluster(connection, "mode: Observe") + resources);
+            Assert.Contains("retention.ms", await team.WaitForAsync(Invoices, "Blocked", "DriftReportOnly"));
+            await AssertReconcilerCanReadButNotWriteAsync(team);
+            Assert.Equal(config, (await admin.DescribeTopicsAsync(["invoices"], default))["invoices"].Config);
+
+            await team.PushAsync(team.Cluster(connection) + resources);
+            await team.WaitForReadyAsync(LegacyCluster, Invoices, "KafkaUser/export");
+
+            await team.PushAsync(team.Cluster(connection));
+            await team.WaitForDeletionAsync(Invoices);
+            await team.WaitForDeletionAsync("KafkaUser/export");
+            config["retention.ms"] = "7200000";
+            Assert.Equal(config, (await admin.DescribeTopicsAsync(["invoices"], default))["invoices"].Config);
+            Assert.Single((await admin.DescribeUsersAsync("CN=export", default))["CN=export"].Acls);
+            await Platform.Events.WaitForAsync<PlatformEvent.ChangeApplied>(
+                applied => applied.Effects.Contains("keep topic invoices and its records in Kafka"),
+                "the pruning in the audit log"
+            );
+        });
+
+    /// <summary>Uses the product's client with the RBAC rules that the reconciler ships with.</summary>
+    private async Task AssertReconcilerCanReadButNotWriteAsync(ExternalTeam team)
+    {
+        var manifests = await File.ReadAllTextAsync(Path.Combine(Checkout.Root, "manifests/install/reconciler.yaml"));
+        var rbac = manifests
+            .Replace("namespace: gitopskafka", $"namespace: {team.Namespace}", StringComparison.Ordinal)
+            .Split("\n---\n")
+            .Where(text =>
+                text.Contains("\nkind: ServiceAccount", StringComparison.Ordinal)
+                || text.Contains("\nkind: ClusterRole", StringComparison.Ordinal)
+            );
+        (
+            await Platform.Kubectl.RunAsync(
+                string.Join("\n---\n", rbac),
+                default,
+                "-n",
+                team.Namespace,
+                "apply",
+                "-f",
+                "-"
+            )
+        ).EnsureSuccess();
+        var kubeconfig = await Platform.Plane.WriteKubeconfigAsync(team.Namespace, "gitopskafka-reconciler", default);
+        using var api = new KubernetesHttpApi(
+            Options.Create(new KubernetesApiOptions { Kubeconfig = kubeconfig }),
+            TimeProvider.System,
+            new Random()
+        );
+        using var admins = new KafkaAdmins(
+            api,
+            Options.Create(new KafkaAdminOptions()),
+            TimeProvider.System,
+            NullLogger<KafkaAdmin>.Instance
+        );
+        var admin = admins.For(ResourceKey.Of("ExternalKafkaCluster", team.Namespace, Legacy));
+
+        Assert.Contains("invoices", (await admin.ListTopicsAsync(default)).Topics.Keys);
+        var failure = await Assert.ThrowsAsync<KafkaAdminException>(() => admin.DeleteTopicAsync("invoices", default));
+        Assert.Equal("ObserveOnly", failure.Reason);
+    }
+}
