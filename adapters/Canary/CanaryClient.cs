@@ -7,6 +7,7 @@ using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using PartitionId = GitOpsKafka.Adapters.Kafka.Records.PartitionId;
@@ -114,13 +115,20 @@ internal sealed class CanaryClient(
         {
             return await calls.RequestAsync(broker, request, cancellationToken);
         }
-        catch (KafkaAdminException)
+        catch (KafkaAdminException failure)
         {
-            // The certificate, the CAs or the addresses may have changed.
+            // The credentials, the CAs or the addresses may have changed.
             _hasFailed = true;
+            if (IsLoginFailure(failure))
+                throw new KafkaAdminException(isRejection: true, failure.Message, failure);
             throw;
         }
     }
+
+    /// <summary>A revoked password or a missing token affects only the canary, so it is not an outage.</summary>
+    private bool IsLoginFailure(KafkaAdminException failure) =>
+        Connections.Endpoint.Connection.Sasl is not null
+        && failure.ConnectionFailure is ConnectionFailure.AuthenticationFailed or ConnectionFailure.TokenRequestFailed;
 
     private RecordBatch CreateBatch(PartitionId partition, string value)
     {

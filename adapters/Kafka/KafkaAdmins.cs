@@ -61,10 +61,7 @@ public sealed class KafkaAdmins(
 
     private ReconnectingKafkaAdmin Create(ResourceKey cluster) =>
         new(
-            cancellationToken =>
-                cluster.IsExternalCluster()
-                    ? _externalClusters.ResolveAsync(cluster, cancellationToken)
-                    : _endpoints.ResolveAsync(cluster, cancellationToken),
+            cancellationToken => _endpoints.ResolveAsync(cluster, cancellationToken),
             Connect,
             options.Value.CredentialsInterval,
             time

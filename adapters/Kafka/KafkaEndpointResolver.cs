@@ -1,24 +1,30 @@
+using GitOpsKafka.Adapters.Kafka.External;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Adapters.Kafka;
 
 /// <summary>
-/// Resolves the endpoint of a managed cluster. In order of precedence, it uses the configured bootstrap servers, the
-/// address of the configured listener from the cluster's status, or the brokers' Service. Thread-safe.
+/// Resolves the endpoint of a cluster. For an external cluster, it uses the connection in the resource. Otherwise, in
+/// order of precedence, it uses the configured bootstrap servers, the address of the configured listener from the
+/// cluster's status, or the brokers' Service. Thread-safe.
 /// </summary>
 internal sealed class KafkaEndpointResolver(IKubernetesApi kubernetes, KafkaAdminOptions options)
 {
     private const string TlsPrefix = "ssl://";
 
     private readonly OperatorCredentials _credentials = new(kubernetes);
+    private readonly ExternalClusterResolver _externalClusters = new(kubernetes, options);
 
     /// <summary>Returns the current endpoint of the cluster.</summary>
     /// <exception cref="KafkaAdminException">The endpoint does not exist yet or cannot be determined.</exception>
     public async Task<KafkaEndpoint> ResolveAsync(ResourceKey cluster, CancellationToken cancellationToken)
     {
+        if (cluster.IsExternalCluster())
+            return await _externalClusters.ResolveAsync(cluster, cancellationToken);
         if (!options.Bootstrap.TryGetValue(cluster.ToString(), out var configured))
             return options.Listener is { } listener
                 ? await ResolveListenerAsync(cluster, listener, cancellationToken)

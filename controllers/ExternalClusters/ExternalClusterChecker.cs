@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
@@ -11,6 +12,7 @@ namespace GitOpsKafka.Controllers.ExternalClusters;
 internal sealed class ExternalClusterChecker(
     ExternalClusterReader reader,
     IKafkaAdminProvider kafka,
+    SlaEvaluator sla,
     StatusWriter status,
     KubernetesEventRecorder events,
     ILogger<ExternalClusterChecker> logger
@@ -24,6 +26,8 @@ internal sealed class ExternalClusterChecker(
     {
         var cluster = ResourceJson.Read<ExternalKafkaCluster>(live.Json);
         var next = await ObserveAsync(live, cluster, checksAccess, cancellationToken);
+        var serviceLevel = await sla.EvaluateAsync(live, cluster, cancellationToken);
+        next = next.WithServiceLevel(cluster, serviceLevel, sla.GetStatus(live.Uid), status.Now);
         try
         {
             // The precondition keeps an outdated cache from replacing the pinned ID.

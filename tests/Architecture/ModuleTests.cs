@@ -35,7 +35,7 @@ public sealed partial class ModuleTests
         ("controllers/ControllerModules.cs", [AnyModule]),
         ("controllers/ObserverServices.cs", [AnyModule]),
         // The clients of the servers that one kind runs. They find a server's address and credentials in its resource.
-        ("adapters/Kafka/KafkaEndpointResolver.cs", ["Clusters"]),
+        ("adapters/Kafka/KafkaEndpointResolver.cs", ["Clusters", "ExternalClusters"]),
         ("adapters/Kafka/OperatorCredentials.cs", ["Clusters"]),
         ("adapters/Kafka/KafkaAdmins.cs", ["ExternalClusters"]),
         ("adapters/Kafka/External/", ["ExternalClusters"]),

@@ -78,6 +78,22 @@ public sealed class CanaryProbeTests : ICanaryClient, IProbeSink
         Assert.Equal(Enumerable.Repeat(ProbeOutcome.ProduceFailed, failures), Probe().Select(result => result.Outcome));
     }
 
+    [Theory]
+    [InlineData("reported", 1)]
+    [InlineData("another", 0)]
+    public async Task Only_the_cluster_with_the_pinned_id_has_partitions_to_probe(string pinnedId, int partitions)
+    {
+        var metrics = new CanaryMetrics(_services.GetRequiredService<IMeterFactory>());
+        using var reporter = new CanaryReporter(Orders, [this], metrics, _clock, NullLogger.Instance);
+        await using var tasks = new ConcurrentTasks(CancellationToken.None);
+        var target = new CanaryTarget(2, 1) { ExternalClusterId = pinnedId };
+        var metadata = new CanaryMetadataCache(this, TimeSpan.FromSeconds(5), () => target, tasks, reporter, _clock);
+
+        metadata.Refresh();
+
+        Assert.Equal(partitions, metadata.Current!.Probed.Count());
+    }
+
     public void Dispose() => _services.Dispose();
 
     Task ICanaryClient.RefreshEndpointAsync(CancellationToken cancellationToken) => Task.CompletedTask;
@@ -89,7 +105,7 @@ public sealed class CanaryProbeTests : ICanaryClient, IProbeSink
             _clock.Elapsed >= _failoverAt
                 ? new CanaryPartition(Guid.Empty, 0, Brokers[1], 1, [0, 1], [1])
                 : new CanaryPartition(Guid.Empty, 0, Brokers[0], 0, [0, 1], [0, 1]);
-        return Task.FromResult(new CanaryMetadata(Brokers, [partition]));
+        return Task.FromResult(new CanaryMetadata(Brokers, [partition]) { ClusterId = "reported" });
     }
 
     Task<long> ICanaryClient.ProduceAsync(CanaryPartition partition, string value, CancellationToken cancellationToken)
