@@ -38,6 +38,7 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     private readonly KafkaMembership _membership;
     private readonly KafkaFeatures _features;
     private readonly KafkaUsers _users;
+    private readonly KafkaUserProbe _userProbe;
     private readonly KafkaGroups _groups;
     private readonly KafkaOffsets _offsets;
 
@@ -89,6 +90,7 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         _membership = new KafkaMembership(calls, DescribeClusterAsync, timeout);
         _features = new KafkaFeatures(calls, DescribeClusterAsync, timeout);
         _users = new KafkaUsers(_metadata, new ControllerCalls(calls, DescribeClusterAsync));
+        _userProbe = new KafkaUserProbe(_metadata, calls);
         _groups = new KafkaGroups(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
         _offsets = new KafkaOffsets(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
         _health = new KafkaHealth(
@@ -247,6 +249,11 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
 
     public Task SetPasswordAsync(string user, Password password, int iterations, CancellationToken cancellationToken) =>
         _users.SetPasswordAsync(user, password, iterations, cancellationToken);
+
+    public Task<ImmutableSortedDictionary<int, BrokerUserView>> DescribeUserPerBrokerAsync(
+        string name,
+        CancellationToken cancellationToken
+    ) => _userProbe.DescribeAsync(name, cancellationToken);
 
     public Task<bool> RemovePasswordAsync(string user, CancellationToken cancellationToken) =>
         _users.RemovePasswordAsync(user, cancellationToken);

@@ -49,6 +49,11 @@ internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time)
     public async Task<bool> WriteAsync<T>(KubeObject live, T status, CancellationToken cancellationToken) =>
         !ReferenceEquals(await WriteIfChangedAsync(live, status, isConditional: false, cancellationToken), live);
 
+    /// <summary>Writes a status on the condition that the resource has not changed.</summary>
+    /// <exception cref="KubernetesApiException">The resource was changed or deleted.</exception>
+    public Task WriteOrConflictAsync<T>(KubeObject live, T status, CancellationToken cancellationToken) =>
+        WriteIfChangedAsync(live, status, isConditional: true, cancellationToken);
+
     /// <summary>Writes a status that was computed from a cached resource, unless that resource has changed.</summary>
     /// <returns>False if the live status was already equal, or if the resource was changed or deleted.</returns>
     public async Task<bool> WriteIfUnchangedAsync<T>(KubeObject live, T status, CancellationToken cancellationToken)

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Ports;
@@ -72,16 +73,12 @@ internal sealed class CredentialReconciler(
     )
     {
         var authentication = user.Spec.Authentication!;
-        if (secret is not null && !UserSecrets.IsOwnedBy(user, secret))
-            throw new KubernetesApiException(
-                HttpStatusCode.Forbidden,
-                "NameTaken",
-                $"{secret.Key} already exists and does not belong to {user.Key}; set spec.secret.name to another name"
-            );
+        EnsureOwned(user, secret);
         var requestedRotation = live.Annotation(MetadataKeys.Rotate);
         var previousSecret = secret ?? await FindPreviousSecretAsync(user, cancellationToken);
         var mustRotate =
-            requestedRotation is not null && requestedRotation != previousSecret?.Annotation(MetadataKeys.Rotate);
+            (requestedRotation is not null && requestedRotation != previousSecret?.Annotation(MetadataKeys.Rotate))
+            || RotationSecrets.HasCertificateOfAnotherName(user, previousSecret);
         var (credential, wait) = await ResolveCredentialAsync(
             user,
             mustRotate ? null : UserCredential.Read(previousSecret, authentication.Type),
@@ -99,15 +96,8 @@ internal sealed class CredentialReconciler(
             requestedRotation,
             cancellationToken
         );
-        if (credential is UserCredential.WithPassword { Password: var password } && !keepsKafkaPassword)
-            await kafka
-                .For(user.ClusterKey)
-                .SetPasswordAsync(
-                    user.UserName,
-                    password,
-                    authentication.Iterations ?? UserAuthentication.DefaultIterations,
-                    cancellationToken
-                );
+        if (!keepsKafkaPassword)
+            await SetPasswordAsync(user, credential, cancellationToken);
         return new(result);
     }
 
@@ -149,17 +139,41 @@ internal sealed class CredentialReconciler(
         return result with { Rotation = user.Status?.Rotation };
     }
 
+    /// <summary>Sets the password of a user in Kafka. It does nothing for a certificate.</summary>
+    public async Task SetPasswordAsync(KafkaUser user, UserCredential credential, CancellationToken cancellationToken)
+    {
+        if (credential is not UserCredential.WithPassword { Password: var password })
+            return;
+        var iterations = user.Spec.Authentication!.Iterations ?? UserAuthentication.DefaultIterations;
+        await kafka.For(user.ClusterKey).SetPasswordAsync(user.UserName, password, iterations, cancellationToken);
+    }
+
+    /// <exception cref="KubernetesApiException">The Secret exists and does not belong to the user.</exception>
+    public static void EnsureOwned(KafkaUser user, KubeObject? secret)
+    {
+        if (secret is not null && !UserSecrets.IsOwnedBy(user, secret))
+            throw new KubernetesApiException(
+                HttpStatusCode.Forbidden,
+                "NameTaken",
+                $"{secret.Key} already exists and does not belong to {user.Key}; set spec.secret.name to another name"
+            );
+    }
+
     /// <summary>
     /// Returns the Secret that held the credential before <c>spec.secret.name</c> changed, or null if there is none.
     /// </summary>
-    private async Task<KubeObject?> FindPreviousSecretAsync(KafkaUser user, CancellationToken cancellationToken) =>
+    public async Task<KubeObject?> FindPreviousSecretAsync(KafkaUser user, CancellationToken cancellationToken) =>
         user.Status?.Secret is { } name
         && await kubernetes.GetAsync(UserSecrets.KeyOf(user, name), cancellationToken) is { } previousSecret
         && UserSecrets.IsOwnedBy(user, previousSecret)
             ? previousSecret
             : null;
 
-    private async Task<Awaited<UserCredential>> ResolveCredentialAsync(
+    /// <summary>
+    /// Returns the user-provided password, or else the existing credential. It issues a credential if there is none or
+    /// a certificate is due for renewal.
+    /// </summary>
+    public async Task<Awaited<UserCredential>> ResolveCredentialAsync(
         KafkaUser user,
         UserCredential? existing,
         ClientAccess access,
@@ -187,7 +201,8 @@ internal sealed class CredentialReconciler(
         );
     }
 
-    private UserCredential.WithCertificate? Renew(
+    /// <inheritdoc cref="UserCertificates.KeepOrIssue"/>
+    public UserCredential.WithCertificate? Renew(
         KafkaUser user,
         UserCredential.WithCertificate? existing,
         ClientAccess access
@@ -211,12 +226,6 @@ internal sealed class CredentialReconciler(
         var secret = UserSecrets.Render(user, live.Uid, credential, access, rotation, version);
         if (!ObjectDiff.Between(secret, existing, MetadataKeys.FieldManager).IsEmpty)
             await kubernetes.ApplyAsync(secret, ObjectWriter.Options, cancellationToken);
-        var issued = (credential as UserCredential.WithCertificate)?.Issued;
-        return new CredentialInfo(
-            secret.Key.Name,
-            issued?.Certificate.NotAfter,
-            issued is null ? DateTimeOffset.MaxValue : UserCertificates.RenewAt(issued, user),
-            rotation
-        );
+        return CredentialInfo.Of(user, credential, rotation);
     }
 }

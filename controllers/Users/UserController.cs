@@ -1,7 +1,9 @@
 using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Users.Rotations;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -22,6 +24,7 @@ internal sealed class UserController(
     StatusWriter status,
     ClientAccessReader accessReader,
     CredentialReconciler credentials,
+    GracefulRotator rotator,
     ReconciledSecrets reconciled,
     UserWriter users,
     ExternalUserReconciler external
@@ -47,6 +50,9 @@ internal sealed class UserController(
             return await external.ObserveAsync(run, cancellationToken);
 
         var views = await kafka.For(user.ClusterKey).DescribeUsersAsync(user.UserName, cancellationToken);
+        var names = RotationNames.Managed(user, CredentialsStatus.Read(run.Resource.Live));
+        foreach (var name in names.Remove(user.UserName))
+            views = views.SetItems(await kafka.For(user.ClusterKey).DescribeUsersAsync(name, cancellationToken));
         return run.Resource.ToObservedState().WithView(user.ClusterKey, views);
     }
 
@@ -71,10 +77,14 @@ internal sealed class UserController(
         if (missingAccess is not null)
             return missingAccess;
         var live = run.Resource.Live!;
-        var (credential, missingInput) = await credentials.ProvisionAsync(live, access, cancellationToken);
+        var rotatesGracefully = RotationNames.AreUsedBy(user, CredentialsStatus.Read(live));
+        var (credential, missingInput) = rotatesGracefully
+            ? await rotator.ReconcileAsync(run, access, cancellationToken)
+            : await credentials.ProvisionAsync(live, access, cancellationToken);
         if (missingInput is not null)
             return missingInput;
-        foreach (var effect in change.Effects)
+        // The rotator has already written to Kafka, because it must order those writes around the Secret.
+        foreach (var effect in rotatesGracefully ? [] : change.Effects)
         {
             if (
                 effect is UserEffect.GiveCredential

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Users.Rotations;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.Users;
@@ -12,6 +13,9 @@ internal static class UserModule
             .AddSingleton<ClientAccessReader>()
             .AddSingleton<CredentialReconciler>()
             .AddSingleton<ReconciledSecrets>()
+            .AddSingleton<GracefulRotator>()
+            .AddSingleton<RotationAccessWriter>()
+            .AddSingleton<BrokerPropagation>()
             .AddSingleton<UserWriter>()
             .AddSingleton<UserRemover>()
             .AddLoop<UserRemovalLoop>()

@@ -2,6 +2,7 @@ using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -24,19 +25,23 @@ internal sealed class UserRemover(
     ILogger<UserRemover> logger
 ) : ResourceRemover(kubernetes, observer)
 {
-    protected override Task RemoveFromClusterAsync(
+    protected override async Task RemoveFromClusterAsync(
         KubeObject live,
         ResourceKey cluster,
         CancellationToken cancellationToken
-    ) =>
-        cluster.IsExternalCluster()
-            ? external.RemoveAsync(live, cluster, cancellationToken)
-            : users.RemoveAsync(
-                cluster,
-                UserNameOf(live),
-                keepsPassword: PrincipalOf(live) is not null,
-                cancellationToken
-            );
+    )
+    {
+        if (cluster.IsExternalCluster())
+        {
+            await external.RemoveAsync(live, cluster, cancellationToken);
+            return;
+        }
+
+        var userName = UserNameOf(live);
+        var names = RotationNames.Recorded(userName, CredentialsStatus.Read(live));
+        foreach (var name in names.Union([userName], StringComparer.Ordinal))
+            await users.RemoveAsync(cluster, name, keepsPassword: PrincipalOf(live) is not null, cancellationToken);
+    }
 
     protected override async Task<bool> MustRemoveAsync(
         KubeObject live,

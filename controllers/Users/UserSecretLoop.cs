@@ -3,6 +3,7 @@ using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Users.Rotations;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
@@ -24,6 +25,7 @@ internal sealed class UserSecretLoop(
     TenantGuard tenants,
     ClientAccessReader accessReader,
     CredentialReconciler credentials,
+    GracefulRotator rotator,
     ReconciledSecrets reconciled,
     StatusWriter status,
     IOptions<CertificateOptions> options,
@@ -75,7 +77,7 @@ internal sealed class UserSecretLoop(
         _missingInputs.Clear(ResourceKinds.ObjectOf(users.Key));
         var accessHash = ReconciledSecrets.HashOf(access);
         await Loops.ForEachAsync(
-            users.Where(user => !reconciled.IsCurrent(user, accessHash)),
+            users.Where(user => !reconciled.IsCurrent(user, accessHash) || HasGracePeriodEnded(user)),
             user =>
                 TryReconcileAsync(ResourceKinds.ResourceOf(user.Key), () =>
                     ReconcileAsync(user, access, cancellationToken)
@@ -97,8 +99,11 @@ internal sealed class UserSecretLoop(
             || !await tenants.OwnsNameAsync(ResourceJson.Read<KafkaUser>(live.Json), cancellationToken)
         )
             return;
-        var credential = await credentials.RefreshAsync(live, access, cancellationToken);
-        await status.WriteAsync(
+        var credential = CredentialsStatus.Read(live) is null
+            ? await credentials.RefreshAsync(live, access, cancellationToken)
+            : await rotator.RefreshAsync(live, access, cancellationToken);
+        // A rotation may have started since the read, and this status would hide its new name.
+        await status.WriteOrConflictAsync(
             live,
             UserStatus.Ready(live, live.At("status", "userName")!.Value.GetString()!, credential, status.Now),
             cancellationToken
@@ -106,6 +111,11 @@ internal sealed class UserSecretLoop(
         if (credential is not null)
             reconciled.Record(live, access, credential);
     }
+
+    /// <summary>Returns whether a grace period has ended and the status does not report that yet.</summary>
+    private bool HasGracePeriodEnded(KubeObject user) =>
+        CredentialsStatus.Read(user)?.Previous is { Expired: not true } previous
+        && previous.ValidUntil <= time.GetUtcNow();
 
     /// <summary>
     /// Logs a failure and continues. A user or cluster that fails, possibly forever, must not block the renewal of

@@ -170,6 +170,17 @@ spec:
                     format: int32
                     minimum: 1
                     maximum: 3649
+                  rotation:
+                    description: "Enables graceful rotation: a new credential gets another name in Kafka, and the previous credential keeps working for a grace period. If omitted, a rotation replaces a password immediately."
+                    type: object
+                    properties:
+                      gracePeriod:
+                        description: How long the previous credential keeps working after a rotation, such as 1h. A new value also applies to a grace period that is in progress.
+                        default: "1h"
+                        type: string
+                        minLength: 2
+                        maxLength: 16
+                        pattern: ^([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
                   type:
                     description: Either mtls (a client certificate that the operator issues and renews) or scram-sha-512 (a password). A listener of the cluster must support the type. Changing it requires the gitopskafka.io/allow-credential-change annotation.
                     type: string
@@ -369,6 +380,33 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
+              credentials:
+                description: Names and grace period of the credentials. Set only with spec.authentication.rotation.
+                type: object
+                properties:
+                  activeUserName:
+                    description: Name in Kafka that the credential in the Secret authenticates as.
+                    type: string
+                  previous:
+                    description: The credential that the last rotation replaced. Not set once it has been revoked.
+                    type: object
+                    properties:
+                      expired:
+                        description: If true, the grace period has ended, and the credential is about to be revoked.
+                        type: boolean
+                      userName:
+                        description: Name in Kafka that the previous credential authenticates as.
+                        type: string
+                      validUntil:
+                        description: End of the grace period.
+                        type: string
+                        format: date-time
+                  userNames:
+                    description: All names in Kafka that can have a password, ACLs or quotas of this user.
+                    type: array
+                    items:
+                      type: string
+                    x-kubernetes-list-type: atomic
               observedGeneration:
                 description: The metadata.generation that this status is based on.
                 type: integer

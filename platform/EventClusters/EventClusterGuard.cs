@@ -82,6 +82,9 @@ internal static class EventClusterGuard
             yield return requirement;
         if (user.Spec.Authentication?.Type != ListenerAuthenticationType.Mtls)
             yield return "spec.authentication.type to mtls";
+        // A revocation could lock out a process that has not loaded the new certificate, and nothing could then be fixed.
+        if (user.Spec.Authentication?.Rotation is not null)
+            yield return "spec.authentication to have no rotation";
         if (user.Spec.Secret.Name is { } secret && secret != user.Metadata.Name)
             yield return $"spec.secret.name to {user.Metadata.Name}";
     }

@@ -200,6 +200,16 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         CancellationToken cancellationToken
     ) => ReadAsync("describe-users", admin => admin.DescribeUsersAsync(name, cancellationToken), cancellationToken);
 
+    public virtual Task<ImmutableSortedDictionary<int, BrokerUserView>> DescribeUserPerBrokerAsync(
+        string name,
+        CancellationToken cancellationToken
+    ) =>
+        ReadAsync(
+            "describe-user-per-broker",
+            admin => admin.DescribeUserPerBrokerAsync(name, cancellationToken),
+            cancellationToken
+        );
+
     public virtual Task SetPasswordAsync(
         string user,
         Password password,

@@ -117,6 +117,14 @@ public interface IKafkaAdmin
     Task ValidateBrokerConfigAsync(IReadOnlyDictionary<string, string?> changes, CancellationToken cancellationToken);
 
     /// <summary>
+    /// Returns what each live broker knows about a user, by broker ID. The call fails if any of them does not respond.
+    /// </summary>
+    Task<ImmutableSortedDictionary<int, BrokerUserView>> DescribeUserPerBrokerAsync(
+        string name,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>
     /// Makes a broker reload the changed certificate files of all its listeners. Existing connections stay open.
     /// </summary>
     /// <param name="listener">Any TLS listener of the broker, by its name in the Kafka configuration.</param>

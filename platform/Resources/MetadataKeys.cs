@@ -147,6 +147,12 @@ public static class MetadataKeys
     /// </summary>
     public const string Rotate = Prefix + "rotate";
 
+    /// <summary>The annotation on a user's Secret with the name of the credential that is in its grace period.</summary>
+    public const string PreviousUserName = Prefix + "previous-user-name";
+
+    /// <summary>The annotation on a user's Secret with the start of that grace period.</summary>
+    public const string RotatedAt = Prefix + "rotated-at";
+
     /// <summary>
     /// The annotation that requests the rotation of a CA, on a KafkaCluster or on the Secret of the webhook's CA.
     /// </summary>

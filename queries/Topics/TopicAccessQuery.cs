@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
@@ -36,7 +37,9 @@ public sealed class TopicAccessQuery(LiveResources resources, KafkaStatePoller k
                 .OrderBy(name => name != AclBinding.Wildcard)
                 .ThenBy(name => name, StringComparer.Ordinal),
         ];
-        var usersByName = users.ToLookup(user => user.UserName, StringComparer.Ordinal);
+        var usersByName = users
+            .SelectMany(user => RotationNames.Managed(user, user.Status?.Credentials), (user, name) => (user, name))
+            .ToLookup(entry => entry.name, entry => entry.user, StringComparer.Ordinal);
         var principals = new ListRequest { Page = page, PageSize = PageSize }
             .PageOf(mode == AccessMode.NoAuthorizer ? [] : names)
             .Map(name => Describe(name, usersByName[name].FirstOrDefault()?.Key, superUsers, authorizer));

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
@@ -40,7 +41,8 @@ public sealed class UserQuery(ResourceViewQuery views, LiveResources resources, 
     {
         var cluster = resources.Find(viewer, user.ClusterKey)?.Resource as KafkaCluster;
         var polled = kafka.Watch(viewer, user.ClusterKey).Users;
-        var live = polled.Value?.GetValueOrDefault(user.UserName, UserView.None).Acls;
+        var activeName = RotationNames.Active(user, user.Status?.Credentials);
+        var live = polled.Value?.GetValueOrDefault(activeName, UserView.None).Acls;
         var quotas = user.Spec.Quotas;
         return new UserDetails(
             UserColumns.Of(user),
@@ -56,6 +58,7 @@ public sealed class UserQuery(ResourceViewQuery views, LiveResources resources, 
         )
         {
             SecretName = user.Status?.Secret,
+            Credentials = user.Status?.Credentials,
             HasAuthorizer = cluster is null ? null : cluster.Spec.Authorization is not null,
             IsSuperUser = cluster?.Spec.Authorization?.SuperUsers.Contains(user.UserName, StringComparer.Ordinal),
         };
@@ -72,6 +75,9 @@ public sealed record UserDetails(
 {
     /// <summary>The name of the Secret that holds the credential.</summary>
     public string? SecretName { get; init; }
+
+    /// <summary>The names in Kafka of a user with graceful rotation; otherwise null.</summary>
+    public CredentialsStatus? Credentials { get; init; }
 
     /// <summary>Whether the cluster enforces ACLs; null if the cluster is unknown.</summary>
     public bool? HasAuthorizer { get; init; }

@@ -217,6 +217,21 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
             cancellationToken
         );
 
+    public Task<ImmutableSortedDictionary<int, BrokerUserView>> DescribeUserPerBrokerAsync(
+        string name,
+        CancellationToken cancellationToken
+    ) =>
+        cluster.RespondAsync(
+            isWrite: false,
+            () =>
+            {
+                var user = cluster.Users.View(name).GetValueOrDefault(name, UserView.None);
+                var view = new BrokerUserView(user.Iterations is not null, user.Acls);
+                return cluster.Brokers.Live.ToImmutableSortedDictionary(broker => broker.Id, _ => view);
+            },
+            cancellationToken
+        );
+
     public Task<bool> RemovePasswordAsync(string user, CancellationToken cancellationToken) =>
         cluster.RespondAsync(isWrite: true, () => cluster.Users.RemovePassword(user), cancellationToken);
 

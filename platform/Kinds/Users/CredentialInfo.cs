@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Kinds.Users.Rendering;
+
 namespace GitOpsKafka.Platform.Kinds.Users;
 
 /// <summary>The reportable metadata of a credential, without the secret itself. Immutable.</summary>
@@ -8,4 +10,19 @@ namespace GitOpsKafka.Platform.Kinds.Users;
 /// The rotation request that produced the credential
 /// (<see cref="GitOpsKafka.Platform.Resources.MetadataKeys.Rotate"/>), or null if there was none.
 /// </param>
-public sealed record CredentialInfo(string Secret, DateTimeOffset? Expiry, DateTimeOffset RenewAt, string? Rotation);
+public sealed record CredentialInfo(string Secret, DateTimeOffset? Expiry, DateTimeOffset RenewAt, string? Rotation)
+{
+    /// <summary>The names in Kafka of a user with graceful rotation; otherwise null.</summary>
+    public CredentialsStatus? Names { get; init; }
+
+    public static CredentialInfo Of(KafkaUser user, UserCredential credential, string? rotation)
+    {
+        var issued = (credential as UserCredential.WithCertificate)?.Issued;
+        return new CredentialInfo(
+            UserSecrets.KeyOf(user).Name,
+            issued?.Certificate.NotAfter,
+            issued is null ? DateTimeOffset.MaxValue : UserCertificates.RenewAt(issued, user),
+            rotation
+        );
+    }
+}

@@ -84,4 +84,7 @@ public sealed record KafkaUserStatus : ResourceStatus
 
     [Description("Last handled value of the gitopskafka.io/rotate annotation.")]
     public string? Rotation { get; init; }
+
+    [Description("Names and grace period of the credentials. Set only with spec.authentication.rotation.")]
+    public CredentialsStatus? Credentials { get; init; }
 }

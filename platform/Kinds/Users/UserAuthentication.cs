@@ -38,4 +38,10 @@ public sealed record UserAuthentication
             + "Must be set together with validityDays and be less than that value."
     )]
     public int? RenewalDays { get; init; }
+
+    [Description(
+        "Enables graceful rotation: a new credential gets another name in Kafka, and the previous credential keeps "
+            + "working for a grace period. If omitted, a rotation replaces a password immediately."
+    )]
+    public CredentialRotation? Rotation { get; init; }
 }

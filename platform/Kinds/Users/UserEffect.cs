@@ -38,6 +38,15 @@ public abstract record UserEffect : Effect
         public override RiskClass Risk => RiskClass.Safe;
     }
 
+    /// <summary>Revokes the credential that a graceful rotation replaced, after its grace period.</summary>
+    /// <param name="Name">The name in Kafka that the credential belongs to.</param>
+    public sealed record RetireCredential(string User, string Name) : UserEffect
+    {
+        public override string Describe() => $"revoke the previous credential of user {User}, which is named {Name}";
+
+        public override RiskClass Risk => RiskClass.Safe;
+    }
+
     /// <summary>Adds and removes ACLs of a user.</summary>
     /// <param name="Added">Sorted by their text, like the removed ACLs.</param>
     public sealed record AlterAcls(string User, ImmutableArray<AclBinding> Added, ImmutableArray<AclBinding> Removed)

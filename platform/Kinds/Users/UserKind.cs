@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Kinds.Users.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -55,6 +56,7 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
             .. UserNameRules.All,
             .. PrincipalRules.All,
             .. CredentialRules.All,
+            .. RotationRules.All,
             .. AclRules.All,
             .. GrantRules.All,
             .. QuotaRules.All,
@@ -68,7 +70,12 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
         var user = (KafkaUser)resource;
         if (user.ClusterKey.IsExternalCluster())
             return ExternalUserPlanning.StateOf(user, observed);
-        return observed.Users.GetValueOrDefault(user.ClusterKey)?.GetValueOrDefault(user.UserName, UserView.None);
+        if (observed.Users.GetValueOrDefault(user.ClusterKey) is not { } users)
+            return null;
+        var status = CredentialsStatus.Read(observed.Find(ResourceKinds.ObjectOf(user.Key)));
+        return RotationNames.AreUsedBy(user, status)
+            ? RotationPlan.SelectViews(user, status, users)
+            : users.GetValueOrDefault(user.UserName, UserView.None);
     }
 
     IEnumerable<Finding> ITenantKind.CheckName(Resource resource, TenantGrant grant) =>

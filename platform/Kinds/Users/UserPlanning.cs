@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -25,21 +26,22 @@ internal static class UserPlanning
                 ? difference.ToChange([], ExternalDifferences.None, blocked)
                 : null;
         var view = users.GetValueOrDefault(user.UserName, UserView.None);
-        var effects = PlanEffects(difference, user, view).ToList();
+        var rotation = RotationPlan.Of(difference, user, users);
+        var effects = rotation?.Effects ?? [.. PlanEffects(difference, user, view)];
         // As with topics, only a worker that applies a change can settle the status.
         if (
             !difference.MustApply
             && !difference.IsUnsettled
             && !difference.WasRejected
             && difference.ClusterMissingSince is null
-            && effects.Count == 0
+            && effects.IsEmpty
             && blocked is null
         )
             return null;
-        var rotationRequest = PendingRotationRequest(difference, user);
+        var rotationRequest = rotation is null ? PendingRotationRequest(difference, user) : rotation.Request;
         var change = difference.ToChange(
             effects,
-            FindExternalDifferences(difference, user, view, effects, rotationRequest),
+            rotation?.Differences ?? FindExternalDifferences(difference, user, view, effects, rotationRequest),
             blocked
         );
         return
@@ -71,6 +73,13 @@ internal static class UserPlanning
             )
         )
             yield return new UserEffect.TakePassword(user.UserName);
+        foreach (var effect in PlanPermissions(user, view))
+            yield return effect;
+    }
+
+    /// <summary>Returns the effects that give a user its ACLs and quotas.</summary>
+    internal static IEnumerable<Effect> PlanPermissions(KafkaUser user, UserView view)
+    {
         var desired = AclBinding.Of(user).ToImmutableHashSet();
         if (!desired.SetEquals(view.Acls))
             yield return new UserEffect.AlterAcls(
@@ -82,7 +91,7 @@ internal static class UserPlanning
             yield return new UserEffect.SetQuotas(user.UserName, limits);
     }
 
-    private static bool HasCredential(
+    internal static bool HasCredential(
         ResourceDifference difference,
         UserAuthentication authentication,
         UserView view
@@ -128,7 +137,7 @@ internal static class UserPlanning
     /// Returns the drift, which is everything that differs although the manifest was applied. Each rotation request and
     /// each period without the cluster counts as a separate occurrence.
     /// </summary>
-    private static ExternalDifferences FindExternalDifferences(
+    internal static ExternalDifferences FindExternalDifferences(
         ResourceDifference difference,
         KafkaUser user,
         UserView view,

@@ -39,6 +39,11 @@ public static class UserStatus
             Secret = credential?.Secret,
             CertificateExpiry = credential?.Expiry,
             Rotation = credential?.Rotation,
+            // The names of a deleted Secret still have access in Kafka.
+            Credentials =
+                credential is null && live.At("spec", "authentication") is not null
+                    ? CredentialsStatus.Read(live)
+                    : credential?.Names,
         };
 
     /// <inheritdoc cref="MissingParent.HealthOf"/>

@@ -56,6 +56,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
             .AddSingleton<TeardownLoop>()
             .AddSingleton<ThrottleLoop>()
             .AddSingleton<UserRemovalLoop>()
+            .AddSingleton<UserSecretLoop>()
             .AddSingleton<ConnectLoop>()
             .AddSingleton<ConnectorRemovalLoop>()
             .AddMetrics()
@@ -102,6 +103,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
         {
             loops.Add(provider.GetRequiredService<BackupLoop>().RunAsync);
             loops.Add(provider.GetRequiredService<TopicRemovalLoop>().RunAsync);
+            loops.Add(provider.GetRequiredService<UserSecretLoop>().RunAsync);
         }
 
         await RunLoopsAsync(cancellationToken, [.. loops]);

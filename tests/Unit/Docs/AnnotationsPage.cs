@@ -99,6 +99,12 @@ internal static class AnnotationsPage
             "Secret with a CA key",
             "The number of CAs of this kind that the cluster has had.",
         ],
+        [
+            "gitopskafka.io/previous-user-name",
+            "Secret of a KafkaUser",
+            "The name of the credential that is in its grace period.",
+        ],
+        ["gitopskafka.io/rotated-at", "Secret of a KafkaUser", "The start of that grace period."],
         ["gitopskafka.io/ca-rotated-for", "Secret with a CA key", "The last rotation request that was handled."],
         [
             "gitopskafka.io/ca-trusted-since",

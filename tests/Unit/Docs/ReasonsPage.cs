@@ -45,6 +45,11 @@ internal static class ReasonsPage
             "Wait for the cluster, or see [TLS certificates](../guides/tls.md).",
         ],
         [
+            "CredentialNotPropagated",
+            "A graceful rotation waits, because a broker has not applied the new password or ACLs yet.",
+            "Check the brokers that the message names. Clients keep using the current credential.",
+        ],
+        [
             "BrokersNotReady",
             "The replication factor of a topic cannot change while a broker is unavailable.",
             "Restore the brokers that the message names.",

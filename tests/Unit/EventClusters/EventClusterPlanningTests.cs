@@ -86,6 +86,7 @@ public sealed class EventClusterPlanningTests
         """[{"resource":{"type":"topic","name":"*"},"operations":["All"],"permission":"deny"}]""",
         "spec.acls to contain no deny ACL"
     )]
+    [InlineData(2, "authentication", """{"type":"mtls","rotation":{}}""", "spec.authentication to have no rotation")]
     [InlineData(3, "authentication", null, "spec.authentication.type to mtls")]
     public void Manifest_that_the_processes_could_not_use_is_blocked(
         int resource,

@@ -51,6 +51,12 @@ internal static class ConnectFiles
         files.Remove(JmxExporter.File);
         if (identity.Dependencies.User?.Status is { } user)
             files["credential"] = $"{user.CertificateExpiry:O} {user.Rotation}";
+        // A graceful rotation also happens without a request, for example when a user-provided password changes.
+        if (
+            identity.Dependencies.User?.Status is { Credentials.ActiveUserName: { } active } status
+            && active != status.UserName
+        )
+            files["userName"] = active;
         return CanonicalJson.Hash(JsonSerializer.SerializeToElement(files))[..16];
     }
 

@@ -50,8 +50,15 @@ internal static class KarapaceFiles
                 (UserCertificate, UserCertificate),
                 (UserKey, UserKey)
             );
+        // The kubelet reads each projection separately, so the name and the password must be in the same one.
         if (related.User is { Spec.Authentication.Type: ListenerAuthenticationType.ScramSha512 } user)
-            yield return Projection(UserSecrets.KeyOf(user).Name, (UserSecrets.PasswordFile, "password"));
+            yield return related.HasRotatingUserName
+                ? Projection(
+                    UserSecrets.KeyOf(user).Name,
+                    (UserSecrets.PasswordFile, "password"),
+                    (UserSecrets.UsernameFile, "username")
+                )
+                : Projection(UserSecrets.KeyOf(user).Name, (UserSecrets.PasswordFile, "password"));
         if (identity.Spec.Tls is { } tls)
             yield return Projection(tls.SecretName, (tls.Certificate, ServerCertificate), (tls.Key, ServerKey));
         // Only registry pods connect to each other and must trust their own CA. On a proxy, trusting that CA would

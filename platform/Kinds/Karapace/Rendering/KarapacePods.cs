@@ -113,7 +113,7 @@ internal static class KarapacePods
             [
                 "python3",
                 "-c",
-                KarapaceStartScript.Text,
+                related.HasRotatingUserName ? KarapaceStartScript.TextWithUserName : KarapaceStartScript.Text,
                 identity.Resource is SchemaRegistry ? "karapace" : "karapace.kafka_rest_apis",
             ],
             Env =

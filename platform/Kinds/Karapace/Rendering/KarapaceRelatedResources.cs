@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Karapace.Rendering;
@@ -19,6 +20,11 @@ internal sealed record KarapaceRelatedResources(
     SchemaRegistry? Registry = null
 )
 {
+    /// <summary>Whether the user name changes with each password, so that the pods must read both together.</summary>
+    public bool HasRotatingUserName =>
+        User is { Spec.Authentication.Type: ListenerAuthenticationType.ScramSha512 } user
+        && RotationNames.AreUsedBy(user, user.Status?.Credentials);
+
     /// <summary>Returns the resources that must exist before the pods can be rendered.</summary>
     public static IEnumerable<ResourceKey> ReferencedKeys(KarapaceIdentity identity)
     {

@@ -9,7 +9,13 @@ namespace GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 internal static class KarapaceStartScript
 {
     /// <summary>The script. Its argument is the Python module to run.</summary>
-    public const string Text = """
+    public const string Text = Prepare + Serve;
+
+    /// <summary>The script for a user with graceful rotation, whose name comes from the Secret.</summary>
+    public const string TextWithUserName =
+        Prepare + "os.environ[\"KARAPACE_SASL_PLAIN_USERNAME\"] = read(\"username\")\n" + Serve;
+
+    private const string Prepare = """
         import base64, hashlib, json, os, secrets, signal, subprocess, sys
 
         FILES, WORK = "/etc/kafka-certs/", "/run/kafka/"
@@ -55,6 +61,10 @@ internal static class KarapaceStartScript
             os.environ["KARAPACE_SERVER_TLS_CAFILE"] = write("trusted.pem", read("clients-ca.crt") + "\n" + read("server-ca.crt"))
         if read("registry-ca.crt"):
             os.environ["KARAPACE_REGISTRY_CA"] = FILES + "registry-ca.crt"
+
+        """;
+
+    private const string Serve = """
         server = subprocess.Popen([sys.executable, "-m", sys.argv[1]])
         signal.signal(signal.SIGTERM, lambda *_: server.terminate())
         patience = 30

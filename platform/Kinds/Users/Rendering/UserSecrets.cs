@@ -19,7 +19,7 @@ public static class UserSecrets
 
     public const string KeyFile = "user.key";
 
-    private const string UsernameFile = "username";
+    public const string UsernameFile = "username";
 
     private const string TrustFile = "ca.crt";
 

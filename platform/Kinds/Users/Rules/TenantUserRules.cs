@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -30,13 +32,32 @@ internal static class TenantUserRules
                     Print.Value(name),
                     "is reserved in this cluster; choose another name"
                 );
+            else if (ClaimsSuperUser(RotationNames.Rename(user, name), grant))
+                yield return Finding.Invalid(
+                    path,
+                    Print.Value(name),
+                    "would rotate to a name that is reserved in this cluster; "
+                        + "choose another name, or remove spec.authentication.rotation"
+                );
         }
     }
 
+    /// <summary>Returns the users that share a name in Kafka, including the names for graceful rotation.</summary>
     public static IEnumerable<KafkaUser> FindWithSameName(KafkaUser user, IRelatedResources related) =>
-        NamesOf(user)
-            .SelectMany(name => related.FindByIndex(UserNameRules.ByUserName, ResourceIndex.NamespaceOf(user), name))
-            .Where(user.HasSameParentAs);
+        from name in NamesOf(user)
+        from other in related.FindByIndex(
+            RotationRules.ByStem,
+            ResourceIndex.NamespaceOf(user),
+            RotationNames.StemOf(name)
+        )
+        where
+            user.HasSameParentAs(other)
+            && (
+                other.UserName == name
+                || RotationNames.IsClaimedBy(other, name)
+                || RotationNames.IsClaimedBy(RotationNames.Rename(user, name), other.UserName)
+            )
+        select other;
 
     /// <summary>Checks the ACLs that allow something. A deny ACL restricts only the tenant's own user.</summary>
     public static IEnumerable<Finding> CheckAcls(KafkaUser user, Tenant tenant) =>
@@ -68,6 +89,11 @@ internal static class TenantUserRules
     /// </summary>
     private static string[] NamesOf(KafkaUser user) =>
         user.Status?.UserName is { } created && created != user.UserName ? [user.UserName, created] : [user.UserName];
+
+    /// <summary>A name for graceful rotation only adds a suffix, so it has the tenant's prefix.</summary>
+    private static bool ClaimsSuperUser(KafkaUser user, TenantGrant grant) =>
+        grant.Cluster is KafkaCluster { Spec.Authorization.SuperUsers: { } superUsers }
+        && superUsers.Any(name => RotationNames.IsClaimedBy(user, name));
 
     private static IEnumerable<Finding> CheckTopicAcl(AclEntry entry, Tenant tenant)
     {

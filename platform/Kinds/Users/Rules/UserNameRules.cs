@@ -20,7 +20,7 @@ internal static class UserNameRules
 
     private const string NameIsReserved = "is reserved; choose another name";
 
-    public static readonly ResourceIndex<KafkaUser> ByUserName = new(user => user.UserName);
+    private static readonly ResourceIndex<KafkaUser> ByUserName = new(user => user.UserName);
 
     public static IEnumerable<Rule> All { get; } =
     [

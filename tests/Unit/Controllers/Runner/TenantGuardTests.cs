@@ -45,6 +45,46 @@ public sealed class TenantGuardTests
             Assert.Null(await _platform.Api.GetAsync(new ObjectKey(ResourceType.Secrets, "shop", name), default));
         });
 
+    [Theory]
+    [InlineData("shop-ops", false)]
+    [InlineData("shop-ops", true)]
+    [InlineData("shop-web", false)]
+    [InlineData("shop-web", true)]
+    public void Graceful_rotation_takes_no_name_of_a_super_user_or_of_another_namespace(
+        string name,
+        bool isOnlyInStatus
+    ) =>
+        Run(async worker =>
+        {
+            await _platform.ApplyAsync(
+                Of(
+                    ResourceKinds.Users,
+                    """{"metadata": {"name": "audit", "namespace": "streaming"}, "spec": {"clusterRef": {"name": "orders"}, "userName": "shop-web_alt"} }"""
+                )
+            );
+            await _platform.WaitAsync(1);
+            var user = User(name, "shop.carts");
+            Assert.IsType<Outcome.Applied>(await worker.ApplyAsync(ChangeRequests.Of(user), user));
+            if (isOnlyInStatus)
+            {
+                await _platform.Api.ApplyStatusAsync(
+                    Of(
+                        ResourceKinds.Users,
+                        $$"""{"metadata": {"name": "{{name}}", "namespace": "shop"}, "status": {"credentials": {"userNames": ["{{name}}_alt"]} } }"""
+                    ),
+                    new ApplyOptions("kubectl"),
+                    default
+                );
+            }
+
+            var rotation = isOnlyInStatus ? "" : ""","rotation":{}""";
+            user = Resource("KafkaUser", name, $$""" "authentication":{"type":"scram-sha-512"{{rotation}} } """);
+            var outcome = await worker.ApplyAsync(ChangeRequests.Of(user), user);
+
+            Assert.Matches("NotGranted|OwnedByAnotherNamespace", Assert.IsType<Outcome.Failed>(outcome).Reason);
+            Assert.Equal([name], (await _platform.Orders.DescribeUsersAsync(null, default)).Keys);
+        });
+
     [Fact]
     public void Cluster_in_a_namespace_that_is_not_watched_counts_as_missing() =>
         Run(
@@ -139,7 +179,7 @@ public sealed class TenantGuardTests
         _platform.ApplyAsync(
             OrdersCluster(
                 $$"""
-                {"version": "4.2.1", "authorization": {"type": "simple", "superUsers": ["shop-admin"]}, "tenants": [{{tenant}}],
+                {"version": "4.2.1", "authorization": {"type": "simple", "superUsers": ["shop-admin", "shop-ops_alt"]}, "tenants": [{{tenant}}],
                  "listeners": [{"name": "login", "port": 9093, "authentication": {"type": "scram-sha-512"} }] }
                 """
             )

@@ -32,6 +32,11 @@ internal sealed class UserFixture
 
     public IKafkaAdmin Kafka => _platform.Orders;
 
+    public DateTimeOffset Now => _platform.Clock.GetUtcNow();
+
+    /// <summary>Replaces the clusters that <see cref="ApplyAsync"/> uses.</summary>
+    public IKafkaAdminProvider? WorkerKafka { get; set; }
+
     /// <summary>Whether the loops' writes to Kafka fail as if no broker responded.</summary>
     public bool IsKafkaUnavailable { get; set; }
 
@@ -89,7 +94,12 @@ internal sealed class UserFixture
     public async Task<bool> CanAuthenticateAsync() =>
         _platform.OrdersCluster.Accepts("checkout", await GetPasswordAsync());
 
-    public bool Accepts(string password) => _platform.OrdersCluster.Accepts("checkout", password);
+    public bool Accepts(string password) => Accepts("checkout", password);
+
+    public bool Accepts(string user, string password) => _platform.OrdersCluster.Accepts(user, password);
+
+    public Task PatchAsync(ObjectKey key, string json) =>
+        _platform.Api.PatchAsync(key, Patch(json), "kubectl", default);
 
     /// <summary>Applies an object, such as a Secret, directly to the API server.</summary>
     public Task ApplyObjectAsync(KubeObject resource) => _platform.ApplyAsync(resource);
@@ -106,7 +116,7 @@ internal sealed class UserFixture
         await using var services = TestWorkerServices
             .Create(
                 new GitOpsKafka.Tests.Unit.Controllers.Applying.InterceptingKubernetesApi(_platform.Api, before, after),
-                new InterceptingKafka(_platform.Kafka, before, after),
+                new InterceptingKafka(WorkerKafka ?? _platform.Kafka, before, after),
                 _platform.Clock
             )
             .BuildServiceProvider();

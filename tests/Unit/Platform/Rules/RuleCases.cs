@@ -19,6 +19,7 @@ internal static class RuleCases
         .. TopicCases.All,
         .. InheritedRetentionCases.All,
         .. UserCases.All,
+        .. RotationCases.All,
         .. ExternalClusterCases.All,
         .. CommonRuleCases.All,
         .. TenantCases.All,

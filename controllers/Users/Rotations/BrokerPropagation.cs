@@ -1,0 +1,74 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Users.Rotations;
+
+/// <summary>
+/// Waits until every live broker has applied a change of a user. The controller confirms a change before the brokers
+/// have it, and a client that got the credential earlier would fail on a broker that is behind. A broker that is not
+/// live catches up before it accepts clients. Thread-safe.
+/// </summary>
+internal sealed class BrokerPropagation(IKafkaAdminProvider kafka, TimeProvider time)
+{
+    /// <summary>After this many polls, the change reports the wait in its status and continues there.</summary>
+    private const int MaxPolls = 20;
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>
+    /// A broker reports a password slightly before its listeners accept it: it publishes a new metadata image first,
+    /// and updates its credential cache later in the same pass. Source: Kafka's BrokerMetadataPublisher.
+    /// </summary>
+    private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(2);
+
+    /// <summary>Waits until no broker reports a password for the user's name.</summary>
+    /// <returns>Null if that is the case; otherwise the reason to wait.</returns>
+    public Task<StepResult.Requeue?> WaitUntilNoPasswordAsync(KafkaUser user, CancellationToken cancellationToken) =>
+        WaitAsync(user.ClusterKey, user.UserName, view => !view.HasPassword, cancellationToken);
+
+    /// <summary>Waits until a client can use every broker under the user's name.</summary>
+    /// <returns>Null if that is the case; otherwise the reason to wait.</returns>
+    public async Task<StepResult.Requeue?> WaitUntilUsableAsync(KafkaUser user, CancellationToken cancellationToken)
+    {
+        var needsPassword = user.Spec.Authentication!.Type != ListenerAuthenticationType.Mtls;
+        var wait = await WaitAsync(
+            user.ClusterKey,
+            user.UserName,
+            view => view.HasPassword == needsPassword && view.Acls.SetEquals(AclBinding.Of(user)),
+            cancellationToken
+        );
+        if (wait is null)
+            await Task.Delay(SettleTime, time, cancellationToken);
+        return wait;
+    }
+
+    private async Task<StepResult.Requeue?> WaitAsync(
+        ResourceKey cluster,
+        string name,
+        Func<BrokerUserView, bool> condition,
+        CancellationToken cancellationToken
+    )
+    {
+        for (var poll = 1; ; poll++)
+        {
+            var views = await kafka.For(cluster).DescribeUserPerBrokerAsync(name, cancellationToken);
+            var behind = views.Where(view => !condition(view.Value)).Select(view => view.Key).ToList();
+            if (!views.IsEmpty && behind.Count == 0)
+                return null;
+            if (poll == MaxPolls)
+                return new StepResult.Requeue(
+                    "CredentialNotPropagated",
+                    $"the rotation waits until all brokers have applied the changes of user {name}; "
+                        + (
+                            views.IsEmpty
+                                ? "no broker is live"
+                                : $"brokers that are behind: {string.Join(", ", behind)}"
+                        )
+                );
+            await Task.Delay(PollInterval, time, cancellationToken);
+        }
+    }
+}

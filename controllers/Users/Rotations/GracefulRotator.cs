@@ -1,0 +1,157 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rendering;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Users.Rotations;
+
+/// <summary>
+/// Reconciles the users that have graceful rotation (decision 0064). A new credential reaches the Secret only after
+/// every broker accepts it, and the previous one is revoked only after its grace period. Every step starts from the
+/// state in the Secret, so another worker can continue after a crash at any point. Thread-safe.
+/// </summary>
+internal sealed class GracefulRotator(
+    IKubernetesApi kubernetes,
+    CredentialReconciler credentials,
+    RotationAccessWriter accessWriter,
+    BrokerPropagation propagation,
+    TimeProvider time
+)
+{
+    /// <summary>Reconciles the Secret of a user, and its passwords, ACLs and quotas in Kafka.</summary>
+    /// <returns>The credential, which is null if the user no longer has one, or the reason to wait.</returns>
+    public async Task<Awaited<CredentialInfo?>> ReconcileAsync(
+        ChangeRun run,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = run.Resource.Live!;
+        var user = ResourceJson.Read<KafkaUser>(live.Json);
+        if (await accessWriter.CheckOwnershipAsync(user, cancellationToken) is { } notOwned)
+            return notOwned;
+        if (user.Spec.Authentication is not { } authentication)
+        {
+            var ownNameOnly = new RotationAccess(user, RotationNames.Granted(user, user.UserName), []);
+            await accessWriter.WriteAsync(run, ownNameOnly, isTransition: false, cancellationToken);
+            return new(Value: null);
+        }
+
+        var liveSecret = await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken);
+        CredentialReconciler.EnsureOwned(user, liveSecret);
+        var stored = RotationSecrets.Read(
+            user,
+            liveSecret ?? await credentials.FindPreviousSecretAsync(user, cancellationToken)
+        );
+        var current = RotationNames.Rename(user, RotationStep.CurrentNameOf(user, stored));
+        var (resolved, wait) = await credentials.ResolveCredentialAsync(
+            current,
+            stored?.Credential,
+            access,
+            cancellationToken
+        );
+        if (wait is not null)
+            return wait;
+
+        // A revocation precedes the Secret, which is the only record that the previous credential exists.
+        var step = RotationStep.Of(user, stored, resolved, time.GetUtcNow());
+        await accessWriter.WriteAsync(run, step.Access, step.IsTransition, cancellationToken);
+        var secret = new RotationSecretWriter(kubernetes, user, live.Uid, access, liveSecret);
+        await secret.SaveAsync(step.State, cancellationToken);
+        await credentials.SetPasswordAsync(current, step.State.Credential, cancellationToken);
+        var (state, pending) = await RotateIfDueAsync(step, secret, access, cancellationToken);
+        if (pending is not null)
+            return pending;
+        if (step.NextName is not null || stored is null)
+            run.CompletedSteps.Add(new UserEffect.GiveCredential(state.UserName, authentication.Type).Describe());
+        return new(secret.Describe(state, time.GetUtcNow()));
+    }
+
+    /// <summary>
+    /// Updates the Secret to match the cluster, renews a certificate that is due, and reports the end of a grace
+    /// period. It does not write to Kafka: the reconciler requests the revocation when it sees the status.
+    /// </summary>
+    /// <returns>Null if the Secret is missing, belongs to another owner or has no credential.</returns>
+    public async Task<CredentialInfo?> RefreshAsync(
+        KubeObject live,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        var user = ResourceJson.Read<KafkaUser>(live.Json);
+        if (
+            await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken) is not { } liveSecret
+            || !UserSecrets.IsOwnedBy(user, liveSecret)
+            || RotationSecrets.Read(user, liveSecret) is not { } state
+        )
+            return null;
+        if (state.Credential is UserCredential.WithCertificate certificate)
+        {
+            var current = RotationNames.Rename(user, state.UserName);
+            state = state with { Credential = credentials.Renew(current, certificate, access)! };
+        }
+
+        var secret = new RotationSecretWriter(kubernetes, user, live.Uid, access, liveSecret);
+        await secret.SaveAsync(state, cancellationToken);
+        var credential = secret.Describe(state, time.GetUtcNow());
+        // Only a change may drop a name from the status, because only a change removes its access.
+        var reported = credential.Names ?? new CredentialsStatus { ActiveUserName = state.UserName };
+        var names = RotationNames
+            .Recorded(user.UserName, user.Status?.Credentials)
+            .Union(reported.UserNames, StringComparer.Ordinal);
+        return credential with { Names = reported with { UserNames = [.. names.Order(StringComparer.Ordinal)] } };
+    }
+
+    /// <returns>The state that the Secret has afterward, or the reason to wait.</returns>
+    private async Task<Awaited<RotationState>> RotateIfDueAsync(
+        RotationStep step,
+        RotationSecretWriter secret,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        if (step.NextName is null)
+            return new(step.State);
+        var next = RotationNames.Rename(step.Access.User, step.NextName);
+        var (credential, wait) =
+            step.State.Credential is UserCredential.WithCertificate
+                ? await credentials.ResolveCredentialAsync(next, existing: null, access, cancellationToken)
+                : await StagePasswordAsync(next, step, secret, cancellationToken);
+        wait ??= await propagation.WaitUntilUsableAsync(next, cancellationToken);
+        if (wait is not null)
+            return wait;
+        var rotated = step.Complete(credential, time.GetUtcNow());
+        await secret.SaveAsync(rotated, cancellationToken);
+        return new(rotated);
+    }
+
+    /// <summary>
+    /// Stores the next password in the Secret and then sets it in Kafka, so that every attempt sets the same one.
+    /// </summary>
+    private async Task<Awaited<UserCredential>> StagePasswordAsync(
+        KafkaUser next,
+        RotationStep step,
+        RotationSecretWriter secret,
+        CancellationToken cancellationToken
+    )
+    {
+        var password = step.State.StagedPassword;
+        if (password is null)
+        {
+            // Kafka reports only whether a name has a password. Once no broker reports one, any password that a broker
+            // reports later is the staged one.
+            if (await propagation.WaitUntilNoPasswordAsync(next, cancellationToken) is { } wait)
+                return wait;
+            password = step.Provided ?? Password.Create();
+            await secret.SaveAsync(step.State with { StagedPassword = password }, cancellationToken);
+        }
+
+        var credential = new UserCredential.WithPassword(password);
+        await credentials.SetPasswordAsync(next, credential, cancellationToken);
+        return new(credential);
+    }
+}

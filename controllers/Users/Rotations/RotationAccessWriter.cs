@@ -1,0 +1,77 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Platform.Tenancy;
+
+namespace GitOpsKafka.Controllers.Users.Rotations;
+
+/// <summary>Grants and revokes the access of all names that a user has in Kafka. Thread-safe.</summary>
+internal sealed class RotationAccessWriter(
+    IKafkaAdminProvider kafka,
+    UserWriter users,
+    StatusWriter status,
+    TenantGuard tenants
+)
+{
+    /// <summary>
+    /// Checks the grant against the live user. The change was checked only against its manifest, which lacks the names
+    /// that the status still lists after graceful rotation was disabled.
+    /// </summary>
+    /// <returns>Null if the user owns all its names; otherwise the reason to wait.</returns>
+    public async Task<StepResult.Requeue?> CheckOwnershipAsync(KafkaUser live, CancellationToken cancellationToken) =>
+        await tenants.OwnsNameAsync(live, cancellationToken)
+            ? null
+            : new StepResult.Requeue(
+                TenantAccess.NotGranted,
+                $"a name for the credential rotation of user {live.UserName} is reserved or belongs to another "
+                    + "namespace; ask the cluster's owner to release it"
+            );
+
+    /// <summary>
+    /// Gives each name its access. The status lists a name before Kafka gets anything for it, so that a later change or
+    /// the deletion of the user finds the name even after a crash.
+    /// </summary>
+    /// <param name="isTransition">
+    /// Whether a credential is replaced or revoked. The status then reports that, so that the Secret loop leaves the user
+    /// alone and the planner does not mistake a half-finished rotation for drift.
+    /// </param>
+    public async Task WriteAsync(
+        ChangeRun run,
+        RotationAccess access,
+        bool isTransition,
+        CancellationToken cancellationToken
+    )
+    {
+        var user = access.User;
+        var recorded = user.Status?.Credentials ?? new CredentialsStatus();
+        var names = RotationNames.Managed(user, recorded).Union(access.Granted);
+        // An earlier attempt may already report why the change waits.
+        var mustReport = isTransition && !run.Resource.Live!.IsConditionTrue("Reconciling");
+        if (mustReport || !access.Granted.IsSubsetOf(recorded.UserNames))
+        {
+            var health = new Health.Progressing("Progressing", $"updating the credentials of user {user.UserName}");
+            await status.WriteAsync(
+                run.Resource,
+                live =>
+                    UserStatus.Of(live, health, status.Now) with
+                    {
+                        Credentials = recorded with { UserNames = [.. names] },
+                    },
+                cancellationToken
+            );
+        }
+
+        foreach (var name in names)
+        {
+            var views = await kafka.For(user.ClusterKey).DescribeUsersAsync(name, cancellationToken);
+            foreach (var effect in access.Plan(name, views.GetValueOrDefault(name, UserView.None)))
+            {
+                await users.WriteAsync(user.ClusterKey, effect, cancellationToken);
+                run.CompletedSteps.Add(effect.Describe());
+            }
+        }
+    }
+}

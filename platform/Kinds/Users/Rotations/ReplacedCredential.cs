@@ -1,0 +1,21 @@
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
+
+/// <summary>A credential in its grace period. Immutable.</summary>
+/// <param name="ReplacedAt">When the Secret got the next credential.</param>
+public sealed record ReplacedCredential(string UserName, DateTimeOffset ReplacedAt)
+{
+    /// <summary>Returns the end of the grace period that the user's spec currently has.</summary>
+    public DateTimeOffset ValidUntil(KafkaUser user) =>
+        ReplacedAt
+        + DurationText.Parse(user.Spec.Authentication?.Rotation?.GracePeriod ?? CredentialRotation.DefaultGracePeriod);
+
+    internal PreviousCredentialStatus ToStatus(KafkaUser user, DateTimeOffset now) =>
+        new()
+        {
+            UserName = UserName,
+            ValidUntil = ValidUntil(user),
+            Expired = ValidUntil(user) <= now ? true : null,
+        };
+}

@@ -1,0 +1,98 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
+
+/// <summary>
+/// The planned effects for a user with graceful rotation. They are planned from the status, which can be behind the
+/// Secret. They therefore only request and describe a change, and the worker derives its writes from the Secret
+/// (<see cref="RotationStep"/>). Immutable.
+/// </summary>
+/// <param name="Request">The rotation request that is handled now; null if there is none or it must wait.</param>
+internal sealed record RotationPlan(ImmutableArray<Effect> Effects, ExternalDifferences Differences, string? Request)
+{
+    /// <returns>Null if the user does not have graceful rotation.</returns>
+    public static RotationPlan? Of(
+        ResourceDifference difference,
+        KafkaUser user,
+        ImmutableSortedDictionary<string, UserView> users
+    )
+    {
+        var status = CredentialsStatus.Read(difference.Live);
+        if (!RotationNames.AreUsedBy(user, status))
+            return null;
+        var authentication = user.Spec.Authentication;
+        var active = authentication is null ? user.UserName : RotationNames.Active(user, status);
+        var inGrace = authentication is not null && status?.Previous is { Expired: not true } ? status.Previous : null;
+        var expired = status?.Previous is { Expired: true } ? status.Previous : null;
+        var request =
+            authentication is not null && inGrace is null
+                ? UserPlanning.PendingRotationRequest(difference, user)
+                : null;
+        var returnsToOwnName = inGrace is null && authentication?.Rotation is null && active != user.UserName;
+
+        var effects = new List<Effect>();
+        if (expired?.UserName is { } expiredName)
+            effects.Add(new UserEffect.RetireCredential(user.UserName, expiredName));
+        if (request is not null || returnsToOwnName)
+            effects.Add(new UserEffect.GiveCredential(user.UserName, authentication!.Type));
+        var isTransition = effects.Count > 0;
+
+        var differences = ExternalDifferences.None with { Versions = OccurrencesOf(difference, request, expired) };
+        var granted = RotationNames.Granted(user, active, inGrace?.UserName);
+        var access = new RotationAccess(user, granted, [active, inGrace?.UserName]);
+        foreach (var name in RotationNames.Managed(user, status).Union(granted))
+        {
+            var view = users.GetValueOrDefault(name, UserView.None);
+            var repairs = access.Plan(name, view).ToList();
+            // What a transition is about to grant or revoke is not drift.
+            if (isTransition)
+                repairs.RemoveAll(effect => effect is UserEffect.TakePassword || !granted.Contains(name));
+            else if (
+                name == active
+                && authentication is not null
+                && !UserPlanning.HasCredential(difference, authentication, view)
+            )
+                repairs.Insert(0, new UserEffect.GiveCredential(name, authentication.Type));
+            effects.AddRange(repairs);
+            var drift = UserPlanning.FindExternalDifferences(difference, user, view, repairs, rotationRequest: null);
+            differences = differences.With(drift.Deltas);
+        }
+
+        return new RotationPlan([.. effects], differences, request);
+    }
+
+    /// <summary>Returns the views that the plan reads, as a value that is compared by content.</summary>
+    public static object SelectViews(
+        KafkaUser user,
+        CredentialsStatus? status,
+        ImmutableSortedDictionary<string, UserView> users
+    ) =>
+        // Nested tuples are compared by content, which a list is not.
+        RotationNames
+            .Managed(user, status)
+            .Aggregate(new ValueTuple() as object, (views, name) =>
+                (views, users.GetValueOrDefault(name, UserView.None))
+            );
+
+    /// <summary>
+    /// Makes each rotation and each revocation a separate change. A new manifest is one change, whether or not Kafka
+    /// has been observed yet.
+    /// </summary>
+    private static ImmutableArray<string> OccurrencesOf(
+        ResourceDifference difference,
+        string? request,
+        PreviousCredentialStatus? expired
+    )
+    {
+        string?[] occurrences =
+        [
+            difference.ClusterMissingSince,
+            request,
+            expired?.ValidUntil?.ToString("O", CultureInfo.InvariantCulture),
+        ];
+        return difference.MustApply ? [] : [.. occurrences.OfType<string>()];
+    }
+}

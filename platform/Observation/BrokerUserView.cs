@@ -1,0 +1,7 @@
+using System.Collections.Immutable;
+
+namespace GitOpsKafka.Platform.Observation;
+
+/// <summary>What one broker knows about a user. Immutable.</summary>
+/// <param name="HasPassword">Whether the user has a SCRAM-SHA-512 credential.</param>
+public sealed record BrokerUserView(bool HasPassword, ImmutableHashSet<AclBinding> Acls);
