@@ -82,7 +82,7 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
         TenantUserRules.CheckName((KafkaUser)resource, grant);
 
     IEnumerable<Finding> ITenantKind.CheckLimits(Resource resource, TenantGrant grant, IRelatedResources related) =>
-        TenantUserRules.CheckAcls((KafkaUser)resource, grant.Tenant);
+        TenantUserRules.CheckAcls((KafkaUser)resource, grant);
 
     IEnumerable<Resource> ITenantKind.FindWithSameName(Resource resource, IRelatedResources related) =>
         TenantUserRules.FindWithSameName((KafkaUser)resource, related);

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
@@ -59,29 +60,20 @@ internal static class TenantUserRules
             )
         select other;
 
-    /// <summary>Checks the ACLs that allow something. A deny ACL restricts only the tenant's own user.</summary>
-    public static IEnumerable<Finding> CheckAcls(KafkaUser user, Tenant tenant) =>
-        AclEntry
+    /// <summary>
+    /// Checks the ACLs. A deny ACL normally restricts only the tenant's own user. If a cluster allows everyone on a
+    /// resource without ACLs, the first ACL of any kind there shuts out all other clients. An external cluster may do
+    /// so without reporting it.
+    /// </summary>
+    public static IEnumerable<Finding> CheckAcls(KafkaUser user, TenantGrant grant)
+    {
+        var mayAllowEveryone =
+            grant.Cluster is not KafkaCluster cluster || TenantIsolationRules.AllowsEveryone(cluster);
+        return AclEntry
             .Of(user)
-            .Where(entry => entry.Acl.Permission == AclPermission.Allow)
-            .SelectMany(entry =>
-                entry.Resource.Type switch
-                {
-                    AclResourceType.Topic => CheckTopicAcl(entry, tenant),
-                    AclResourceType.Group => CheckPrefix(entry, tenant.GroupPrefixes, "groupPrefixes"),
-                    AclResourceType.TransactionalId => CheckPrefix(
-                        entry,
-                        tenant.TransactionalIdPrefixes,
-                        "transactionalIdPrefixes"
-                    ),
-                    AclResourceType.Cluster => Forbid(
-                        entry,
-                        operation => operation != AclOperation.IdempotentWrite,
-                        "on the cluster"
-                    ),
-                    _ => Forbid(entry, _ => true, $"on the resource type {Print.EnumValue(entry.Resource.Type)}"),
-                }
-            );
+            .Where(entry => mayAllowEveryone || entry.Acl.Permission == AclPermission.Allow)
+            .SelectMany(entry => CheckAcl(entry, grant.Tenant, mayAllowEveryone));
+    }
 
     /// <summary>
     /// Returns the names that the worker may write to. A deletion removes the user that the status names, and the
@@ -95,8 +87,29 @@ internal static class TenantUserRules
         grant.Cluster is KafkaCluster { Spec.Authorization.SuperUsers: { } superUsers }
         && superUsers.Any(name => RotationNames.IsClaimedBy(user, name));
 
+    private static IEnumerable<Finding> CheckAcl(AclEntry entry, Tenant tenant, bool mayAllowEveryone) =>
+        entry.Resource.Type switch
+        {
+            AclResourceType.Topic => CheckTopicAcl(entry, tenant),
+            AclResourceType.Group => CheckPrefix(entry, tenant.GroupPrefixes, "groupPrefixes"),
+            AclResourceType.TransactionalId => CheckPrefix(
+                entry,
+                tenant.TransactionalIdPrefixes,
+                "transactionalIdPrefixes"
+            ),
+            AclResourceType.Cluster => Forbid(
+                entry,
+                operation => mayAllowEveryone || operation != AclOperation.IdempotentWrite,
+                "on the cluster"
+            ),
+            _ => Forbid(entry, _ => true, $"on the resource type {Print.EnumValue(entry.Resource.Type)}"),
+        };
+
     private static IEnumerable<Finding> CheckTopicAcl(AclEntry entry, Tenant tenant)
     {
+        string[] usablePrefixes = [.. tenant.TopicPrefixes ?? [], .. tenant.ReadableTopicPrefixes ?? []];
+        if (entry.Acl.Permission != AclPermission.Allow || !IsCovered(entry, usablePrefixes))
+            return CheckPrefix(entry, usablePrefixes, "topicPrefixes");
         if (IsCovered(entry, tenant.TopicPrefixes))
         {
             // Create lets a client create topics, and Alter lets it add partitions.
@@ -109,12 +122,6 @@ internal static class TenantUserRules
             );
         }
 
-        if (!IsCovered(entry, tenant.ReadableTopicPrefixes))
-            return CheckPrefix(
-                entry,
-                [.. tenant.TopicPrefixes ?? [], .. tenant.ReadableTopicPrefixes ?? []],
-                "topicPrefixes"
-            );
         return Forbid(
             entry,
             operation => operation is not (AclOperation.Read or AclOperation.Describe or AclOperation.DescribeConfigs),
@@ -142,7 +149,10 @@ internal static class TenantUserRules
             .Operations.Where(item => isForbidden(item.Operation))
             .Select(item =>
                 Finding
-                    .Forbidden(item.Path, $"a tenant cannot allow {item.Operation} {where}; remove this operation")
+                    .Forbidden(
+                        item.Path,
+                        $"a tenant cannot {Print.EnumValue(entry.Acl.Permission)} {item.Operation} {where}; remove this operation"
+                    )
                     .WithHiddenValue(entry.Subject)
             );
 }

@@ -95,6 +95,13 @@ internal static class TenantCases
             Create(SharedCluster)
         ),
         Warns(
+            "TN-05",
+            Create(SharedCluster.Set(("allow.everyone.if.no.acl.found", "true"))),
+            "spec.config[allow.everyone.if.no.acl.found]: lets the clients of each tenant use every topic that has "
+                + "no ACL; remove it to isolate them",
+            Create(SharedCluster.Set(("allow.everyone.if.no.acl.found", "false")))
+        ),
+        Warns(
             "TN-06",
             Create(SharedWith(ShopTenant with { MaxPartitions = 11 }), Carts),
             "spec.tenants[0].maxPartitions: Invalid value: 11: is less than the partitions of the tenant's topics; "

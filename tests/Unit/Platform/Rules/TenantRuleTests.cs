@@ -47,6 +47,36 @@ public sealed class TenantRuleTests
     }
 
     [Theory]
+    [InlineData(AclResourceType.Topic, "*", AclOperation.Delete, AclPermission.Deny, false)]
+    [InlineData(AclResourceType.Topic, "payments", AclOperation.Read, AclPermission.Deny, false)]
+    [InlineData(AclResourceType.Group, "payments", AclOperation.Read, AclPermission.Deny, false)]
+    [InlineData(AclResourceType.Cluster, null, AclOperation.Alter, AclPermission.Deny, false)]
+    [InlineData(AclResourceType.Cluster, null, AclOperation.IdempotentWrite, AclPermission.Allow, false)]
+    [InlineData(AclResourceType.Topic, "shop.carts", AclOperation.Alter, AclPermission.Deny, true)]
+    [InlineData(AclResourceType.Topic, "public.rates", AclOperation.Write, AclPermission.Deny, true)]
+    public void Acl_that_could_shut_out_other_clients_needs_a_grant(
+        AclResourceType type,
+        string? name,
+        AclOperation operation,
+        AclPermission permission,
+        bool isAllowed
+    )
+    {
+        var user = WebWith(type, name, operation, permission: permission);
+        var tenant = ShopTenant with { MaxPartitions = 9 };
+        var open = SharedWith(tenant).Set(("allow.everyone.if.no.acl.found", "true"));
+        var external = ExternalClusterCases.Legacy with
+        {
+            Spec = ExternalClusterCases.Legacy.Spec with { Tenants = [tenant] },
+        };
+        var externalRef = user.Spec.ClusterRef with { Kind = external.Kind, Name = external.Metadata.Name };
+        var externalUser = user with { Spec = user.Spec with { ClusterRef = externalRef, Authentication = null } };
+
+        Assert.Equal(!isAllowed, DenialsOf(Create(user, open)).Contains("TN-03"));
+        Assert.Equal(!isAllowed, DenialsOf(Create(externalUser, external)).Contains("TN-03"));
+    }
+
+    [Theory]
     [InlineData(AclOperation.Create, false)]
     [InlineData(AclOperation.Alter, false)]
     [InlineData(AclOperation.All, false)]
