@@ -11,6 +11,10 @@ namespace GitOpsKafka.Platform.Tenancy;
 /// </summary>
 internal static class TenantRules
 {
+    /// <summary>The warning for a privileged user whose name a tenant could have used.</summary>
+    public const string NameOfTenant =
+        "has a prefix in userPrefixes of a tenant, which may hold a credential for this name; choose another name";
+
     /// <summary>Kafka's internal topics and the canary topic start with two underscores.</summary>
     private static readonly string[] ReservedTopicPrefixes = ["__", DrillSettings.TopicPrefix];
 
@@ -70,6 +74,10 @@ internal static class TenantRules
         from entry in (((IMultiTenantKind)ResourceKinds.Of(cluster)).TenantsOf(cluster) ?? []).Index()
         where entry.Item is not null
         select (FieldPath.Spec.Field("tenants").Index(entry.Index), entry.Item);
+
+    /// <summary>Returns whether the grant of any tenant covers a user name.</summary>
+    public static bool HasUserPrefix(Resource cluster, string userName) =>
+        TenantsOf(cluster).Any(entry => TenantGrant.Covers(entry.Tenant.UserPrefixes, userName));
 
     private static Rule ForTenantResources(
         string id,

@@ -61,6 +61,7 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
             .. GrantRules.All,
             .. QuotaRules.All,
             .. IneffectiveAclRules.All,
+            .. TenantUserRules.All,
         ];
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;

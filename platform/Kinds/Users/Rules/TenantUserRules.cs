@@ -8,11 +8,22 @@ using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Users.Rules;
 
-/// <summary>The checks of TN-02 and TN-03 for users: the name of a tenant's user, and what its ACLs allow.</summary>
+/// <summary>TN-07, and the checks of TN-02 and TN-03 for users: the names and the ACLs that a tenant can have.</summary>
 internal static class TenantUserRules
 {
     /// <summary>The principal of the clients of a listener without authentication.</summary>
     private const string Anonymous = "ANONYMOUS";
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaUser>(
+            "TN-07",
+            Severity.Warn,
+            "A user with ACLs in the namespace of the cluster does not have a tenant's prefix",
+            "The tenant may have used the name before. Kafka cannot revoke its certificate, which would get these ACLs.",
+            CheckOutsidePrefixes
+        ),
+    ];
 
     public static IEnumerable<Finding> CheckName(KafkaUser user, TenantGrant grant)
     {
@@ -86,6 +97,21 @@ internal static class TenantUserRules
     private static bool ClaimsSuperUser(KafkaUser user, TenantGrant grant) =>
         grant.Cluster is KafkaCluster { Spec.Authorization.SuperUsers: { } superUsers }
         && superUsers.Any(name => RotationNames.IsClaimedBy(user, name));
+
+    private static IEnumerable<Finding> CheckOutsidePrefixes(KafkaUser user, RuleInput input)
+    {
+        if (
+            !TenantAccess.IsTenantResource(user)
+            && input.Related.FindParent<Resource>(user) is { } cluster
+            && TenantRules.HasUserPrefix(cluster, user.UserName)
+            && AclEntry.Of(user).Any(entry => entry.Acl.Permission == AclPermission.Allow)
+        )
+            yield return Finding.Invalid(
+                UserNameRules.NamePath(user),
+                Print.Value(user.UserName),
+                TenantRules.NameOfTenant
+            );
+    }
 
     private static IEnumerable<Finding> CheckAcl(AclEntry entry, Tenant tenant, bool mayAllowEveryone) =>
         entry.Resource.Type switch

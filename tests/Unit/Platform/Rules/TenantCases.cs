@@ -102,6 +102,23 @@ internal static class TenantCases
             Create(SharedCluster.Set(("allow.everyone.if.no.acl.found", "false")))
         ),
         Warns(
+            "TN-07",
+            Create(
+                WebWith(AclResourceType.Topic, "payments", AclOperation.Write).InNamespace("streaming"),
+                SharedCluster
+            ),
+            "metadata.name: Invalid value: \"shop-web\": has a prefix in userPrefixes of a tenant, which may hold a "
+                + "credential for this name; choose another name",
+            Create(Web.InNamespace("streaming"), SharedCluster)
+        ),
+        Warns(
+            "TN-08",
+            Create(SharedCluster),
+            "spec.authorization.superUsers[0]: Invalid value: \"shop-admin\": has a prefix in userPrefixes of a "
+                + "tenant, which may hold a credential for this name; choose another name",
+            Create(SharedWith(ShopTenant with { UserPrefixes = ["shop-app-"] }))
+        ),
+        Warns(
             "TN-06",
             Create(SharedWith(ShopTenant with { MaxPartitions = 11 }), Carts),
             "spec.tenants[0].maxPartitions: Invalid value: 11: is less than the partitions of the tenant's topics; "
