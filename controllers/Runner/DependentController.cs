@@ -29,6 +29,8 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
             await run.Dependency.ProbeAsync(() => ObserveAsync(run, cancellationToken));
 
         run.IsAwaitingServers = false;
+        if (await CheckAsync(run, cancellationToken) is { } denied)
+            return denied;
         if (await resources.ApplyAsync(run, cancellationToken) is { } obsolete)
             return obsolete;
         run.IsAwaitingServers = true;
@@ -49,6 +51,11 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
     /// <see cref="MissingParent.HealthOf"/>.
     /// </summary>
     public abstract object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now);
+
+    /// <summary>Checks a change before its resource is applied, so that a denied change does not count as drift.</summary>
+    /// <returns>The result of the step; null if the change may proceed.</returns>
+    protected virtual Task<StepResult?> CheckAsync(ChangeRun run, CancellationToken cancellationToken) =>
+        Task.FromResult<StepResult?>(null);
 
     /// <summary>Returns the resource together with what the servers of its parent report. It writes nothing.</summary>
     protected abstract Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken);

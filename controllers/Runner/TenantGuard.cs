@@ -68,12 +68,14 @@ internal sealed class TenantGuard(WatchCaches caches, IKubernetesApi kubernetes,
             : Task.FromResult<KubeObject?>(null);
     }
 
-    private async Task<Resource?> ReadClusterAsync(ResourceKey key, CancellationToken cancellationToken) =>
+    /// <summary>Like <see cref="GetClusterAsync"/>, but also returns null if the cluster cannot be parsed.</summary>
+    public async Task<Resource?> ReadClusterAsync(ResourceKey key, CancellationToken cancellationToken) =>
         await GetClusterAsync(key, cancellationToken) is { } live
             ? ResourceJson.TryRead(ResourceKinds.Get(key.Kind), live.Json, out _)
             : null;
 
-    private async Task<ObservedState> ObserveAsync(CancellationToken cancellationToken)
+    /// <summary>Returns the cached resources of all watched namespaces.</summary>
+    public async Task<ObservedState> ObserveAsync(CancellationToken cancellationToken)
     {
         await caches.WaitForSyncAsync(cancellationToken);
         return new ObservedState(caches.Observe());

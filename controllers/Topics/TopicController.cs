@@ -23,6 +23,7 @@ internal sealed class TopicController(
     IKafkaAdminProvider kafka,
     TopicWriter topics,
     TopicReplicator replicator,
+    TenantPartitionGuard partitionLimit,
     ExternalTopicReconciler external,
     StatusWriter status
 ) : DependentController(resources, cache)
@@ -41,6 +42,9 @@ internal sealed class TopicController(
 
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
         TopicStatus.WithoutCluster(live, observed, now);
+
+    protected override Task<StepResult?> CheckAsync(ChangeRun run, CancellationToken cancellationToken) =>
+        partitionLimit.CheckAsync(run, cancellationToken);
 
     protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
     {

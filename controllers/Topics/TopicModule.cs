@@ -12,5 +12,6 @@ internal static class TopicModule
             .AddSingleton<TopicWriter>()
             .AddSingleton<TopicReplicator>()
             .AddSingleton<TopicReleaser>()
+            .AddSingleton<TenantPartitionGuard>()
             .AddLoop<TopicRemovalLoop>();
 }

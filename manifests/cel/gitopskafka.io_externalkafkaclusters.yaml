@@ -366,7 +366,7 @@ spec:
                       maxItems: 64
                       x-kubernetes-list-type: atomic
                     maxPartitions:
-                      description: Maximum total of spec.partitions of the tenant's topics. If set, each topic must set spec.partitions. Unlimited by default.
+                      description: Maximum total of partitions of the tenant's topics, including those that stay in Kafka without a resource. If set, each topic must set spec.partitions. Unlimited by default.
                       type: integer
                       format: int32
                       minimum: 1

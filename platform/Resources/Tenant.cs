@@ -44,8 +44,8 @@ public sealed record Tenant
 
     [Range(1, 1_000_000)]
     [Description(
-        "Maximum total of spec.partitions of the tenant's topics. If set, each topic must set spec.partitions. "
-            + "Unlimited by default."
+        "Maximum total of partitions of the tenant's topics, including those that stay in Kafka without a resource. "
+            + "If set, each topic must set spec.partitions. Unlimited by default."
     )]
     public int? MaxPartitions { get; init; }
 }

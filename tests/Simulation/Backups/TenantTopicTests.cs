@@ -152,6 +152,25 @@ public sealed class TenantTopicTests
         });
 
     [Fact]
+    public void Topic_over_the_limit_waits_until_a_retained_topic_is_deleted_and_is_not_drift() =>
+        Run(async () =>
+        {
+            await _platform.CommitAsync("cluster.yaml", ClusterYaml + Grant.Replace("]}]", "], maxPartitions: 2}]"));
+            var kafka = _platform.Environment.Kafka.For(Cluster);
+            await kafka.CreateTopicAsync("orders.v0", 2, 1, new Dictionary<string, string>(), default);
+
+            await ApplyAsync();
+            await _platform.WaitAsync(minutes: 20);
+            Assert.False(await IsInKafkaAsync());
+            Assert.Contains("NotGranted", (await _platform.FindAsync(Topic))!.At("status", "conditions").ToString());
+
+            await kafka.DeleteTopicAsync("orders.v0", default);
+            await _platform.WaitAsync(minutes: 10);
+            Assert.True(await IsInKafkaAsync());
+            Assert.Empty(_platform.Events.OfType<PlatformEvent.DriftDetected>());
+        });
+
+    [Fact]
     public void Restore_in_the_namespace_of_the_cluster_holds_the_topic_of_a_tenant() =>
         Run(async () =>
         {

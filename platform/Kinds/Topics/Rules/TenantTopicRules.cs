@@ -83,7 +83,7 @@ internal static class TenantTopicRules
     }
 
     /// <summary>This runs for each topic of a tenant that grows, so it compares references instead of keys.</summary>
-    private static IEnumerable<KafkaTopic> TopicsOf(TenantGrant grant, IRelatedResources related)
+    public static IEnumerable<KafkaTopic> TopicsOf(TenantGrant grant, IRelatedResources related)
     {
         var (cluster, kind) = (grant.Cluster.Metadata, grant.Cluster.GetType().Name);
         var defaultKind = TopicKind.Instance.Parent!.Kind;
@@ -96,6 +96,6 @@ internal static class TenantTopicRules
             );
     }
 
-    private static long PartitionsOf(KafkaTopic topic) =>
+    public static long PartitionsOf(KafkaTopic topic) =>
         Math.Max(topic.Spec.Partitions ?? 0, topic.Status?.Partitions ?? 0);
 }

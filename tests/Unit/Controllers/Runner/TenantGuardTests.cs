@@ -86,6 +86,40 @@ public sealed class TenantGuardTests
         });
 
     [Fact]
+    public void Topic_that_stays_in_Kafka_counts_toward_the_partition_limit() =>
+        Run(async worker =>
+        {
+            await ShareAsync("""{"namespaces":["shop"],"topicPrefixes":["shop."],"maxPartitions":5}""");
+            foreach (var name in new[] { "payments", "shop.audit" })
+                await _platform.Orders.CreateTopicAsync(name, 9, 1, new Dictionary<string, string>(), default);
+            await _platform.ApplyAsync(Topic("shop.audit", partitions: 9));
+            await _platform.WaitAsync(1);
+            Assert.IsType<Outcome.Applied>(await ApplyAsync("shop.old", partitions: 4));
+            await _platform.Api.DeleteAsync(new ObjectKey(Topics, "shop", "shop.old"), null, default);
+            await _platform.WaitAsync(1);
+
+            Assert.Equal(
+                "NotGranted",
+                Assert.IsType<Outcome.Failed>(await ApplyAsync("shop.new", partitions: 2)).Reason
+            );
+            Assert.IsType<Outcome.Applied>(await ApplyAsync("shop.new", partitions: 1));
+            Assert.Equal(
+                "NotGranted",
+                Assert.IsType<Outcome.Failed>(await ApplyAsync("shop.new", partitions: 2)).Reason
+            );
+            Assert.Single((await _platform.Orders.DescribeTopicsAsync(null, default))["shop.new"].Partitions);
+
+            await _platform.Orders.DeleteTopicAsync("shop.old", default);
+            Assert.IsType<Outcome.Applied>(await ApplyAsync("shop.new", partitions: 5));
+
+            Task<Outcome> ApplyAsync(string name, int partitions)
+            {
+                var topic = Resource("KafkaTopic", name, $""" "partitions":{partitions},"replicationFactor":1 """);
+                return worker.ApplyAsync(ChangeRequests.Of(topic), topic);
+            }
+        });
+
+    [Fact]
     public void Cluster_in_a_namespace_that_is_not_watched_counts_as_missing() =>
         Run(
             async worker =>
