@@ -5,6 +5,7 @@ using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Karapace;
+using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Schemas;
 using GitOpsKafka.Controllers.Sources;
@@ -34,6 +35,7 @@ internal static class ControllerModules
             .AddSchemaModule()
             .AddConnectModule()
             .AddConnectorModule()
+            .AddMirrorModule()
             .AddBackupModule(configuration);
 
     /// <summary>Adds the loops that only export metrics, on which no change depends.</summary>

@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.ExternalClusters;
+using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Controllers.Schemas;
 using GitOpsKafka.Controllers.Topics;
@@ -26,7 +27,8 @@ public static class ObserverServices
             .AddKindObserver<ExternalTopicObserver>()
             .AddKindObserver<ExternalUserObserver>()
             .AddKindObserver<SchemaObserver>()
-            .AddKindObserver<ConnectorObserver>();
+            .AddKindObserver<ConnectorObserver>()
+            .AddKindObserver<MirrorObserver>();
 
     /// <summary>Registers the observer of one kind, unless it is already registered.</summary>
     public static IServiceCollection AddKindObserver<TObserver>(this IServiceCollection services)

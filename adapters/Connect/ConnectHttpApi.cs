@@ -51,6 +51,11 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, ResourceKey c
             cancellationToken
         );
 
+    public Task<ImmutableArray<ConnectorOffset>> DescribeOffsetsAsync(
+        string name,
+        CancellationToken cancellationToken
+    ) => RequestAsync(HttpMethod.Get, $"{PathOf(name)}/offsets", null, ConnectResponses.ReadOffsets, cancellationToken);
+
     public Task CreateConnectorAsync(
         string name,
         ConnectorState state,

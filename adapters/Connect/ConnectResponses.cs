@@ -57,6 +57,15 @@ internal static partial class ConnectResponses
                 .ThenBy(plugin => plugin.Version, StringComparer.Ordinal),
         ];
 
+    /// <summary>Parses the stored positions of a connector.</summary>
+    /// <param name="json">The response to <c>GET /connectors/NAME/offsets</c>.</param>
+    public static ImmutableArray<ConnectorOffset> ReadOffsets(JsonElement json) =>
+        [
+            .. json.GetProperty("offsets")
+                .EnumerateArray()
+                .Select(entry => new ConnectorOffset(entry.GetProperty("partition"), entry.GetProperty("offset"))),
+        ];
+
     /// <summary>
     /// Converts an error response to an exception. A 4xx status is a permanent rejection, except for 404, 408, 409 and
     /// 429: a conflict means that the Connect workers are rebalancing, and a missing connector may exist soon.

@@ -288,6 +288,11 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         CancellationToken cancellationToken
     ) => _offsets.FindAsync(partitions, time, cancellationToken);
 
+    public Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindNextRecordsAsync(
+        IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
+        CancellationToken cancellationToken
+    ) => _offsets.FindNextRecordsAsync(ranges, cancellationToken);
+
     public Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken

@@ -32,6 +32,11 @@ internal sealed class KafkaOffsets(KafkaMetadata metadata, BrokerCalls calls)
             cancellationToken
         );
 
+    public Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindNextRecordsAsync(
+        IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
+        CancellationToken cancellationToken
+    ) => new NextRecordFinder(metadata, calls).FindAsync(ranges, cancellationToken);
+
     public async Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken

@@ -59,11 +59,7 @@ internal sealed class ConnectorController(
             return new StepResult.Failed(blocked);
         try
         {
-            foreach (var effect in change?.Effects ?? [])
-            {
-                if (await WriteAsync(connect, effect, cancellationToken))
-                    run.CompletedSteps.Add(effect.Describe());
-            }
+            await ConnectorWriter.WriteAsync(connect, run, change?.Effects ?? [], cancellationToken);
         }
         catch (KafkaAdminException rejection) when (rejection.IsRejection)
         {
@@ -83,13 +79,7 @@ internal sealed class ConnectorController(
             observed.Connectors[connector.ConnectKey].GetValueOrDefault(connector.ConnectorName) is not { } view
             || !ConnectorConfig.IsApplied(connector, view)
         )
-            return new StepResult.Requeue(
-                "ConnectorNotTaken",
-                $"the workers of {connector.ConnectKey} have not applied the connector configuration yet"
-            )
-            {
-                Progress = "submitted",
-            };
+            return ConnectorWriter.WaitUntilApplied(connector.ConnectKey);
         var restartRequest = observed.Find(run.Desired.Manifest.Key)?.Annotation(NodeAnnotations.RestartReason);
         await status.WriteAsync(
             run.Resource,
@@ -107,32 +97,5 @@ internal sealed class ConnectorController(
             cancellationToken
         );
         return run.Complete(observed);
-    }
-
-    /// <returns>False if the effect is not a connector effect.</returns>
-    private static async Task<bool> WriteAsync(IConnectApi connect, Effect effect, CancellationToken cancellationToken)
-    {
-        var call = effect switch
-        {
-            ConnectorEffect.CreateConnector create => connect.CreateConnectorAsync(
-                create.Connector,
-                create.State,
-                create.Config,
-                cancellationToken
-            ),
-            ConnectorEffect.ConfigureConnector configure => connect.ConfigureConnectorAsync(
-                configure.Connector,
-                configure.Config,
-                cancellationToken
-            ),
-            ConnectorEffect.SetConnectorState set => connect.SetStateAsync(set.Connector, set.State, cancellationToken),
-            ConnectorEffect.RestartConnector restart => connect.RestartFailedAsync(
-                restart.Connector,
-                cancellationToken
-            ),
-            _ => null,
-        };
-        await (call ?? Task.CompletedTask);
-        return call is not null;
     }
 }

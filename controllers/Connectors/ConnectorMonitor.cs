@@ -53,7 +53,10 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
         }
     }
 
-    private async Task ReconcileAsync(
+    /// <summary>Restarts a failed connector if its manifest allows that and the backoff has passed.</summary>
+    /// <param name="live">The resource whose Ready condition reports the connector.</param>
+    /// <returns>The consecutive restarts including this one, whether restarts are allowed, and whether one ran.</returns>
+    public async Task<(int Restarts, bool WillRestart, bool IsRestarted)> RestartIfDueAsync(
         KubeObject live,
         KafkaConnector connector,
         ConnectorView view,
@@ -70,11 +73,29 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
             && willRestart
             && (restarts == 0 || TimeSinceTransition(live) > BackoffAfter(restarts))
             && await RestartAsync(connector, restarts + 1, api, cancellationToken);
+        return (isRestarted ? restarts + 1 : restarts, willRestart, isRestarted);
+    }
+
+    private async Task ReconcileAsync(
+        KubeObject live,
+        KafkaConnector connector,
+        ConnectorView view,
+        IConnectApi api,
+        CancellationToken cancellationToken
+    )
+    {
+        var (restarts, willRestart, isRestarted) = await RestartIfDueAsync(
+            live,
+            connector,
+            view,
+            api,
+            cancellationToken
+        );
         // A failed write is repeated in the next pass.
         await _writer.TryWriteAsync(
             live,
             isRestarted
-                ? ConnectorStatus.Restarted(live, view, restarts + 1, time.GetUtcNow())
+                ? ConnectorStatus.Restarted(live, view, restarts, time.GetUtcNow())
                 : ConnectorStatus.FromView(live, view, restarts, willRestart, time.GetUtcNow()),
             cancellationToken
         );

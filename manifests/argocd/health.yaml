@@ -36,4 +36,5 @@ data:
   resource.customizations.health.gitopskafka.io_RestProxy: *health
   resource.customizations.health.gitopskafka.io_KafkaBackup: *health
   resource.customizations.health.gitopskafka.io_KafkaRestore: *health
+  resource.customizations.health.gitopskafka.io_KafkaMirror: *health
   # END generated

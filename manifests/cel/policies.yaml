@@ -864,3 +864,38 @@ spec:
   policyName: kafkarestores-state.gitopskafka.io
   validationActions:
   - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: kafkamirrors-delete.gitopskafka.io
+spec:
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - gitopskafka.io
+      apiVersions:
+      - v1alpha1
+      operations:
+      - DELETE
+      resources:
+      - kafkamirrors
+  matchConditions:
+  - name: not-being-deleted
+    expression: request.operation == 'CREATE' || !has(oldObject.metadata.deletionTimestamp)
+  - name: not-with-its-namespace
+    expression: request.operation != 'DELETE' || !(request.userInfo.username in ['system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager'])
+  - name: not-restored
+    expression: "!(request.operation == 'UPDATE' && has(request.options.fieldManager) && request.options.fieldManager == 'gitopskafka' && object.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('') == oldObject.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('none'))"
+  validations:
+  - expression: "!has(oldObject.spec.deletionProtection) || !oldObject.spec.deletionProtection"
+    message: "spec.deletionProtection: Forbidden: set it to false before deleting [GEN-07]"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: kafkamirrors-delete.gitopskafka.io
+spec:
+  policyName: kafkamirrors-delete.gitopskafka.io
+  validationActions:
+  - Deny

@@ -11,7 +11,7 @@ metadata:
 rules:
   # BEGIN generated: reconciler-rules
   - apiGroups: [gitopskafka.io]
-    resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores]
+    resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
     verbs: [list, watch]
   - apiGroups: [gitopskafka.io]
     resources: [gitsources/status]

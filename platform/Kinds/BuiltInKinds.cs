@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Kinds.Schemas;
@@ -31,5 +32,6 @@ internal static class BuiltInKinds
         RestProxyKind.Instance,
         BackupKind.Instance,
         RestoreKind.Instance,
+        MirrorKind.Instance,
     ];
 }

@@ -21,6 +21,11 @@ internal static class ReconcileProgress
     public const string TasksNotReady = "TasksNotReady";
 
     /// <summary>
+    /// The reason of Reconciling for a mirror while no worker is active: its source, or a credential, is not usable.
+    /// </summary>
+    public const string ConnectionNotReady = "ConnectionNotReady";
+
+    /// <summary>
     /// The reason of a resource's conditions while no worker is active because a dependency does not exist.
     /// </summary>
     public const string ClusterNotFound = "ClusterNotFound";
@@ -92,6 +97,7 @@ internal static class ReconcileProgress
             is not (
                 NodesNotReady
                 or TasksNotReady
+                or ConnectionNotReady
                 or ClusterNotFound
                 or NotMadeYet
                 or JobRunning

@@ -288,6 +288,11 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             cancellationToken
         );
 
+    public virtual Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindNextRecordsAsync(
+        IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
+        CancellationToken cancellationToken
+    ) => ReadAsync("find-records", admin => admin.FindNextRecordsAsync(ranges, cancellationToken), cancellationToken);
+
     public virtual Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken

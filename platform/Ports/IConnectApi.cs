@@ -15,6 +15,9 @@ public interface IConnectApi
     /// <summary>Returns the installed plugins of all types, in one request.</summary>
     Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken);
 
+    /// <summary>Returns the positions that a connector has stored. Kafka Connect 3.5 added this request.</summary>
+    Task<ImmutableArray<ConnectorOffset>> DescribeOffsetsAsync(string name, CancellationToken cancellationToken);
+
     /// <summary>Creates a connector with an initial state, so that a paused or stopped connector never runs.</summary>
     Task CreateConnectorAsync(
         string name,

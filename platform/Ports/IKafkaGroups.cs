@@ -33,6 +33,15 @@ public interface IKafkaGroups
     );
 
     /// <summary>
+    /// Skips the transaction markers and aborted records at the start of each range. One call reads a limited amount of
+    /// data. A partition is omitted if its leader does not return its records, which needs Kafka 3.1 and a Read ACL.
+    /// </summary>
+    Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindNextRecordsAsync(
+        IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>
     /// Reads the effective <c>retention.ms</c> of topics. A topic that does not delete records by age is omitted.
     /// </summary>
     Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(

@@ -44,6 +44,12 @@ public sealed class SimulatedConnect : IConnectApi
             )
         );
 
+    /// <summary>Returns no offsets, because the simulated tasks copy no records.</summary>
+    public Task<ImmutableArray<ConnectorOffset>> DescribeOffsetsAsync(
+        string name,
+        CancellationToken cancellationToken
+    ) => RespondAsync(() => ImmutableArray<ConnectorOffset>.Empty);
+
     public Task CreateConnectorAsync(
         string name,
         ConnectorState state,

@@ -275,6 +275,17 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
             cancellationToken
         );
 
+    /// <summary>Finds a record at the start of each range, because the simulation has no transactions.</summary>
+    public Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindNextRecordsAsync(
+        IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
+        CancellationToken cancellationToken
+    ) =>
+        cluster.RespondAsync<IReadOnlyDictionary<PartitionId, NextRecord>>(
+            isWrite: false,
+            () => ranges.ToDictionary(range => range.Key, range => new NextRecord(range.Value.Start, IsFound: true)),
+            cancellationToken
+        );
+
     public Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken

@@ -93,10 +93,11 @@ public sealed class KafkaBroker : IAsyncDisposable
     public static async Task<KafkaBroker> FormatNewAsync(
         CancellationToken cancellationToken,
         KafkaDistribution? distribution = null,
-        IReadOnlyDictionary<string, string>? settings = null
+        IReadOnlyDictionary<string, string>? settings = null,
+        string host = LoopbackPort.Host
     )
     {
-        var cluster = await KafkaBrokers.FormatAsync(1, distribution, settings, LoopbackPort.Host, cancellationToken);
+        var cluster = await KafkaBrokers.FormatAsync(1, distribution, settings, host, cancellationToken);
         return cluster.Nodes[0];
     }
 

@@ -31,18 +31,27 @@ internal static class ConnectorPlanning
             FindExternalDifferences(difference, connector, view, effects, restartRequest),
             null
         );
-        return
-            restartRequest is not null
-            && !difference.MustApply
-            && !connector.Metadata.Annotations.ContainsKey(NodeAnnotations.RestartReason)
+        return AttributeRestart(change, difference, connector, restartRequest);
+    }
+
+    /// <summary>Names kubectl as the cause of a change that a restart annotation outside Git requests.</summary>
+    public static Change AttributeRestart(
+        Change change,
+        ResourceDifference difference,
+        KafkaConnector connector,
+        string? restartRequest
+    ) =>
+        restartRequest is not null
+        && !difference.MustApply
+        && !connector.Metadata.Annotations.ContainsKey(NodeAnnotations.RestartReason)
             ? change with
             {
                 Cause = difference.KubectlCause(RestartPath),
             }
             : change;
-    }
 
-    private static IEnumerable<Effect> PlanEffects(
+    /// <summary>Returns the writes that give the connector its desired configuration and state, in order.</summary>
+    public static IEnumerable<Effect> PlanEffects(
         ResourceDifference difference,
         KafkaConnector connector,
         ConnectorView? view,
@@ -72,7 +81,7 @@ internal static class ConnectorPlanning
     /// Returns the value of the restart annotation, from Git or set with kubectl. Returns null if there is none or a
     /// worker has already handled it.
     /// </summary>
-    private static string? PendingRestartRequest(ResourceDifference difference, KafkaConnector connector) =>
+    public static string? PendingRestartRequest(ResourceDifference difference, KafkaConnector connector) =>
         (
             connector.Metadata.Annotations.GetValueOrDefault(NodeAnnotations.RestartReason)
             ?? difference.Live?.Annotation(NodeAnnotations.RestartReason)
@@ -86,7 +95,7 @@ internal static class ConnectorPlanning
     /// Returns the drift, which is everything that differs although the manifest was applied. Each restart request and
     /// each period without Connect workers counts as a separate occurrence.
     /// </summary>
-    private static ExternalDifferences FindExternalDifferences(
+    public static ExternalDifferences FindExternalDifferences(
         ResourceDifference difference,
         KafkaConnector connector,
         ConnectorView? view,

@@ -49,14 +49,7 @@ public static class ConnectorStatus
         ConnectorView view,
         int restarts,
         DateTimeOffset now
-    ) =>
-        FromView(
-            live,
-            view,
-            new Health.Progressing(ReconcileProgress.TasksNotReady, $"restarted after a failure: {view.Failure}"),
-            restarts,
-            now
-        );
+    ) => FromView(live, view, HealthAfterRestart(view), restarts, now);
 
     /// <inheritdoc cref="MissingParent.HealthOf"/>
     public static KafkaConnectorStatus? WithoutConnect(KubeObject live, ObservedState observed, DateTimeOffset now) =>
@@ -84,11 +77,14 @@ public static class ConnectorStatus
         };
     }
 
+    internal static Health HealthAfterRestart(ConnectorView view) =>
+        new Health.Progressing(ReconcileProgress.TasksNotReady, $"restarted after a failure: {view.Failure}");
+
     /// <summary>
     /// Returns the health of a connector. A connector that is moving to another Connect worker does not count as a
     /// change in progress.
     /// </summary>
-    private static Health HealthOf(ConnectorView view, bool willRestart) =>
+    internal static Health HealthOf(ConnectorView view, bool willRestart) =>
         view switch
         {
             { Failure: { } failure } => willRestart

@@ -26,8 +26,11 @@ internal sealed class ConnectPod : IAsyncDisposable
 
     public string Url => $"http://{_port.Address}";
 
+    /// <summary>The file with the output of the Connect worker.</summary>
+    public string LogFile => _folder.File("connect.log");
+
     /// <summary>
-    /// Writes a key of a Secret to the path at which the Connect worker reads it. Call this before the worker starts.
+    /// Writes a key of a Secret to the path at which the Connect worker reads it.
     /// </summary>
     public void MountSecret(string secret, string key, string value) =>
         File.WriteAllText(
@@ -71,7 +74,7 @@ internal sealed class ConnectPod : IAsyncDisposable
                 .EnumerateArray()
                 .Skip(1)
                 .Select(argument => Localize(argument.GetString()!)),
-            _folder.File("connect.log"),
+            LogFile,
             environment
         );
         await _process.WaitUntilAsync(

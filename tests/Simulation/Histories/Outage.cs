@@ -85,6 +85,11 @@ internal sealed class Outage(IKafkaAdminProvider kafka, IConnectApiProvider conn
         public Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken) =>
             outage.ReadAsync(key, () => inner.DescribePluginsAsync(cancellationToken));
 
+        public Task<ImmutableArray<ConnectorOffset>> DescribeOffsetsAsync(
+            string name,
+            CancellationToken cancellationToken
+        ) => outage.ReadAsync(key, () => inner.DescribeOffsetsAsync(name, cancellationToken));
+
         public Task CreateConnectorAsync(
             string name,
             ConnectorState state,

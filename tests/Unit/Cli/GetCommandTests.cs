@@ -122,7 +122,7 @@ public sealed class GetCommandTests : IDisposable
             "error: unknown kind deployments; valid kinds are gitsources (gkg), kafkaclusters (gkc), "
                 + "externalkafkaclusters (gkek), kafkatopics "
                 + "(gkt), kafkausers (gku), schemaregistries (gksr), schemas (gks), kafkaconnects (gkco), "
-                + "kafkaconnectors (gkcr), restproxies (gkrp), kafkabackups (gkbk), kafkarestores (gkrs)\n",
+                + "kafkaconnectors (gkcr), restproxies (gkrp), kafkabackups (gkbk), kafkarestores (gkrs), kafkamirrors (gkmi)\n",
             (await _harness.RunAsync("get", "deployments")).Error
         );
 

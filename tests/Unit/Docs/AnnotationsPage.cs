@@ -191,7 +191,7 @@ internal static class AnnotationsPage
     [
         [
             "gitopskafka.io/teardown",
-            "KafkaCluster, KafkaUser, KafkaConnector, KafkaRestore, KafkaTopic with `deletionPolicy: Delete`",
+            "KafkaCluster, KafkaUser, KafkaConnector, KafkaMirror, KafkaRestore, KafkaTopic with `deletionPolicy: Delete`",
             "Delays the deletion until the nodes have [shut down in order](../guides/deleting-clusters.md),"
                 + " until the topic, user or connector has been removed from Kafka, or until a restore has removed its ACLs.",
         ],

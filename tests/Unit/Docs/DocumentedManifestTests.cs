@@ -24,6 +24,7 @@ public sealed class DocumentedManifestTests
         ["docs/guides/backup.md"] = ["KafkaBackup"],
         ["docs/guides/git-access.md"] = ["GitSource"],
         ["docs/guides/kafka-connect.md"] = ["KafkaConnect", "KafkaConnector"],
+        ["docs/guides/mirroring.md"] = ["KafkaMirror"],
         ["docs/guides/karapace.md"] = ["RestProxy"],
         ["docs/guides/rest-proxy.md"] = ["RestProxy"],
         ["docs/guides/schemas.md"] = ["SchemaRegistry"],

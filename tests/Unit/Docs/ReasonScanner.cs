@@ -29,6 +29,7 @@ internal static partial class ReasonScanner
     /// <summary>Kinds, condition types, and terms of Kubernetes and Kafka.</summary>
     private static readonly string[] NotReasons =
     [
+        "CaughtUp",
         "CertificatesHealthy",
         "ConfigMap",
         "CrashLoopBackOff",
@@ -56,6 +57,7 @@ internal static partial class ReasonScanner
         "KafkaCluster",
         "KafkaConnect",
         "KafkaConnector",
+        "KafkaMirror",
         "KafkaRestore",
         "KafkaTopic",
         "KafkaUser",
@@ -69,6 +71,7 @@ internal static partial class ReasonScanner
         "NodePort",
         "NotIn",
         "NotReady",
+        "OffsetsSynced",
         "OnDelete",
         "OnRootMismatch",
         "PartitionsHealthy",

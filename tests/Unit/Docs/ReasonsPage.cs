@@ -693,6 +693,7 @@ internal static class ReasonsPage
             ExternalReasonRows.All,
             HealthChecks,
             BackupReasonRows.All,
+            MirrorReasonRows.All,
             KubernetesEvents,
         }.SelectMany(rows => rows.Select(row => row[0]));
 
@@ -738,6 +739,9 @@ internal static class ReasonsPage
         page.Add("## Backup and restore");
         page.Add("These reasons describe the state or the failure of a backup, a restore or a drill.");
         page.AddTable(header, BackupReasonRows.All.Select(Row));
+        page.Add("## Mirrors");
+        page.Add("These reasons appear in the conditions `Ready`, `CaughtUp` and `OffsetsSynced` of a KafkaMirror.");
+        page.AddTable(header, MirrorReasonRows.All.Select(Row));
         page.Add("## Kubernetes events");
         page.Add("`kubectl events` shows these reasons, and also those of the [health conditions](#cluster-health).");
         page.AddTable(header, KubernetesEvents.Select(Row));

@@ -26,6 +26,7 @@ public static class ResourceText
             "RestProxy" => "REST proxies",
             "KafkaBackup" => "Backups",
             "KafkaRestore" => "Restores",
+            "KafkaMirror" => "Mirrors",
             _ => $"{kind}s",
         };
 

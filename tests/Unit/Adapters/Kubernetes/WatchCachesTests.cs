@@ -34,6 +34,7 @@ public sealed class WatchCachesTests
                 "KafkaCluster",
                 "KafkaConnect",
                 "KafkaConnector",
+                "KafkaMirror",
                 "KafkaRestore",
                 "KafkaTopic",
                 "KafkaUser",

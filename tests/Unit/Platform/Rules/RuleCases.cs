@@ -26,6 +26,7 @@ internal static class RuleCases
         .. SchemaRegistryCases.All,
         .. ConnectCases.All,
         .. ConnectorCases.All,
+        .. MirrorCases.All,
         .. RestProxyCases.All,
         .. PodSettingCases.All,
         .. KarapaceConfigCases.All,

@@ -1,0 +1,74 @@
+using Confluent.Kafka;
+using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Adapters.Kafka.Records;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using PartitionId = GitOpsKafka.Platform.Observation.PartitionId;
+
+namespace GitOpsKafka.Adapters.Kafka;
+
+/// <summary>Implements <see cref="IKafkaGroups.FindNextRecordsAsync"/> with one fetch per leader. Thread-safe.</summary>
+internal sealed class NextRecordFinder(KafkaMetadata metadata, BrokerCalls calls)
+{
+    private const int MaxBytesPerLeader = 1024 * 1024;
+
+    public async Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindAsync(
+        IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
+        CancellationToken cancellationToken
+    )
+    {
+        var found = new Dictionary<PartitionId, NextRecord>();
+        foreach (var led in (await LocateAsync(ranges, cancellationToken)).GroupBy(read => read.Partition.Leader!))
+        {
+            var request = FetchMessage.Create([.. led], MaxBytesPerLeader, length => new byte[length]);
+            var response = await new BrokerBatches(calls, led.Key).TrySendAsync(request, cancellationToken);
+            foreach (var read in led)
+            {
+                var (topicId, id) = (read.Partition.TopicId, read.Partition.Id);
+                var fetched = response.Value?.Partitions.GetValueOrDefault((topicId, id.Partition));
+                if (fetched is { Error: ErrorCode.NoError })
+                    found[new PartitionId(id.Topic, id.Partition)] = Search(fetched, read);
+            }
+        }
+
+        return found;
+    }
+
+    /// <summary>The cursor fails at a compressed batch with committed records, which is also a result.</summary>
+    private static NextRecord Search(FetchedPartition fetched, PartitionRead read)
+    {
+        using var cursor = new RecordCursor(decompressor: null);
+        cursor.Reset(fetched.Batches, fetched.Aborted, read.Position, read.End);
+        return cursor.MoveNext()
+            ? new NextRecord(cursor.Offset, IsFound: true)
+            : new NextRecord(cursor.Position, IsFound: cursor.Failure is not null);
+    }
+
+    /// <summary>Returns the reads of the partitions that have a leader.</summary>
+    private async Task<List<PartitionRead>> LocateAsync(
+        IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
+        CancellationToken cancellationToken
+    )
+    {
+        var topics = ranges.Keys.Select(partition => partition.Topic).ToHashSet(StringComparer.Ordinal);
+        LiveCluster cluster;
+        try
+        {
+            cluster = await metadata.RequestAsync(TopicIdsMessage.Create(topics), cancellationToken);
+        }
+        catch (KafkaAdminException failure) when (failure.InnerException is UnsupportedApiVersionException)
+        {
+            return []; // The brokers are older than Kafka 3.1.
+        }
+
+        var reads = new List<PartitionRead>();
+        foreach (var (id, range) in ranges)
+        {
+            var partition = cluster.Topics.GetValueOrDefault(id.Topic)?.Partitions.ElementAtOrDefault(id.Number);
+            if (partition is { Leader: not null })
+                reads.Add(new PartitionRead(partition, range.Start, range.End));
+        }
+
+        return reads;
+    }
+}

@@ -1,0 +1,99 @@
+using GitOpsKafka.Controllers.Connectors;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Mirrors;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Mirrors;
+
+/// <summary>
+/// Reconciles a KafkaMirror. It applies the resource, waits until <see cref="MirrorLoop"/> has written the Secret, and
+/// then configures the connectors in Kafka Connect.
+/// </summary>
+internal sealed class MirrorController(
+    ResourceApplier resources,
+    CachedReader cache,
+    DependentDeleter deleter,
+    StatusWriter status,
+    IConnectApiProvider connects
+) : DependentController(resources, cache)
+{
+    private const string WaitingForSecret = nameof(WaitingForSecret);
+
+    public override string Kind => KafkaMirror.KindName;
+
+    public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaMirror)desired.Value).ConnectKey;
+
+    public override Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
+        deleter.DeleteWithFinalizerAsync(run, cancellationToken);
+
+    public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
+        status.WriteAsync(
+            run.Resource,
+            live => MirrorStatus.Read(live).WithHealth(live, health, status.Now),
+            cancellationToken
+        );
+
+    public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
+        MissingParent.HealthOf(live, observed) is { } health
+            ? MirrorStatus.Read(live).WithHealth(live, health, now)
+            : null;
+
+    protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var connect = ParentOf(run.Desired);
+        var views = await connects.For(connect).DescribeConnectorsAsync(cancellationToken);
+        return run.Resource.ToObservedState().WithView(connect, new MirrorConnectorViews(views));
+    }
+
+    protected override async Task<StepResult> ReconcileAsync(
+        ChangeRun run,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var mirror = (KafkaMirror)run.Desired.Value;
+        var secret = MirrorSecret.NameOf(mirror.Metadata.Name);
+        var live = observed.Find(run.Desired.Manifest.Key);
+        var current = MirrorStatus.Read(live);
+        if (current.Connection is not { } connection)
+            return new StepResult.Requeue(WaitingForSecret, current.ConnectionError ?? $"generating Secret {secret}");
+
+        var change = run.Plan(observed);
+        if (change?.Blocked is { } blocked)
+            return new StepResult.Failed(blocked);
+        var connect = connects.For(mirror.ConnectKey);
+        try
+        {
+            await ConnectorWriter.WriteAsync(connect, run, change?.Effects ?? [], cancellationToken);
+        }
+        catch (KafkaAdminException rejection)
+            when (rejection.Message.Contains(MirrorSecret.RevisionKeyOf(connection.Revision), StringComparison.Ordinal))
+        {
+            return new StepResult.Requeue(
+                WaitingForSecret,
+                $"the workers of {mirror.ConnectKey} cannot read the current Secret {secret} yet; its spec.secrets "
+                    + "must list that Secret, and the kubelet can take a minute or two to update it"
+            );
+        }
+
+        var views = await connect.DescribeConnectorsAsync(cancellationToken);
+        if (!MirrorConnectors.AreApplied(MirrorConnectors.Of(mirror, connection), views))
+            return ConnectorWriter.WaitUntilApplied(mirror.ConnectKey);
+        var restartRequest = live?.Annotation(NodeAnnotations.RestartReason);
+        await status.WriteAsync(
+            run.Resource,
+            latest =>
+                MirrorStatus.Read(latest).WithConnectors(latest, views, 0, isRestarted: false, status.Now) with
+                {
+                    RestartedFor = restartRequest,
+                },
+            cancellationToken
+        );
+        return run.Complete(observed);
+    }
+}

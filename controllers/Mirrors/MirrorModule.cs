@@ -1,0 +1,19 @@
+using GitOpsKafka.Controllers.Runner;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Controllers.Mirrors;
+
+/// <summary>Registers the services that reconcile KafkaMirrors.</summary>
+internal static class MirrorModule
+{
+    public static IServiceCollection AddMirrorModule(this IServiceCollection services) =>
+        services
+            .AddKindController<MirrorController>()
+            .AddSingleton<MirrorConnectionReader>()
+            .AddSingleton<MirrorSecretWriter>()
+            .AddSingleton<MirrorProgressReader>()
+            .AddSingleton<MirrorMonitor>()
+            .AddSingleton<MirrorRemover>()
+            .AddLoop<MirrorLoop>()
+            .AddLoop<MirrorRemovalLoop>();
+}

@@ -1,0 +1,104 @@
+using GitOpsKafka.Controllers.Connectors;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Mirrors;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.Mirrors;
+
+/// <summary>
+/// Keeps the Secret of a mirror current, restarts its failed connectors, and reports their state and the lag. Not
+/// thread-safe for the same mirror.
+/// </summary>
+internal sealed class MirrorMonitor(
+    MirrorSecretWriter secrets,
+    MirrorProgressReader progress,
+    IConnectApiProvider connects,
+    ConnectorMonitor connectors,
+    UncachedObserver observer,
+    StatusWriter writer,
+    TimeProvider time,
+    ILogger<MirrorMonitor> logger
+)
+{
+    private readonly MessageDeduplicator _failures = new(time);
+
+    public async Task ReconcileAsync(KubeObject live, CancellationToken cancellationToken)
+    {
+        if (ResourceJson.TryRead<KafkaMirror>(live.Json) is not { } mirror)
+            return;
+        try
+        {
+            var secret = await secrets.WriteAsync(mirror, cancellationToken);
+            // An error keeps the previous Secret, so the previous description still applies.
+            var connection = (secret as Observed<MirrorConnection>.Known)?.Value ?? mirror.Status?.Connection;
+            var error = (secret as Observed<MirrorConnection>.Unknown)?.Reason;
+            var observed = connection is null
+                ? new Observed<MirrorProgress>.Unknown(error!)
+                : await progress.ReadAsync(mirror, connection, cancellationToken);
+
+            // Reading the lag can take long, and a change may have written the status in the meantime.
+            var latest = await observer.GetLiveAsync(mirror.Key, cancellationToken);
+            if (
+                latest is not { IsTerminating: false }
+                || (latest.Uid, latest.Generation) != (live.Uid, live.Generation)
+            )
+                return;
+            var status = MirrorStatus.Read(latest) with { Connection = connection, ConnectionError = error };
+            status = await SuperviseAsync(latest, mirror with { Status = status }, cancellationToken);
+            await writer.WriteIfUnchangedAsync(
+                latest,
+                status.WithProgress(latest, observed, time.GetUtcNow()),
+                cancellationToken
+            );
+            _failures.Clear(live);
+        }
+        catch (KubernetesApiException failure)
+        {
+            if (_failures.IsNew(live, failure.Message))
+                logger.StatusUpdateFailed(failure, $"{mirror.Key}");
+        }
+    }
+
+    /// <summary>
+    /// Returns the status with the state of the connectors. It is unchanged if they differ from the resource, because
+    /// the reconciler then requests a change, and during a hold, which only a change may replace.
+    /// </summary>
+    private async Task<KafkaMirrorStatus> SuperviseAsync(
+        KubeObject live,
+        KafkaMirror mirror,
+        CancellationToken cancellationToken
+    )
+    {
+        var status = mirror.Status!;
+        if (status.Connection is not { } connection || Hold.ReportedBy(live) is not null)
+            return status;
+        try
+        {
+            var api = connects.For(mirror.ConnectKey);
+            var views = await api.DescribeConnectorsAsync(cancellationToken);
+            var desired = MirrorConnectors.Of(mirror, connection);
+            if (!MirrorConnectors.AreApplied(desired, views))
+                return status;
+            var (restarts, isRestarted) = (0, false);
+            foreach (var connector in desired)
+            {
+                var view = views[connector.ConnectorName];
+                var result = await connectors.RestartIfDueAsync(live, connector, view, api, cancellationToken);
+                restarts = Math.Max(restarts, result.Restarts);
+                isRestarted |= result.IsRestarted;
+            }
+
+            return status.WithConnectors(live, views, restarts, isRestarted, time.GetUtcNow());
+        }
+        catch (KafkaAdminException failure)
+        {
+            logger.ConnectorQueryFailed(failure, mirror.ConnectKey);
+            return status;
+        }
+    }
+}

@@ -1,0 +1,136 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Mirrors;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Mirrors;
+
+/// <summary>
+/// Measures the progress of mirrors from the offsets in Kafka Connect and in both clusters. It only reads. Not
+/// thread-safe for the same mirror.
+/// </summary>
+internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectApiProvider connects, TimeProvider time)
+{
+    /// <summary>Listing all topics is expensive, and MirrorMaker does not find new topics sooner.</summary>
+    private static readonly TimeSpan ListingInterval = TimeSpan.FromSeconds(60);
+
+    /// <summary>The selected partitions of the source, by UID of the mirror.</summary>
+    private readonly ConcurrentDictionary<string, Listing> _listings = new(StringComparer.Ordinal);
+
+    private readonly ConcurrentDictionary<string, IdlePartitions> _idle = new(StringComparer.Ordinal);
+
+    /// <summary>Discards what is cached for all other mirrors.</summary>
+    public void Retain(IEnumerable<string> uids)
+    {
+        foreach (var uid in _listings.Keys.Except(uids, StringComparer.Ordinal).ToList())
+        {
+            _listings.TryRemove(uid, out _);
+            _idle.TryRemove(uid, out _);
+        }
+    }
+
+    /// <returns>Unknown if a server does not report all offsets, because a partial lag would be too low.</returns>
+    public async Task<Observed<MirrorProgress>> ReadAsync(
+        KafkaMirror mirror,
+        MirrorConnection connection,
+        CancellationToken cancellationToken
+    )
+    {
+        var target = ResourceKey.Of(KafkaCluster.KindName, mirror.Metadata.Namespace, connection.Target);
+        var server = mirror.ConnectKey;
+        try
+        {
+            var connector = MirrorConnectors.SourceNameOf(mirror.Metadata.Name);
+            var stored = await connects.For(server).DescribeOffsetsAsync(connector, cancellationToken);
+            var positions = new MirrorPositions(mirror, stored);
+
+            server = mirror.SourceKey;
+            var partitions = await ListPartitionsAsync(mirror, connection, cancellationToken);
+            var unchanged = partitions.ToDictionary(partition => partition);
+            var inSource = await ReadOffsetsAsync(mirror, server, unchanged, cancellationToken);
+            var backlog = await _idle
+                .GetOrAdd(mirror.Metadata.Uid ?? "", _ => new IdlePartitions())
+                .TrimAsync(kafka.For(server), positions.BacklogIn(inSource), cancellationToken);
+
+            server = target;
+            var renamed = partitions.ToDictionary(partition =>
+                partition with
+                {
+                    Topic = MirrorSelection.TargetNameOf(mirror, partition.Topic),
+                }
+            );
+            var inTarget = await ReadOffsetsAsync(mirror, server, renamed, cancellationToken);
+            return new Observed<MirrorProgress>.Known(MirrorProgress.Of(positions, backlog, inSource, inTarget));
+        }
+        catch (KafkaAdminException failure)
+        {
+            return new Observed<MirrorProgress>.Unknown($"failed to read offsets from {server}: {failure.Message}");
+        }
+    }
+
+    private async Task<ImmutableArray<PartitionId>> ListPartitionsAsync(
+        KafkaMirror mirror,
+        MirrorConnection connection,
+        CancellationToken cancellationToken
+    )
+    {
+        var uid = mirror.Metadata.Uid ?? "";
+        if (
+            _listings.TryGetValue(uid, out var cached)
+            && cached.Generation == mirror.Metadata.Generation
+            && time.GetElapsedTime(cached.ListedAt) < ListingInterval
+        )
+            return cached.Partitions;
+        var selection = MirrorSelection.TopicsOf(mirror, connection);
+        var listing = await kafka.For(mirror.SourceKey).ListTopicsAsync(cancellationToken);
+        if (listing.Unreadable.Keys.Where(selection.Matches).Min(StringComparer.Ordinal) is { } unreadable)
+            throw listing.Unreadable[unreadable];
+        ImmutableArray<PartitionId> partitions =
+        [
+            .. listing
+                .Topics.Where(topic => selection.Matches(topic.Key))
+                .SelectMany(topic => topic.Value.Partitions.Select(view => new PartitionId(topic.Key, view.Id))),
+        ];
+        _listings[uid] = new Listing(mirror.Metadata.Generation, time.GetTimestamp(), partitions);
+        return partitions;
+    }
+
+    /// <summary>Reads the groups before the end offsets, so that no group is beyond the end.</summary>
+    /// <param name="sourceNames">Maps the partitions of this cluster to their names in the source.</param>
+    private async Task<MirrorOffsets> ReadOffsetsAsync(
+        KafkaMirror mirror,
+        ResourceKey cluster,
+        Dictionary<PartitionId, PartitionId> sourceNames,
+        CancellationToken cancellationToken
+    )
+    {
+        var admin = kafka.For(cluster);
+        var view = await admin.DescribeGroupsAsync(MirrorSelection.GroupsOf(mirror), cancellationToken);
+        if (view.Problem is { } problem)
+            throw new KafkaAdminException(isRejection: false, problem);
+        var ranges = await admin.ListOffsetsAsync(sourceNames.Keys, cancellationToken);
+        return new MirrorOffsets(
+            ranges.ToDictionary(range => sourceNames[range.Key], range => Require(range.Value)),
+            view.Groups.ToDictionary(
+                group => group.Id,
+                group => new GroupOffsets(
+                    Require(group.Offsets)
+                        .Where(offset => ranges.ContainsKey(offset.Key))
+                        .ToDictionary(offset => sourceNames[offset.Key], offset => offset.Value),
+                    HasMembers: !Require(group.Members).IsEmpty
+                ),
+                StringComparer.Ordinal
+            )
+        );
+    }
+
+    private static T Require<T>(Observed<T> observed) =>
+        observed is Observed<T>.Known known
+            ? known.Value
+            : throw new KafkaAdminException(isRejection: false, ((Observed<T>.Unknown)observed).Reason);
+
+    private sealed record Listing(long Generation, long ListedAt, ImmutableArray<PartitionId> Partitions);
+}

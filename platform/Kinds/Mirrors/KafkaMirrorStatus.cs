@@ -1,0 +1,98 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Mirrors;
+
+/// <summary>The status of a <see cref="KafkaMirror"/>. Immutable.</summary>
+public sealed record KafkaMirrorStatus : ResourceStatus
+{
+    [Description("State of the connector that copies records, such as RUNNING or FAILED.")]
+    public string? State { get; init; }
+
+    [Description("The two connectors in Kafka Connect.")]
+    public IReadOnlyList<MirrorConnectorStatus> Connectors { get; init; } = [];
+
+    [Description("Number of consecutive restarts after a failure.")]
+    public int Restarts { get; init; }
+
+    [Description("Last handled value of the gitopskafka.io/restart-for annotation.")]
+    public string? RestartedFor { get; init; }
+
+    [Description("The generated Secret with the connection settings of both clusters.")]
+    public MirrorConnection? Connection { get; init; }
+
+    [Description("Why the generated Secret cannot be updated. The connectors keep their previous settings.")]
+    public string? ConnectionError { get; init; }
+
+    [Description("Number of offsets in the source that have not been copied yet. Absent while it is unknown.")]
+    public long? Lag { get; init; }
+
+    [Description("Sum of the source offsets up to which all partitions have been copied.")]
+    public long? Position { get; init; }
+
+    [Description("Since when records have been waiting without a change of the position.")]
+    public DateTimeOffset? WaitingSince { get; init; }
+
+    [Description("The 20 topics with the highest lag.")]
+    public IReadOnlyList<MirroredTopic> Topics { get; init; } = [];
+
+    [Description("Up to 100 consumer groups, starting with those that are not synced.")]
+    public IReadOnlyList<MirroredGroup> Groups { get; init; } = [];
+}
+
+public sealed record MirrorConnectorStatus
+{
+    [ListKey, Required, Description("Name of the connector in Kafka Connect.")]
+    public string Name { get; init; } = "";
+
+    [Description("Connector state that Kafka Connect reports.")]
+    public string State { get; init; } = "";
+
+    [Description("Status of each task of the connector.")]
+    public IReadOnlyList<ConnectorTask> Tasks { get; init; } = [];
+}
+
+/// <summary>Everything that the connector configuration needs besides the spec. It contains no credentials.</summary>
+public sealed record MirrorConnection
+{
+    [Description("Changes whenever the content of the Secret changes, which restarts the connectors.")]
+    public string Revision { get; init; } = "";
+
+    [Description("Names of the connector settings whose values are in the Secret.")]
+    public IReadOnlyList<string> Settings { get; init; } = [];
+
+    [Description("ID of the source cluster, to which the stored positions belong.")]
+    public string? SourceClusterId { get; init; }
+
+    [Description("Name of the target KafkaCluster.")]
+    public string Target { get; init; } = "";
+
+    [Description("The storage topics of the KafkaConnect, which are never copied.")]
+    public IReadOnlyList<string> StorageTopics { get; init; } = [];
+}
+
+public sealed record MirroredTopic
+{
+    [ListKey, Required, Description("Name of the topic in the source.")]
+    public string Name { get; init; } = "";
+
+    [Description("Number of offsets that have not been copied yet.")]
+    public long Lag { get; init; }
+}
+
+public sealed record MirroredGroup
+{
+    [ListKey, Required, Description("ID of the consumer group.")]
+    public string Name { get; init; } = "";
+
+    [Description("Whether the group has an offset in the target for every copied partition that it has read.")]
+    public bool Synced { get; init; }
+
+    [Description("Estimated number of records that the group would read again if it moved to the target now.")]
+    public long? Duplicates { get; init; }
+
+    [Description("Whether the group has members in the target. MirrorMaker does not set its offsets in that case.")]
+    public bool ActiveInTarget { get; init; }
+}

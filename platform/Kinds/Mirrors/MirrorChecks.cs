@@ -1,0 +1,84 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.Mirrors;
+
+/// <summary>
+/// The conditions that report the progress of a mirror. MirrorMaker only logs most failures, such as a missing ACL, so
+/// the state of its connectors does not show them. Pure.
+/// </summary>
+public static class MirrorChecks
+{
+    public const string CaughtUp = nameof(CaughtUp);
+
+    public const string OffsetsSynced = nameof(OffsetsSynced);
+
+    private const string LogHint = "if this persists, check the ACLs of the mirror and the log of the Connect workers";
+
+    /// <summary>Several times the default interval in which Kafka Connect stores the position of a connector.</summary>
+    private static readonly TimeSpan StallTimeout = TimeSpan.FromMinutes(5);
+
+    internal static ImmutableArray<string> Types { get; } = [CaughtUp, OffsetsSynced];
+
+    internal static ImmutableArray<CheckResult> Unknown(string cause) =>
+        [CheckResult.Unknown(CaughtUp, "LagUnknown", cause), CheckResult.Unknown(OffsetsSynced, "LagUnknown", cause)];
+
+    internal static ImmutableArray<CheckResult> Of(MirrorProgress progress, TimeSpan sinceProgress) =>
+        [CheckRecords(progress, sinceProgress), CheckGroups(progress)];
+
+    /// <summary>
+    /// Returns whether records are certainly waiting. In a source before Kafka 3.1, a transaction marker counts as lag,
+    /// so a lag of one offset in a partition can be permanent.
+    /// </summary>
+    internal static bool HasBacklog(MirrorProgress progress) => progress.MaxPartitionLag > 1;
+
+    private static CheckResult CheckRecords(MirrorProgress progress, TimeSpan sinceProgress)
+    {
+        if (progress.Topics.IsEmpty)
+        {
+            return CheckResult.Unhealthy(
+                CaughtUp,
+                "NoTopicsSelected",
+                "no topic in the source matches spec.topics; check the patterns and the ACLs in the source"
+            );
+        }
+
+        if (!progress.IncompleteTopics.IsEmpty)
+        {
+            return CheckResult.Unhealthy(
+                CaughtUp,
+                "TargetTopicMissing",
+                $"the target lacks partitions of {Describe(progress.IncompleteTopics, "topic")}; {LogHint}"
+            );
+        }
+
+        if (progress.Lag == 0)
+            return CheckResult.Healthy(CaughtUp, "AllRecordsCopied", "all records have been copied");
+        var behind = Describe([.. progress.Topics.Where(topic => topic.Lag > 0).Select(topic => topic.Name)], "topic");
+        return sinceProgress > StallTimeout
+            ? CheckResult.Unhealthy(CaughtUp, "MirrorStalled", $"no records of {behind} are being copied; {LogHint}")
+            : CheckResult.Unhealthy(CaughtUp, "MirrorBehind", $"the target is behind in {behind}");
+    }
+
+    private static CheckResult CheckGroups(MirrorProgress progress)
+    {
+        ImmutableArray<string> pending = [.. progress.Groups.Where(group => !group.Synced).Select(group => group.Name)];
+        return pending.IsEmpty
+            ? CheckResult.Healthy(
+                OffsetsSynced,
+                "AllGroupsSynced",
+                $"the target has the offsets of {Print.Count(progress.Groups.Length, "group")}"
+            )
+            : CheckResult.Unhealthy(
+                OffsetsSynced,
+                "GroupsNotSynced",
+                $"the target lacks offsets of {Describe(pending, "group")}; {LogHint}"
+            );
+    }
+
+    private static string Describe(ImmutableArray<string> names, string noun) =>
+        names.Length == 1
+            ? $"{noun} {Print.Value(names[0])}"
+            : $"{Print.Count(names.Length, noun)}, such as {Print.Value(names[0])}";
+}

@@ -1,0 +1,92 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.Mirrors.Rules;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Mirrors;
+
+/// <summary>The definition of <see cref="KafkaMirror"/>, a pair of MirrorMaker connectors in Kafka Connect.</summary>
+public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKind, IHeldKind
+{
+    private MirrorKind()
+        : base("kafkamirrors") { }
+
+    public static MirrorKind Instance { get; } = new();
+
+    public override ImmutableArray<string> ShortNames { get; } = ["gkmi"];
+
+    public override ImmutableArray<PrinterColumn> Columns { get; } =
+    [
+        new("Source", "string", ".spec.sourceRef.name"),
+        new("Connect", "string", ".spec.connectRef.name"),
+        new("Lag", "integer", ".status.lag"),
+        new("Offsets synced", "string", $".status.conditions[?(@.type==\"{MirrorChecks.OffsetsSynced}\")].status"),
+        .. PrinterColumn.Common,
+    ];
+
+    public override ReferenceField? Parent { get; } =
+        ReferenceField.Of<KafkaMirror>("connectRef", KafkaConnect.KindName, mirror => mirror.Spec.ConnectRef) with
+        {
+            HasOwnImmutabilityRule = true,
+        };
+
+    public override ImmutableArray<ReferenceField> OtherReferences { get; } =
+    [
+        ReferenceField
+            .Of<KafkaMirror>("sourceRef", KafkaCluster.KindName, mirror => mirror.Spec.SourceRef)
+            .OrKind(ExternalKafkaCluster.KindName),
+        ReferenceField.Of<KafkaMirror>("sourceUserRef", KafkaUser.KindName, mirror => mirror.Spec.SourceUserRef),
+    ];
+
+    public override ScalePaths? Scale => null;
+
+    public override KindCategory Category => KindCategory.ServerObject;
+
+    public override DeletionPolicy Deletion { get; } = new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: true);
+
+    public override ImmutableArray<ResourceType> GeneratedTypes => [];
+
+    public override ImmutableArray<ResourceType> WatchedTypes => [];
+
+    public override ImmutableArray<string> AllowedAnnotations { get; } = [NodeAnnotations.RestartReason];
+
+    /// <summary>Kafka Connect rejects the connectors until its workers mount the generated Secret.</summary>
+    public override bool IsRetriedAfterParentRollout => true;
+
+    public bool StaysReadyWhileHeld => true;
+
+    internal override IEnumerable<Rule> Rules => [.. MirrorFieldRules.All, .. MirrorReferenceRules.All];
+
+    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
+
+    public object? SelectView(Resource resource, ObservedState observed) =>
+        observed.ViewsOf<MirrorConnectorViews>().GetValueOrDefault(((KafkaMirror)resource).ConnectKey);
+
+    public Hold? FindHold(Resource resource, Holds holds) =>
+        ConnectorHolds.Find(MirrorConnectors.Unconfigured((KafkaMirror)resource), holds);
+
+    internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
+        ParentOf(live) is { } parent && observed.ViewsOf<MirrorConnectorViews>().ContainsKey(parent);
+
+    protected override bool IsDeletionProtected(KafkaMirror resource) => resource.Spec.DeletionProtection;
+
+    private protected override Change? Plan(
+        ResourceDifference difference,
+        KafkaMirror resource,
+        ObservedState observed
+    ) => MirrorPlanning.Plan(difference, resource, observed);
+
+    /// <summary>Returns no effects, because a worker deletes the connectors during the teardown.</summary>
+    protected override IEnumerable<Effect> PlanDeletion(KafkaMirror resource, ObservedState observed) => [];
+
+    /// <summary>Returns null, because the copied topics and the offsets of the connectors are kept.</summary>
+    protected override string? GuardedNameOf(KafkaMirror resource) => null;
+}

@@ -1,0 +1,111 @@
+using System.Text;
+using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connect.Rules;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Mirrors;
+
+/// <summary>
+/// The Secret from which the connectors read the connection settings of both clusters, with one key per setting. It is
+/// not part of a plan, because plans are published. Pure. See decision 0062.
+/// </summary>
+public static class MirrorSecret
+{
+    private const string RevisionPrefix = "revision-";
+    private const string ComponentLabel = "app.kubernetes.io/component";
+    private const string Component = "kafka-mirror";
+
+    public static string NameOf(string mirror) => $"{mirror}-mirror";
+
+    public static ObjectKey KeyOf(string @namespace, string mirror) =>
+        new(ResourceType.Secrets, @namespace, NameOf(mirror));
+
+    /// <summary>Returns the key that exists only in this revision of the Secret. Its value is <c>true</c>.</summary>
+    public static string RevisionKeyOf(string revision) => RevisionPrefix + revision;
+
+    /// <summary>Returns whether GitOpsKafka generated the Secret for a mirror.</summary>
+    public static bool IsGenerated(KubeObject secret) => secret.Label(ComponentLabel) == Component;
+
+    /// <summary>
+    /// Returns the revision of a Secret that has these settings, and otherwise null. Other keys do not count, because a
+    /// write cannot remove a key that another field manager has added.
+    /// </summary>
+    public static string? FindRevision(KubeObject? secret, IReadOnlyDictionary<string, string> settings)
+    {
+        var keys = secret?.At("data")?.EnumerateObject().Select(entry => entry.Name).ToList() ?? [];
+        return settings.All(setting => SecretText.Read(secret, setting.Key) == setting.Value)
+            ? keys.Find(key => key.StartsWith(RevisionPrefix, StringComparison.Ordinal))?[RevisionPrefix.Length..]
+            : null;
+    }
+
+    /// <summary>Returns a new revision. It is published, so it is not derived from the credentials.</summary>
+    public static string NextRevision(KafkaMirror mirror, KubeObject? secret) =>
+        Planner.Hash([
+            mirror.Metadata.Uid ?? "",
+            mirror.Status?.Connection?.Revision ?? "",
+            secret?.ResourceVersion ?? "",
+        ])[..10];
+
+    /// <summary>Describes a revision of the Secret for the status.</summary>
+    public static MirrorConnection Describe(KafkaConnect connect, string revision, MirrorEndpoints endpoints) =>
+        new()
+        {
+            Revision = revision,
+            Settings = [.. endpoints.Settings.Keys.Order(StringComparer.Ordinal)],
+            SourceClusterId = endpoints.SourceClusterId,
+            Target = connect.Spec.ClusterRef?.Name ?? "",
+            StorageTopics = [.. StorageTopic.Of(connect.Spec, connect.GroupId).Select(topic => topic.Name)],
+        };
+
+    /// <summary>
+    /// Renders the Secret. It belongs to the KafkaConnect, because the pods cannot start without it as long as the
+    /// KafkaConnect lists it.
+    /// </summary>
+    /// <param name="connect">The live KafkaConnect.</param>
+    /// <param name="data">The entries. May be empty.</param>
+    /// <param name="version">The resource version that the write requires; null for an unconditional write.</param>
+    public static KubeObject Render(
+        string mirror,
+        KubeObject connect,
+        IEnumerable<KeyValuePair<string, string>> data,
+        string? version
+    )
+    {
+        var entries = data.ToDictionary(entry => entry.Key, entry => Encoding.UTF8.GetBytes(entry.Value));
+        return Rendered.Object(
+            ResourceType.Secrets,
+            new V1Secret
+            {
+                ApiVersion = ResourceType.Secrets.ApiVersion,
+                Kind = ResourceType.Secrets.Kind,
+                Metadata = new V1ObjectMeta
+                {
+                    Name = NameOf(mirror),
+                    NamespaceProperty = connect.Key.Namespace,
+                    ResourceVersion = version,
+                    Labels = new Dictionary<string, string>(StringComparer.Ordinal)
+                    {
+                        ["app.kubernetes.io/managed-by"] = MetadataKeys.FieldManager,
+                        [ComponentLabel] = Component,
+                    },
+                    OwnerReferences =
+                    [
+                        new V1OwnerReference
+                        {
+                            ApiVersion = ResourceKinds.ApiVersion,
+                            Kind = KafkaConnect.KindName,
+                            Name = connect.Key.Name,
+                            Uid = connect.Uid,
+                        },
+                    ],
+                },
+                Data = entries.Count == 0 ? null : entries,
+            }
+        );
+    }
+}

@@ -1,0 +1,79 @@
+using System.Text;
+using GitOpsKafka.Platform.Backups;
+
+namespace GitOpsKafka.Platform.Kinds.Mirrors;
+
+/// <summary>
+/// Determines which topics and groups a mirror copies, and what they are called in the target. The connectors and the
+/// status both use it, so that the lag covers exactly the copied topics. Pure.
+/// </summary>
+public static class MirrorSelection
+{
+    /// <summary>The topics that MirrorMaker never copies. Source: ReplicationPolicy.isInternalTopic in 4.0.</summary>
+    private static readonly string[] InternalTopics = ["__*", ".*", "mm2*.internal", "*.checkpoints.internal"];
+
+    private static readonly string[] InternalGroups = ["__*", "console-consumer-*"];
+
+    public static NameSelection TopicsOf(KafkaMirror mirror, MirrorConnection connection)
+    {
+        // A prefixed topic that came from the target would be copied in a circle.
+        var target = TargetAliasOf(mirror, connection);
+        string[] cycles = mirror.Spec.Naming == MirrorNaming.Prefixed ? [$"{target}.*", $"*.{target}.*"] : [];
+        return mirror.Spec.Topics with
+        {
+            Exclude = [.. mirror.Spec.Topics.Exclude, .. InternalTopics, .. connection.StorageTopics, .. cycles],
+        };
+    }
+
+    public static NameSelection GroupsOf(KafkaMirror mirror) =>
+        mirror.Spec.Groups with
+        {
+            Exclude = [.. mirror.Spec.Groups.Exclude, .. InternalGroups],
+        };
+
+    /// <summary>
+    /// Returns the name of a copied topic in the target. IdentityReplicationPolicy also adds the prefix to a name that
+    /// looks like a heartbeat topic.
+    /// </summary>
+    public static string TargetNameOf(KafkaMirror mirror, string topic) =>
+        mirror.Spec.Naming == MirrorNaming.Prefixed || topic.EndsWith("heartbeats", StringComparison.Ordinal)
+            ? $"{mirror.SourceAlias}.{topic}"
+            : topic;
+
+    /// <summary>
+    /// Returns the name of the target in MirrorMaker. With equal aliases, MirrorMaker would take every topic for a
+    /// cycle and copy nothing.
+    /// </summary>
+    internal static string TargetAliasOf(KafkaMirror mirror, MirrorConnection connection)
+    {
+        var alias = connection.Target.Replace('.', '-');
+        return alias == mirror.SourceAlias ? $"{alias}-target" : alias;
+    }
+
+    /// <summary>
+    /// Converts name patterns to MirrorMaker's comma-separated list of Java regular expressions. Punctuation becomes a
+    /// Unicode escape, so a name cannot add a list item, a regular expression or a config provider reference.
+    /// </summary>
+    internal static string ToRegexList(IEnumerable<string> patterns) =>
+        string.Join(',', patterns.Distinct(StringComparer.Ordinal).Select(ToRegex));
+
+    private static string ToRegex(string pattern)
+    {
+        var regex = new StringBuilder();
+        foreach (var character in pattern)
+        {
+            regex.Append(
+                character switch
+                {
+                    '*' => ".*",
+                    '.' => @"\.",
+                    '-' or '_' => character.ToString(),
+                    _ when char.IsAsciiLetterOrDigit(character) => character.ToString(),
+                    _ => $"\\u{(int)character:x4}",
+                }
+            );
+        }
+
+        return regex.ToString();
+    }
+}

@@ -1,0 +1,138 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Mirrors;
+
+/// <summary>
+/// Builds the configuration of MirrorMaker's connectors. Pure. Source: MirrorSourceConfig and MirrorCheckpointConfig
+/// of Kafka 3.9 and 4.x.
+/// </summary>
+public static class MirrorSettings
+{
+    /// <summary>
+    /// The setting that references the revision of the Secret. Its value is not a boolean until the kubelet has mounted
+    /// that revision, so Connect rejects the configuration instead of starting a connector with old credentials.
+    /// </summary>
+    internal const string RevisionSetting = "enabled";
+
+    private const string Package = "org.apache.kafka.connect.mirror";
+
+    private const string ByteArrayConverter = "org.apache.kafka.connect.converters.ByteArrayConverter";
+
+    /// <summary>
+    /// Matches every topic setting except the portable ones. MirrorMaker copies settings when it creates a topic, and
+    /// the target rejects the topic if one of them belongs to a vendor or to an older Kafka.
+    /// </summary>
+    private const string NonPortableTopicSettings =
+        @"(?!(cleanup\.policy|compression\.type|(delete\.)?retention\.ms|retention\.bytes|max\.message\.bytes"
+        + @"|(min|max)\.compaction\.lag\.ms|min\.cleanable\.dirty\.ratio|segment\.ms)\z).*";
+
+    /// <summary>
+    /// The keys that <c>spec.config</c> may set. Any other key could redirect credentials, write to the source, undo
+    /// drift correction or make the lag wrong.
+    /// </summary>
+    public static ImmutableArray<string> TunableKeys { get; } =
+    [
+        "admin.timeout.ms",
+        "config.properties.exclude",
+        "consumer.auto.offset.reset",
+        "consumer.client.rack",
+        "consumer.fetch.max.bytes",
+        "consumer.fetch.max.wait.ms",
+        "consumer.fetch.min.bytes",
+        "consumer.max.partition.fetch.bytes",
+        "consumer.max.poll.records",
+        "consumer.receive.buffer.bytes",
+        "emit.checkpoints.interval.seconds",
+        "offset.lag.max",
+        "producer.override.batch.size",
+        "producer.override.buffer.memory",
+        "producer.override.compression.type",
+        "producer.override.linger.ms",
+        "producer.override.max.request.size",
+        "producer.override.send.buffer.bytes",
+        "refresh.groups.interval.seconds",
+        "refresh.topics.interval.seconds",
+        "sync.group.offsets.interval.seconds",
+    ];
+
+    public static bool IsTunable(string key) => TunableKeys.Contains(key);
+
+    /// <summary>Returns whether Kafka Connect could take a part of the value for a config provider reference.</summary>
+    internal static bool HasReference(string value) => value.Contains("${", StringComparison.Ordinal);
+
+    internal static Dictionary<string, ConfigValue> ForSource(KafkaMirror mirror, MirrorConnection connection)
+    {
+        var settings = Common(mirror, connection);
+        settings["refresh.topics.interval.seconds"] = "60";
+        settings["config.properties.exclude"] = NonPortableTopicSettings;
+        settings["replication.factor"] = ReplicationFactorOf(mirror);
+        settings["offset-syncs.topic.replication.factor"] = ReplicationFactorOf(mirror);
+        // KafkaTopics and KafkaUsers own the configuration and the ACLs. MirrorMaker would undo each drift correction.
+        settings["sync.topic.configs.enabled"] = "false";
+        settings["sync.topic.acls.enabled"] = "false";
+        // Kafka 3.9 ignores this key, and copies a topic named heartbeats even if it is not selected.
+        settings["heartbeats.replication.enabled"] = "false";
+        return WithTuning(settings, mirror);
+    }
+
+    internal static Dictionary<string, ConfigValue> ForCheckpoints(KafkaMirror mirror, MirrorConnection connection)
+    {
+        var groups = MirrorSelection.GroupsOf(mirror);
+        var settings = Common(mirror, connection);
+        settings["groups"] = MirrorSelection.ToRegexList(groups.Include.DefaultIfEmpty("*"));
+        settings["groups.exclude"] = MirrorSelection.ToRegexList(groups.Exclude);
+        settings["checkpoints.topic.replication.factor"] = ReplicationFactorOf(mirror);
+        settings["refresh.groups.interval.seconds"] = "60";
+        settings["emit.checkpoints.interval.seconds"] = "10";
+        settings["sync.group.offsets.enabled"] = "true";
+        settings["sync.group.offsets.interval.seconds"] = "10";
+        return WithTuning(settings, mirror);
+    }
+
+    private static Dictionary<string, string> Common(KafkaMirror mirror, MirrorConnection connection)
+    {
+        var topics = MirrorSelection.TopicsOf(mirror, connection);
+        var policy = mirror.Spec.Naming == MirrorNaming.Identity ? "Identity" : "Default";
+        var settings = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["source.cluster.alias"] = mirror.SourceAlias,
+            ["target.cluster.alias"] = MirrorSelection.TargetAliasOf(mirror, connection),
+            ["replication.policy.class"] = $"{Package}.{policy}ReplicationPolicy",
+            ["topics"] = MirrorSelection.ToRegexList(topics.Include.DefaultIfEmpty("*")),
+            ["topics.exclude"] = MirrorSelection.ToRegexList(topics.Exclude),
+            ["key.converter"] = ByteArrayConverter,
+            ["value.converter"] = ByteArrayConverter,
+            ["header.converter"] = ByteArrayConverter,
+            // Records of aborted transactions would become committed records in the target.
+            ["consumer.isolation.level"] = "read_committed",
+            // By default, MirrorMaker writes this topic to the source, and its consumer recreates deleted topics there.
+            ["offset-syncs.topic.location"] = "target",
+            ["consumer.allow.auto.create.topics"] = "false",
+            [RevisionSetting] = ReferenceTo(mirror, MirrorSecret.RevisionKeyOf(connection.Revision)),
+        };
+        foreach (var key in connection.Settings)
+            settings[key] = ReferenceTo(mirror, key);
+        return settings;
+    }
+
+    /// <summary>Adds <c>spec.config</c>. It skips what the rules deny, in case the webhook was bypassed.</summary>
+    private static Dictionary<string, ConfigValue> WithTuning(Dictionary<string, string> settings, KafkaMirror mirror)
+    {
+        foreach (var (key, value) in mirror.Spec.Config)
+        {
+            if (IsTunable(key) && !HasReference(value.Text))
+                settings[key] = value.Text;
+        }
+
+        return settings.ToDictionary(pair => pair.Key, pair => new ConfigValue(pair.Value), StringComparer.Ordinal);
+    }
+
+    private static string ReferenceTo(KafkaMirror mirror, string key) =>
+        $"${{secrets:{MirrorSecret.NameOf(mirror.Metadata.Name)}:{key}}}";
+
+    /// <summary>The value -1 selects the brokers' default (KIP-464).</summary>
+    private static string ReplicationFactorOf(KafkaMirror mirror) =>
+        (mirror.Spec.ReplicationFactor ?? -1).ToString(CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,139 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.Mirrors;
+
+/// <summary>Computes the status of a KafkaMirror. Each method updates one part and keeps the others. Pure.</summary>
+public static class MirrorStatus
+{
+    private const int MaxTopics = 20;
+    private const int MaxGroups = 100;
+
+    /// <summary>Returns the status of a live resource, or an empty status if there is none.</summary>
+    public static KafkaMirrorStatus Read(KubeObject? live) =>
+        (live is null ? null : ResourceJson.TryRead<KafkaMirror>(live.Json)?.Status) ?? new KafkaMirrorStatus();
+
+    public static KafkaMirrorStatus WithHealth(
+        this KafkaMirrorStatus status,
+        KubeObject live,
+        Health health,
+        DateTimeOffset now
+    ) =>
+        status with
+        {
+            ObservedGeneration = live.Generation,
+            Conditions =
+            [
+                .. Conditions.Next(status.Conditions, health, live.Generation, now),
+                .. status.Conditions.Where(condition => MirrorChecks.Types.Contains(condition.Type)),
+            ],
+            Commit = live.Annotation(MetadataKeys.Commit),
+        };
+
+    /// <summary>Reports connectors that have the desired configuration in Kafka Connect.</summary>
+    /// <param name="restarts">The number of consecutive restarts after a failure.</param>
+    /// <param name="isRestarted">Whether a failed connector was restarted after the views were read.</param>
+    public static KafkaMirrorStatus WithConnectors(
+        this KafkaMirrorStatus status,
+        KubeObject live,
+        ImmutableSortedDictionary<string, ConnectorView> views,
+        int restarts,
+        bool isRestarted,
+        DateTimeOffset now
+    )
+    {
+        var names = MirrorConnectors.NamesOf(live.Key.Name);
+        var health = HealthOf(status, names, views, isRestarted);
+        return status.WithHealth(live, health, now) with
+        {
+            State = views[names[0]].State,
+            Connectors =
+            [
+                .. names.Select(name => new MirrorConnectorStatus
+                {
+                    Name = name,
+                    State = views[name].State,
+                    Tasks = views[name].Tasks,
+                }),
+            ],
+            Restarts = restarts,
+            RestartedFor = live.Annotation(NodeAnnotations.RestartReason) is null ? null : status.RestartedFor,
+        };
+    }
+
+    /// <summary>Reports the lag and the groups. Unknown progress removes the figures, which would be stale.</summary>
+    public static KafkaMirrorStatus WithProgress(
+        this KafkaMirrorStatus status,
+        KubeObject live,
+        Observed<MirrorProgress> observed,
+        DateTimeOffset now
+    )
+    {
+        if (observed is not Observed<MirrorProgress>.Known { Value: var progress })
+        {
+            var unknown = MirrorChecks.Unknown(((Observed<MirrorProgress>.Unknown)observed).Reason);
+            return status.WithChecks(live, unknown, now) with { Lag = null, Topics = [], Groups = [] };
+        }
+
+        DateTimeOffset? waitingSince = null;
+        if (MirrorChecks.HasBacklog(progress))
+        {
+            waitingSince = progress.Position == status.Position ? status.WaitingSince : null;
+            waitingSince ??= DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds());
+        }
+
+        return status.WithChecks(live, MirrorChecks.Of(progress, now - (waitingSince ?? now)), now) with
+        {
+            Lag = progress.Lag,
+            Position = progress.Position,
+            WaitingSince = waitingSince,
+            Topics = [.. progress.Topics.Take(MaxTopics)],
+            Groups = [.. progress.Groups.Take(MaxGroups)],
+        };
+    }
+
+    /// <summary>Replaces the conditions of the checks. The condition of a blocked change has its own writer.</summary>
+    private static KafkaMirrorStatus WithChecks(
+        this KafkaMirrorStatus status,
+        KubeObject live,
+        ImmutableArray<CheckResult> results,
+        DateTimeOffset now
+    ) =>
+        status with
+        {
+            Conditions =
+            [
+                .. status.Conditions.Where(condition =>
+                    !MirrorChecks.Types.Contains(condition.Type) && condition.Type != ReportedBlock.ConditionType
+                ),
+                .. Conditions.Next(status.Conditions, results, MirrorChecks.Types, live.Generation, now),
+            ],
+        };
+
+    private static Health HealthOf(
+        KafkaMirrorStatus status,
+        ImmutableArray<string> names,
+        ImmutableSortedDictionary<string, ConnectorView> views,
+        bool isRestarted
+    )
+    {
+        if (status.ConnectionError is { } error)
+            return new Health.Retrying(ReconcileProgress.ConnectionNotReady, error);
+        foreach (var name in names.OrderBy(name => views[name].Failure is null))
+        {
+            var health = isRestarted
+                ? ConnectorStatus.HealthAfterRestart(views[name])
+                : ConnectorStatus.HealthOf(views[name], willRestart: true);
+            if (health is not Health.Ready)
+                return health with { Message = $"{name}: {health.Message}" };
+        }
+
+        return new Health.Ready("MirrorReady", $"both connectors are {views[names[0]].State.ToLowerInvariant()}");
+    }
+}

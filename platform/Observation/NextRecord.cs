@@ -1,0 +1,6 @@
+namespace GitOpsKafka.Platform.Observation;
+
+/// <summary>The result of a search for the first committed record in a range of offsets. Immutable.</summary>
+/// <param name="Offset">The range has only transaction markers and aborted records before this offset.</param>
+/// <param name="IsFound">Whether the search ended at a record. Otherwise it can continue at the offset.</param>
+public sealed record NextRecord(long Offset, bool IsFound);

@@ -1,0 +1,42 @@
+namespace GitOpsKafka.Tests.Unit.Docs;
+
+/// <summary>The rows of <see cref="ReasonsPage"/> for mirrors.</summary>
+internal static class MirrorReasonRows
+{
+    private const string CheckAcls = "If this persists, check the mirror's ACLs and the log of the Connect workers.";
+
+    public static readonly string[][] All =
+    [
+        ["AllGroupsSynced", "Every selected consumer group has its offsets in the target.", "None."],
+        ["AllRecordsCopied", "The lag is 0.", "None."],
+        [
+            "ConnectionNotReady",
+            "The source, a KafkaUser or a Secret cannot be used. The connectors keep their previous settings.",
+            "Fix the cause that the message names.",
+        ],
+        ["GroupsNotSynced", "A consumer group lacks an offset in the target. Do not move it yet.", CheckAcls],
+        [
+            "LagUnknown",
+            "The source, the target or Kafka Connect did not report all offsets.",
+            "Fix the cause that the message names.",
+        ],
+        [
+            "MirrorBehind",
+            "Records are waiting to be copied.",
+            "None, unless the lag grows. Then raise `spec.tasksMax`.",
+        ],
+        ["MirrorReady", "Both connectors are in their desired state.", "None."],
+        ["MirrorStalled", "Records are waiting, and none has been copied for 5 minutes.", CheckAcls],
+        [
+            "NoTopicsSelected",
+            "No topic in the source matches `spec.topics`.",
+            "Check the patterns and the source's ACLs.",
+        ],
+        ["TargetTopicMissing", "A topic or some of its partitions do not exist in the target yet.", CheckAcls],
+        [
+            "WaitingForSecret",
+            "The generated Secret is not complete, or the Connect workers cannot read its current revision.",
+            "Fix the cause that the message names, and list the Secret in the KafkaConnect's `spec.secrets`.",
+        ],
+    ];
+}

@@ -1,0 +1,114 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Mirrors;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Tests.Unit.Platform.Rules;
+
+namespace GitOpsKafka.Tests.Unit.Platform.Mirrors;
+
+public sealed class MirrorProgressTests
+{
+    private static readonly PartitionId Orders = new("orders.v1", 0);
+
+    private static readonly DateTimeOffset Now = DateTimeOffset.UnixEpoch;
+
+    [Theory]
+    [InlineData(null, 900)] // Nothing is copied, and retention has deleted the first 100 records.
+    [InlineData(49L, 900)]
+    [InlineData(899L, 100)]
+    [InlineData(999L, 0)]
+    [InlineData(5000L, 900)] // The topic was recreated.
+    public void Lag_counts_the_offsets_after_the_last_copied_record(long? lastCopied, long lag) =>
+        Assert.Equal(lag, Progress(lastCopied, Cluster(100, 1000), Cluster(0, 0)).Lag);
+
+    [Fact]
+    public void Group_without_an_offset_in_the_target_is_not_synced()
+    {
+        var progress = Progress(999, Cluster(100, 1000, committed: 990), Cluster(0, 900));
+
+        Assert.Equal(new MirroredGroup { Name = "billing" }, Assert.Single(progress.Groups));
+        Assert.Equal("GroupsNotSynced", Reason(Report(new(), progress, Now), MirrorChecks.OffsetsSynced));
+    }
+
+    [Fact]
+    public void Offset_in_an_empty_partition_needs_no_translation() =>
+        Assert.True(Progress(null, Cluster(100, 100, committed: 100), Cluster(0, 0)).Groups[0].Synced);
+
+    [Fact]
+    public void Duplicates_are_the_additional_lag_of_the_group_in_the_target() =>
+        Assert.Equal(
+            new MirroredGroup
+            {
+                Name = "billing",
+                Synced = true,
+                Duplicates = 40,
+            },
+            Progress(999, Cluster(100, 1000, committed: 990), Cluster(0, 900, committed: 850)).Groups[0]
+        );
+
+    [Fact]
+    public void Mirror_is_not_caught_up_while_the_target_lacks_a_partition()
+    {
+        var empty = new MirrorOffsets(
+            new Dictionary<PartitionId, OffsetRange>(),
+            new Dictionary<string, GroupOffsets>()
+        );
+
+        var status = Report(new(), Progress(null, Cluster(0, 0), empty), Now);
+
+        Assert.Equal("TargetTopicMissing", Reason(status, MirrorChecks.CaughtUp));
+    }
+
+    [Theory]
+    [InlineData(500, 500, "MirrorStalled")]
+    [InlineData(500, 600, "MirrorBehind")]
+    [InlineData(998, 998, "MirrorBehind")] // The last offset may be a transaction marker.
+    [InlineData(999, 999, "AllRecordsCopied")]
+    public void Mirror_is_stalled_if_records_wait_and_the_position_stands_still(long first, long second, string reason)
+    {
+        var status = Report(new(), Progress(first, Cluster(0, 1000), Cluster(0, 0)), Now);
+
+        status = Report(status, Progress(second, Cluster(0, 1000), Cluster(0, 0)), Now.AddMinutes(6));
+
+        Assert.Equal(reason, Reason(status, MirrorChecks.CaughtUp));
+    }
+
+    [Fact]
+    public void Unknown_progress_does_not_leave_a_lag_of_zero()
+    {
+        var status = Report(new(), Progress(999, Cluster(0, 1000), Cluster(0, 1000)), Now);
+
+        status = status.WithProgress(
+            MirrorPlanningTests.Mirror.Manifest,
+            new Observed<MirrorProgress>.Unknown("down"),
+            Now
+        );
+
+        Assert.Null(status.Lag);
+        Assert.All(status.Conditions, condition => Assert.Equal("Unknown", condition.Status));
+    }
+
+    private static KafkaMirrorStatus Report(KafkaMirrorStatus status, MirrorProgress progress, DateTimeOffset now) =>
+        status.WithProgress(MirrorPlanningTests.Mirror.Manifest, new Observed<MirrorProgress>.Known(progress), now);
+
+    private static string Reason(KafkaMirrorStatus status, string type) =>
+        status.Conditions.Single(condition => condition.Type == type).Reason;
+
+    private static MirrorProgress Progress(long? lastCopied, MirrorOffsets source, MirrorOffsets target)
+    {
+        var stored = new ConnectorOffset(
+            JsonElement.Parse("""{"cluster": "dev", "topic": "orders.v1", "partition": 0}"""),
+            JsonSerializer.SerializeToElement(lastCopied is null ? null : new { offset = lastCopied })
+        );
+        var positions = new MirrorPositions(MirrorCases.Legacy, [stored]);
+        return MirrorProgress.Of(positions, positions.BacklogIn(source), source, target);
+    }
+
+    /// <summary>Returns a cluster with one partition, and with the group <c>billing</c> if it has committed.</summary>
+    private static MirrorOffsets Cluster(long start, long end, long? committed = null)
+    {
+        var groups = new Dictionary<string, GroupOffsets>();
+        if (committed is { } offset)
+            groups["billing"] = new GroupOffsets(new Dictionary<PartitionId, long> { [Orders] = offset }, false);
+        return new MirrorOffsets(new Dictionary<PartitionId, OffsetRange> { [Orders] = new(start, end) }, groups);
+    }
+}
