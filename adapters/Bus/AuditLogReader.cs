@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
+using Confluent.Kafka;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Events;
 using Microsoft.Extensions.Logging;
@@ -32,7 +33,7 @@ public sealed class AuditLogReader(BusOptions options, ILogger<AuditLogReader> l
     /// <paramref name="follow"/>, it waits for the topic to exist and then returns new records until it is canceled. It
     /// follows only the partitions that existed at the start.
     /// </summary>
-    /// <exception cref="Confluent.Kafka.KafkaException">
+    /// <exception cref="KafkaException">
     /// The topic cannot be read, so the records returned so far are incomplete.
     /// </exception>
     public IAsyncEnumerable<AuditLogRecord> ReadAsync(
@@ -48,7 +49,7 @@ public sealed class AuditLogReader(BusOptions options, ILogger<AuditLogReader> l
     /// <param name="maxConsumers">
     /// The maximum number of open consumers, at least two. One per partition is fastest.
     /// </param>
-    /// <exception cref="Confluent.Kafka.KafkaException">
+    /// <exception cref="KafkaException">
     /// The topic cannot be read, so the records returned so far are incomplete.
     /// </exception>
     public IAsyncEnumerable<AuditLogRecord> ReadMergedAsync(
@@ -63,12 +64,20 @@ public sealed class AuditLogReader(BusOptions options, ILogger<AuditLogReader> l
             () =>
             {
                 using var consumer = AuditLogReadThread.CreateConsumer(_clients);
-                var endOffsets = TransientErrors.Retry(
-                    () => AuditLogReadThread.GetEndOffsets(consumer, options),
-                    options.RequestTimeout,
-                    cancellationToken
-                );
-                return endOffsets.ToImmutableDictionary();
+                try
+                {
+                    var endOffsets = TransientErrors.Retry(
+                        () => AuditLogReadThread.GetEndOffsets(consumer, options),
+                        options.RequestTimeout,
+                        cancellationToken
+                    );
+                    return endOffsets.ToImmutableDictionary();
+                }
+                catch (KafkaException failure)
+                    when (failure.Error.IsLocalError && _clients.FindRejection(consumer) is { } rejection)
+                {
+                    throw rejection;
+                }
             },
             cancellationToken
         );

@@ -1,4 +1,5 @@
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Adapters.PortForwarding;
 using Microsoft.Extensions.Logging;
 
@@ -8,7 +9,11 @@ namespace GitOpsKafka.Adapters.Bus;
 /// <param name="endpoint">Returns the current credentials for the managed event cluster, if it is used.</param>
 internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<BusEndpoint?>? endpoint = null)
 {
+    private volatile string? _lastRejection;
+
     public BusOptions Options => options;
+
+    public BusCredentials Credentials { get; } = new(options, logger);
 
     /// <summary>Creates the idempotent event producer.</summary>
     /// <param name="isBatching">False sends each event in its own record batch.</param>
@@ -16,42 +21,55 @@ internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<
     /// Called on the client's thread. After a fatal error, the producer cannot send any more events.
     /// </param>
     public IProducer<string, byte[]> CreateProducer(bool isBatching, Action<Error> onError) =>
-        LibrdkafkaResolver.BuildClient(
-            options.Forwarder,
-            ProducerSettings.Build(options, CommonConfig(), isBatching, logger),
-            config =>
-                new ProducerBuilder<string, byte[]>(config)
-                    .SetLogHandler((_, message) => logger.ClientLogged(message.Name, message.Message))
-                    .SetErrorHandler(
-                        (_, error) =>
-                        {
-                            LogError(error);
-                            onError(error);
-                        }
-                    )
-                    .Build()
-        );
-
-    public IAdminClient CreateAdminClient() =>
-        LibrdkafkaResolver.BuildClient(options.Forwarder, CommonConfig(), config =>
-            new AdminClientBuilder(config)
+        Create(ProducerSettings.Build(options, CommonConfig(), isBatching, logger), (config, security) =>
+        {
+            var builder = new ProducerBuilder<string, byte[]>(config)
                 .SetLogHandler((_, message) => logger.ClientLogged(message.Name, message.Message))
-                .SetErrorHandler((_, error) => LogError(error))
-                .Build()
-        );
+                .SetErrorHandler(
+                    (_, error) =>
+                    {
+                        LogError(error);
+                        onError(error);
+                    }
+                );
+            return security?.Build(builder) ?? builder.Build();
+        });
+
+    public IAdminClient CreateAdminClient() => Create(CommonConfig(), (config, security) =>
+        {
+            var builder = new AdminClientBuilder(config)
+                .SetLogHandler((_, message) => logger.ClientLogged(message.Name, message.Message))
+                .SetErrorHandler((_, error) => LogError(error));
+            return security?.Build(builder) ?? builder.Build();
+        });
 
     /// <param name="configure">Adds further handlers before the consumer is built.</param>
     public IConsumer<string, byte[]> CreateConsumer(
         ConsumerConfig config,
         Action<ConsumerBuilder<string, byte[]>>? configure = null
-    ) => LibrdkafkaResolver.BuildClient(options.Forwarder, config, properties =>
+    ) => Create(config, (properties, security) =>
         {
             var builder = new ConsumerBuilder<string, byte[]>(properties)
                 .SetLogHandler((_, message) => logger.ClientLogged(message.Name, message.Message))
                 .SetErrorHandler((_, error) => LogError(error));
             configure?.Invoke(builder);
-            return builder.Build();
+            return security?.Build(builder) ?? builder.Build();
         });
+
+    /// <summary>
+    /// Returns the TLS or SASL failure behind a request that found no broker, or null. librdkafka reports that failure
+    /// only to the error handler.
+    /// </summary>
+    /// <param name="consumer">The consumer whose request failed. It must have no assignment.</param>
+    public KafkaException? FindRejection(IConsumer<string, byte[]> consumer)
+    {
+        _lastRejection = null;
+        // A poll passes the queued errors to the handler.
+        consumer.Consume(TimeSpan.FromMilliseconds(100));
+        return _lastRejection is { } reason
+            ? new KafkaException(new Error(ErrorCode.Local_Authentication, reason))
+            : null;
+    }
 
     public ConsumerConfig ConsumerConfig(string groupId)
     {
@@ -69,9 +87,19 @@ internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<
         return config;
     }
 
+    private TClient Create<TClient>(
+        IEnumerable<KeyValuePair<string, string>> config,
+        Func<IEnumerable<KeyValuePair<string, string>>, ClientSecurity?, TClient> build
+    )
+        where TClient : IClient
+    {
+        var (properties, security) = Credentials.Resolve(config);
+        return LibrdkafkaResolver.BuildClient(options.Forwarder, properties, resolved => build(resolved, security));
+    }
+
     private Dictionary<string, string> CommonConfig()
     {
-        var config = new Dictionary<string, string>(options.Kafka)
+        var config = new Dictionary<string, string>(Credentials.ReadProperties())
         {
             ["bootstrap.servers"] = options.BootstrapServers,
             ["client.id"] = options.Kafka.GetValueOrDefault("client.id", "gitopskafka"),
@@ -85,11 +113,25 @@ internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<
         return config;
     }
 
+    /// <summary>librdkafka uses the same code if a connection only closes during the handshake.</summary>
+    private static bool IsRejection(Error error) =>
+        error.Code is ErrorCode.Local_Authentication or ErrorCode.Local_Ssl
+        && !error.Reason.Contains(ErrorCode.Local_Transport.GetReason(), StringComparison.Ordinal);
+
     private void LogError(Error error)
     {
-        if (error.Code == ErrorCode.Local_AllBrokersDown || error.IsFatal)
+        if (IsRejection(error))
+        {
+            _lastRejection = error.Reason;
+            logger.BusAuthenticationFailed(error.Reason);
+        }
+        else if (error.Code == ErrorCode.Local_AllBrokersDown || error.IsFatal)
+        {
             logger.BusUnreachable(error.Reason);
+        }
         else
+        {
             logger.ClientLogged("error", error.Reason);
+        }
     }
 }

@@ -29,28 +29,11 @@ public sealed class BusConnection(EventCluster cluster)
     internal async Task RunAsync(Func<BusTarget, CancellationToken, Task> run, CancellationToken cancellationToken)
     {
         var version = await _changes.WaitAsync(0, cancellationToken);
-        using var session = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var watching = CancelOnChangeAsync(version, session);
-        try
-        {
-            await run(_current!, session.Token);
-        }
-        catch (OperationCanceledException) when (session.IsCancellationRequested)
-        {
-            // Only a stopping process is reported. After a change of the target, the caller connects again.
-            cancellationToken.ThrowIfCancellationRequested();
-        }
-        finally
-        {
-            await session.CancelAsync();
-            await watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
-
-    private async Task CancelOnChangeAsync(long version, CancellationTokenSource session)
-    {
-        await _changes.WaitAsync(version, session.Token);
-        await session.CancelAsync();
+        await ClientSession.RunAsync(
+            token => run(_current!, token),
+            token => _changes.WaitAsync(version, token),
+            cancellationToken
+        );
     }
 }
 

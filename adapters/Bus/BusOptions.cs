@@ -22,11 +22,19 @@ public sealed class BusOptions
     public string Topic { get; set; } = "gitopskafka.changes";
 
     /// <summary>
-    /// Additional librdkafka properties for TLS, SASL and tuning, by their librdkafka names. Properties that would
-    /// break the guarantees of the audit log are rejected. Source:
+    /// Additional librdkafka properties for TLS, SASL and tuning, by their librdkafka names. TLS and SASL also accept the
+    /// names of Java clients. Properties that would break the guarantees of the audit log are rejected. Source:
     /// https://github.com/confluentinc/librdkafka/blob/master/CONFIGURATION.md.
     /// </summary>
     public Dictionary<string, string> Kafka { get; set; } = [];
+
+    /// <summary>
+    /// How often a process checks the TLS and SASL properties in its settings directory, and the files that they name,
+    /// for changes.
+    /// </summary>
+    /// <value>Default 10 s.</value>
+    [DurationRange("100ms", "1h")]
+    public TimeSpan CredentialsInterval { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
     /// Whether to create the topic if it is missing, and to reject an existing topic that would lose events.
@@ -85,4 +93,11 @@ public sealed class BusOptions
 
     /// <summary>Reaches the brokers through the API server. Only the CLI sets it; null connects directly.</summary>
     internal PortForwarder? Forwarder { get; set; }
+
+    /// <summary>Reads <see cref="Kafka"/> again from its sources; null if they cannot change.</summary>
+    internal Func<IReadOnlyDictionary<string, string>>? ReadCurrentKafka { get; private set; }
+
+    /// <summary>Makes each new client use the current TLS and SASL properties instead of those in <see cref="Kafka"/>.</summary>
+    /// <param name="read">Returns the current properties. Null keeps them fixed.</param>
+    public void ReloadCredentialsFrom(Func<IReadOnlyDictionary<string, string>>? read) => ReadCurrentKafka = read;
 }

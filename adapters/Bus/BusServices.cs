@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -16,7 +17,13 @@ public static class BusServices
     /// <param name="section">Bound to <see cref="BusOptions"/> and validated at startup.</param>
     public static IServiceCollection AddBus(this IServiceCollection services, IConfiguration section)
     {
-        services.AddOptionsWithValidateOnStart<BusOptions, BusOptionsValidator>().Bind(section);
+        services
+            .AddOptionsWithValidateOnStart<BusOptions, BusOptionsValidator>()
+            .Bind(section)
+            .Configure<IServiceProvider>(
+                (options, provider) =>
+                    options.ReloadCredentialsFrom(KafkaPropertiesReader(provider.GetService<IConfiguration>()))
+            );
         services.AddSingleton<IValidateOptions<BusOptions>, BusSettingsValidator>();
         services.AddMetrics();
         services.TryAddSingleton(TimeProvider.System);
@@ -68,6 +75,10 @@ public static class BusServices
             );
         });
     }
+
+    /// <summary>Returns a function that reads the current <c>Bus:Kafka</c> section, or null if it cannot change.</summary>
+    public static Func<IReadOnlyDictionary<string, string>>? KafkaPropertiesReader(IConfiguration? configuration) =>
+        configuration is IConfigurationRoot root ? root.CreateSectionReader($"Bus:{nameof(BusOptions.Kafka)}") : null;
 
     private static BusOptions GetOptions(IServiceProvider provider) =>
         provider.GetRequiredService<IOptions<BusOptions>>().Value;

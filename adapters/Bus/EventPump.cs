@@ -52,7 +52,7 @@ public sealed class EventPump : BackgroundService
             try
             {
                 if (_connection is null)
-                    await ConsumeAsync(stoppingToken);
+                    await _clients.Credentials.RunUntilChangedAsync(ConsumeAsync, _time, stoppingToken);
                 else
                     await _connection.RunAsync((_, token) => ConsumeAsync(token), stoppingToken);
             }

@@ -124,7 +124,11 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
             try
             {
                 if (_connection is null)
-                    await ConnectAsync(isBatching, stoppingToken);
+                    await _clients.Credentials.RunUntilChangedAsync(
+                        token => ConnectAsync(isBatching, token),
+                        _time,
+                        stoppingToken
+                    );
                 else
                     await ConnectToEventClusterAsync(_connection, isBatching, stoppingToken);
                 retryDelay = InitialRetryDelay;

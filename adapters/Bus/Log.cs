@@ -84,6 +84,15 @@ internal static partial class Log
     [LoggerMessage(4013, LogLevel.Information, "Found {Found} of {Pending} pending events in the event topic")]
     public static partial void PendingEventsFound(this ILogger logger, int found, int pending);
 
+    [LoggerMessage(4014, LogLevel.Information, "The credentials for the event topic changed; reconnecting")]
+    public static partial void BusCredentialsChanged(this ILogger logger);
+
+    [LoggerMessage(4015, LogLevel.Warning, "Failed to read the credentials for the event topic: {Reason}")]
+    public static partial void BusCredentialsUnreadable(this ILogger logger, string reason);
+
+    [LoggerMessage(4016, LogLevel.Warning, "TLS or authentication failed for the event topic: {Reason}")]
+    public static partial void BusAuthenticationFailed(this ILogger logger, string reason);
+
     [LoggerMessage(
         4020,
         LogLevel.Information,

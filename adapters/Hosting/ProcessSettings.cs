@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Configuration.KeyPerFile;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Adapters.Hosting;
@@ -25,6 +26,41 @@ public static class ProcessSettings
         if (configuration[DirectoryKey] is { Length: > 0 } directory)
             AddDirectory(configuration, directory);
         configuration.AddInMemoryCollection(ResolveAliases(((IConfigurationRoot)configuration).Providers));
+    }
+
+    /// <summary>
+    /// Returns a function that reads the keys of a section with the current files of the settings directory. The
+    /// configuration itself keeps the values from the start of the process.
+    /// </summary>
+    /// <returns>
+    /// Null if there is no settings directory. The function throws an <see cref="IOException"/> if a file disappears.
+    /// </returns>
+    internal static Func<IReadOnlyDictionary<string, string>>? CreateSectionReader(
+        this IConfigurationRoot configuration,
+        string section
+    )
+    {
+        if (configuration[DirectoryKey] is not { Length: > 0 } directory)
+            return null;
+        var others = configuration
+            .Providers.Where(provider => provider is not KeyPerFileConfigurationProvider)
+            .ToList();
+        return () =>
+        {
+            using var files = new ConfigurationManager();
+            files.AddKeyPerFile(Path.GetFullPath(directory), optional: false);
+            var values = new Dictionary<string, string>(StringComparer.Ordinal);
+            foreach (var provider in others.Concat(((IConfigurationRoot)files).Providers))
+            {
+                foreach (var key in provider.GetChildKeys([], section))
+                {
+                    if (provider.TryGet($"{section}:{key}", out var value) && value is not null)
+                        values[key] = value;
+                }
+            }
+
+            return values;
+        };
     }
 
     private static void AddDirectory(ConfigurationManager configuration, string directory)

@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Net;
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
@@ -23,9 +24,15 @@ internal sealed class EventTopicDiscovery(IKubernetesApi kubernetes, Action<stri
     /// </summary>
     private static readonly FrozenSet<string> CopiedProperties = FrozenSet.Create(
         StringComparer.Ordinal,
+        "aws.access.key.id",
+        "aws.region",
+        "aws.secret.access.key",
+        "aws.session.token",
         "enable.ssl.certificate.verification",
+        "https.ca.pem",
         "sasl.mechanism",
         "sasl.mechanisms",
+        "sasl.oauthbearer.audience",
         "sasl.oauthbearer.client.id",
         "sasl.oauthbearer.client.secret",
         "sasl.oauthbearer.extensions",
@@ -50,6 +57,7 @@ internal sealed class EventTopicDiscovery(IKubernetesApi kubernetes, Action<stri
         StringComparer.Ordinal
     )
     {
+        ["https.ca.location"] = "https.ca.pem",
         ["ssl.ca.location"] = "ssl.ca.pem",
         ["ssl.certificate.location"] = "ssl.certificate.pem",
         ["ssl.key.location"] = "ssl.key.pem",
@@ -84,6 +92,28 @@ internal sealed class EventTopicDiscovery(IKubernetesApi kubernetes, Action<stri
 
         if (string.IsNullOrEmpty(bootstrap))
             throw new CliException($"the configuration of {worker} has no bootstrap servers; pass --bootstrap-servers");
+        return new EventTopicTarget(
+            bootstrap,
+            configuration["Bus:Topic"] ?? DefaultTopic,
+            Merge(properties, overrides)
+        );
+    }
+
+    private static Dictionary<string, string> Merge(
+        Dictionary<string, string> properties,
+        IReadOnlyDictionary<string, string> overrides
+    )
+    {
+        // The file of a Java client is complete, and its names would not replace those of librdkafka.
+        if (overrides.Keys.Any(SecurityProperties.IsJava))
+            properties.Clear();
+        // The user's own AWS identity replaces the keys of the installation.
+        if (SecurityProperties.UseAmbientIdentity(overrides) || overrides.ContainsKey("aws.access.key.id"))
+        {
+            foreach (var name in (string[])["aws.access.key.id", "aws.secret.access.key", "aws.session.token"])
+                properties.Remove(name);
+        }
+
         foreach (var (name, value) in overrides)
         {
             if (InlineProperties.TryGetValue(name, out var inline))
@@ -91,7 +121,16 @@ internal sealed class EventTopicDiscovery(IKubernetesApi kubernetes, Action<stri
             properties[name] = value;
         }
 
-        return new EventTopicTarget(bootstrap, configuration["Bus:Topic"] ?? DefaultTopic, properties);
+        // The broker that the installation names would get a token that is valid for every MSK cluster of the user.
+        if (SecurityProperties.UseAmbientIdentity(properties) && !SecurityProperties.UseAmbientIdentity(overrides))
+        {
+            throw new CliException(
+                "the event topic uses MSK IAM with the AWS identity of its pods; to use your own AWS identity, pass "
+                    + "--kafka-config with a file that contains sasl.mechanism=AWS_MSK_IAM"
+            );
+        }
+
+        return properties;
     }
 
     private async Task<BusEndpoint> FindManagedClusterAsync(string @namespace, CancellationToken cancellationToken)
@@ -133,7 +172,7 @@ internal sealed class EventTopicDiscovery(IKubernetesApi kubernetes, Action<stri
                 && await pod.ReadFileAsync(value, cancellationToken) is { } content
             )
                 properties[inline] = content;
-            else if (setting.Key.Split('.')[0] is "ssl" or "sasl")
+            else if (setting.Key.Split('.')[0] is "ssl" or "sasl" or "https")
                 warn($"the installation's {setting.Key} is not used on this machine; set it with --kafka-config");
         }
 

@@ -1,10 +1,12 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Kafka.Connections;
+using GitOpsKafka.Platform.Connections;
 
 namespace GitOpsKafka.Cli.Audit;
 
 /// <summary>
 /// Parses a file of librdkafka properties, with one <c>name=value</c> per line. A line that starts with <c>#</c> is a
-/// comment.
+/// comment. It also reads the address and the security properties from the file of a Java client.
 /// </summary>
 internal static class KafkaProperties
 {
@@ -14,8 +16,8 @@ internal static class KafkaProperties
     public static Option<string?> CreateOption() =>
         CommonOptions.Text(
             "--kafka-config",
-            "Path to a file of librdkafka properties, such as security.protocol and sasl.*, with one name=value per "
-                + "line.",
+            "Path to the properties file of a librdkafka or Java client, with properties such as security.protocol and "
+                + "sasl.*.",
             "FILE"
         );
 
@@ -34,6 +36,8 @@ internal static class KafkaProperties
     /// <exception cref="CliException">A line is neither a property nor a comment.</exception>
     public static Dictionary<string, string> Parse(string file, string text)
     {
+        if (text.Split('\n').Any(SecurityProperties.IsJava))
+            return ParseJava(file, text);
         var properties = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var (index, line) in text.Split('\n').Select(line => line.Trim()).Index())
         {
@@ -46,5 +50,22 @@ internal static class KafkaProperties
         }
 
         return properties;
+    }
+
+    /// <summary>Omits the other properties, such as serializers and cipher names, which librdkafka would reject.</summary>
+    private static Dictionary<string, string> ParseJava(string file, string text)
+    {
+        try
+        {
+            return ClientPropertiesFile
+                .Parse(text, file)
+                .Where(property => property.Key == BootstrapServers || SecurityProperties.Contains(property.Key))
+                .Where(property => property.Key != "ssl.cipher.suites")
+                .ToDictionary(StringComparer.Ordinal);
+        }
+        catch (ConnectionException failure)
+        {
+            throw new CliException(failure.Message, failure);
+        }
     }
 }

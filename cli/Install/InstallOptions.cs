@@ -31,7 +31,7 @@ internal sealed partial class InstallOptions
     private readonly Option<string?> _topic = CommonOptions.Text(SharedSwitches.Topic);
     private readonly Option<string?> _kafkaConfig = CommonOptions.Text(
         "--kafka-config",
-        "Path to a file of librdkafka properties, such as security.protocol and sasl.*, with one name=value per line. "
+        "Path to the properties file of a librdkafka or Java client, with properties such as security.protocol and sasl.*. "
             + "The properties and the files that they name are stored in a Secret.",
         "FILE"
     );
@@ -142,7 +142,7 @@ internal sealed partial class InstallOptions
     private static partial Regex PropertyPattern();
 
     [GeneratedRegex(
-        $@"^{KafkaPrefix}.*(password|passphrase|secret|key\.pem)",
+        $@"^{KafkaPrefix}.*(password|passphrase|secret|key\.pem|jaas|keystore\.key|session\.token)",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
     )]
     private static partial Regex SecretKeyPattern();

@@ -42,7 +42,8 @@ events:
   topic: ""
   # The librdkafka properties that are not secret, such as `{security.protocol: SASL_SSL}`.
   kafka: {}
-  # The optional Secret with the credentials for the event topic. It is mounted at `/etc/gitopskafka/bus`.
+  # The optional Secret with the credentials for the event topic. It is mounted at `/etc/gitopskafka/bus`, and the pods
+  # load changed credentials without a restart.
   secretName: gitopskafka-bus
   cluster:
     # The number of nodes of the event cluster: 3, or 1 for a cluster without replication. You cannot change it later.

@@ -13,4 +13,7 @@ public sealed record EventTopicTarget(
 {
     /// <summary>Reaches the brokers through the API server; null to connect directly.</summary>
     public PortForwarder? Forwarder { get; init; }
+
+    /// <summary>Reads the properties again, whose credentials may have changed; null if they cannot change.</summary>
+    public Func<IReadOnlyDictionary<string, string>>? ReadCurrentProperties { get; init; }
 }

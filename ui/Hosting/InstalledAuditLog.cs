@@ -41,7 +41,13 @@ internal sealed class InstalledAuditLog(
     private async Task<EventTopicTarget> FindTopicAsync(CancellationToken cancellationToken)
     {
         if (!string.IsNullOrEmpty(_bus.BootstrapServers))
-            return new EventTopicTarget(_bus.BootstrapServers, _bus.Topic, _bus.Kafka);
+        {
+            return new EventTopicTarget(_bus.BootstrapServers, _bus.Topic, _bus.Kafka)
+            {
+                ReadCurrentProperties = BusServices.KafkaPropertiesReader(configuration),
+            };
+        }
+
         if (string.IsNullOrEmpty(_namespace))
         {
             throw new AuditLogException(

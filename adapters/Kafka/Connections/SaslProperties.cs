@@ -9,7 +9,8 @@ namespace GitOpsKafka.Adapters.Kafka.Connections;
 /// </summary>
 internal static partial class SaslProperties
 {
-    private const string MskIam = "AWS_MSK_IAM";
+    public const string MskIam = "AWS_MSK_IAM";
+
     private const string ExtensionPrefix = "extension_";
 
     /// <exception cref="ConnectionException">The mechanism is not supported, or its credentials are missing.</exception>

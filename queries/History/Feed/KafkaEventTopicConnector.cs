@@ -27,6 +27,7 @@ internal sealed class KafkaEventTopicConnector(AuditIndexOptions options, ILogge
             Kafka = properties,
             CreateTopic = false,
         };
+        bus.ReloadCredentialsFrom(target.ReadCurrentProperties);
         return new Connection(AuditLogReader.Create(bus, target.Forwarder, logger), target);
     }
 

@@ -8,7 +8,11 @@ internal sealed class RecordedLog : ILoggerProvider, ILogger
 {
     private readonly ConcurrentQueue<string> _messages = new();
 
-    public bool Contains(string text) => _messages.Any(message => message.Contains(text, StringComparison.Ordinal));
+    public bool Contains(string text) => Find(text) is not null;
+
+    /// <summary>Returns the first message that contains the text, or null.</summary>
+    public string? Find(string text) =>
+        _messages.FirstOrDefault(message => message.Contains(text, StringComparison.Ordinal));
 
     public ILogger CreateLogger(string categoryName) => this;
 

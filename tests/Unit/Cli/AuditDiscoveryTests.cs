@@ -69,6 +69,37 @@ public sealed class AuditDiscoveryTests : IDisposable
     }
 
     [Fact]
+    public async Task File_of_a_Java_client_replaces_the_credentials_of_the_installation()
+    {
+        InstallExternal();
+        _harness.Write("client.properties", "key.serializer=a.B\nsasl.jaas.config=a.B required \\\n  username='ada';");
+
+        await RunAsync("audit", "list", "--kafka-config", "client.properties");
+
+        Assert.Equal(
+            KeyValuePair.Create("sasl.jaas.config", "a.B required username='ada';"),
+            Assert.Single(_target!.ClientProperties)
+        );
+    }
+
+    [Fact]
+    public async Task Own_AWS_identity_is_used_only_on_request()
+    {
+        _cluster.Install(
+            "gitopskafka",
+            ("Bus__BootstrapServers", "kafka:9098"),
+            ("Bus__Kafka__sasl.mechanism", "AWS_MSK_IAM")
+        );
+        _harness.Write("client.properties", "sasl.mechanism=AWS_MSK_IAM");
+
+        var result = await RunAsync("audit", "list");
+        Assert.Contains("to use your own AWS identity", result.Error, StringComparison.Ordinal);
+        Assert.Null(_target);
+
+        Assert.Equal(0, (await RunAsync("audit", "list", "--kafka-config", "client.properties")).Code);
+    }
+
+    [Fact]
     public async Task Properties_that_use_local_programs_or_files_are_not_copied()
     {
         _cluster.Install(

@@ -19,7 +19,7 @@ internal static partial class TokenResponse
     public static AccessToken? TryRead(byte[] body, DateTimeOffset requestedAt)
     {
         var response = Parse(body);
-        if (Text(response, "access_token") is not { } token || !BearerToken().IsMatch(token))
+        if (response.GetValueOrDefault("access_token") is not { } token || !BearerToken().IsMatch(token))
             return null;
         var seconds = Number(response, "expires_in")
             ?? (Number(ClaimsOf(token), "exp") - requestedAt.ToUnixTimeSeconds())
@@ -35,43 +35,48 @@ internal static partial class TokenResponse
     /// </summary>
     public static string DescribeError(HttpStatusCode status, byte[] body)
     {
-        var code = Text(Parse(body), "error") is { } error && ErrorCode().IsMatch(error) ? $" ({error})" : "";
+        var code =
+            Parse(body).GetValueOrDefault("error") is { } error && ErrorCode().IsMatch(error) ? $" ({error})" : "";
         var remedy = status is HttpStatusCode.BadRequest or HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden
             ? "check the client ID, the client secret and the scope"
             : "check the URL of the token endpoint";
         return $"HTTP {(int)status}{code}; {remedy}";
     }
 
-    private static JsonElement? ClaimsOf(string token) =>
+    private static Dictionary<string, string> ClaimsOf(string token) =>
         token.Split('.') is [_, var claims, _] && Base64Url.IsValid(claims)
             ? Parse(Base64Url.DecodeFromChars(claims))
-            : null;
+            : [];
 
-    /// <returns>Null if the bytes are not a JSON object.</returns>
-    private static JsonElement? Parse(byte[] json)
+    /// <summary>Returns strings and numbers as text, because some providers send numbers as strings.</summary>
+    /// <returns>Empty if the bytes are not a JSON object.</returns>
+    private static Dictionary<string, string> Parse(byte[] json)
     {
         try
         {
             using var document = JsonDocument.Parse(json);
-            return document.RootElement.ValueKind == JsonValueKind.Object ? document.RootElement.Clone() : null;
+            var members = new Dictionary<string, string>(StringComparer.Ordinal);
+            foreach (var member in document.RootElement.EnumerateObject())
+            {
+                if (member.Value.ValueKind is JsonValueKind.String or JsonValueKind.Number)
+                    members[member.Name] = member.Value.ToString();
+            }
+
+            return members;
         }
-        catch (JsonException)
+        catch (Exception failure) when (failure is JsonException or InvalidOperationException)
         {
-            return null;
+            return [];
         }
     }
 
-    /// <summary>Returns a string or a number as text. Some providers send <c>expires_in</c> as a string.</summary>
-    private static string? Text(JsonElement? json, string name) =>
-        json is { } found
-        && found.TryGetProperty(name, out var value)
-        && value.ValueKind is JsonValueKind.String or JsonValueKind.Number
-            ? value.ToString()
-            : null;
-
-    private static double? Number(JsonElement? json, string name) =>
-        double.TryParse(Text(json, name), NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-        && double.IsFinite(number)
+    private static double? Number(Dictionary<string, string> members, string name) =>
+        double.TryParse(
+            members.GetValueOrDefault(name),
+            NumberStyles.Float,
+            CultureInfo.InvariantCulture,
+            out var number
+        ) && double.IsFinite(number)
             ? number
             : null;
 

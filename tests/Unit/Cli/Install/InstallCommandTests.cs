@@ -175,6 +175,7 @@ public sealed class InstallCommandTests : InstallTestBase
     [Theory]
     [InlineData("--set hunter2", "--set expects KEY=VALUE")]
     [InlineData("--set Bus:Kafka:sasl.password=hunter2", "pass it in --kafka-config instead")]
+    [InlineData("--set Bus:Kafka:sasl.jaas.config=hunter2", "pass it in --kafka-config instead")]
     [InlineData("--set Git:Url=https://ada:hunter2@git.example.com/a.git --export", "without a password or token")]
     [InlineData("--set git__url=https://ghp_hunter2@github.com/team/a.git", "without a password or token")]
     [InlineData("--image https://ada:hunter2@registry/gk", "--image must be an image name")]
