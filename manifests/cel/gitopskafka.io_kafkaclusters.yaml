@@ -849,6 +849,9 @@ spec:
                 description: If true, traffic between brokers and controllers is encrypted, and only nodes of this cluster can connect to the internal listeners. Immutable.
                 default: false
                 type: boolean
+              isolateInternalPrincipals:
+                description: If true, the nodes and the operator have principals that no OAuth token can claim. Set it on a cluster that may get an OAuth listener. Immutable.
+                type: boolean
               listeners:
                 description: Client listeners. Defaults to one internal listener named "plain" on port 9092.
                 type: array
@@ -859,12 +862,68 @@ spec:
                       description: Client authentication. If omitted, clients are anonymous.
                       type: object
                       properties:
+                        oauth:
+                          description: How the brokers validate access tokens. Required for the type oauth.
+                          type: object
+                          properties:
+                            audiences:
+                              description: Accepted audiences. The `aud` claim of a token must contain at least one of them.
+                              type: array
+                              items:
+                                type: string
+                              minItems: 1
+                              maxItems: 16
+                              x-kubernetes-list-type: atomic
+                            caSecretRef:
+                              description: Secret key that contains the CA certificates of jwksUrl, in PEM format. Defaults to the CAs of the image's Java runtime. Brokers read it when they start.
+                              type: object
+                              properties:
+                                key:
+                                  description: Key in the Secret.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                                name:
+                                  description: Name of the Secret, in the same namespace.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                              required:
+                              - key
+                              - name
+                            issuer:
+                              description: The exact value of the `iss` claim that tokens must have.
+                              type: string
+                              minLength: 1
+                              maxLength: 2048
+                            jwksUrl:
+                              description: URL of the JSON Web Key Set with the issuer's signing keys. A broker does not start while this URL is unreachable.
+                              type: string
+                              minLength: 1
+                              maxLength: 2048
+                            reauthenticationSeconds:
+                              description: Maximum number of seconds before a connection must authenticate again. It must also do so when its token expires. Defaults to 3600. With 0, an open connection outlives its token.
+                              type: integer
+                              format: int32
+                              minimum: 0
+                              maximum: 2592000
+                            userNameClaim:
+                              description: The top-level claim whose value is the user name in ACLs and quotas. Defaults to `sub`.
+                              type: string
+                              minLength: 1
+                              maxLength: 256
+                          required:
+                          - audiences
+                          - issuer
+                          - jwksUrl
                         type:
-                          description: "Authentication type: mtls or scram-sha-512."
+                          description: "Authentication type: mtls, scram-sha-512 or oauth."
                           type: string
                           enum:
                           - mtls
                           - scram-sha-512
+                          - oauth
                       required:
                       - type
                     external:

@@ -182,11 +182,12 @@ spec:
                         maxLength: 16
                         pattern: ^([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
                   type:
-                    description: Either mtls (a client certificate that the operator issues and renews) or scram-sha-512 (a password). A listener of the cluster must support the type. Changing it requires the gitopskafka.io/allow-credential-change annotation.
+                    description: Either mtls (a client certificate that the operator issues and renews) or scram-sha-512 (a password). A listener of the cluster must support the type. For oauth, use principal instead. Changing it requires the gitopskafka.io/allow-credential-change annotation.
                     type: string
                     enum:
                     - mtls
                     - scram-sha-512
+                    - oauth
                   validityDays:
                     description: Validity period of the mtls certificate in days. Must be set together with renewalDays. Defaults to the validity period of the cluster's other certificates.
                     type: integer

@@ -12,4 +12,8 @@ public enum ListenerAuthenticationType
     /// <summary>A user name and password. Only a salted hash of the password is stored and sent (RFC 5802).</summary>
     [JsonStringEnumMemberName("scram-sha-512")]
     ScramSha512,
+
+    /// <summary>A signed access token from an identity provider (RFC 7628). GitOpsKafka issues no tokens.</summary>
+    [JsonStringEnumMemberName("oauth")]
+    OAuth,
 }

@@ -34,13 +34,14 @@ public static class ReservedPodNames
         "EXTRA_ARGS",
     ];
 
-    private static readonly string[] Volumes = ["config", "run", "tmp", "certificates", "facts", "data"];
+    private static readonly string[] Volumes = ["config", "run", "tmp", "certificates", "facts", "data", "jwks-ca"];
 
     private static readonly string[] Paths =
     [
         "/etc/kafka-config",
         "/etc/kafka-certs",
         "/etc/kafka-facts",
+        "/etc/kafka-jwks-ca",
         "/run/kafka",
         "/tmp",
         "/var/lib/kafka",

@@ -107,6 +107,7 @@ public sealed class ClusterKind
             .. AddressRules.All,
             .. RackRules.All,
             .. AuthorizationRules.All,
+            .. OAuthListenerRules.All,
             .. TenantIsolationRules.All,
             .. NodeTemplateRules.All,
             .. ZooKeeperRules.All,
@@ -121,7 +122,7 @@ public sealed class ClusterKind
     public IReadOnlyList<Tenant>? TenantsOf(Resource cluster) => ((KafkaCluster)cluster).Spec.Tenants;
 
     public bool IsReservedUser(Resource cluster, string userName) =>
-        userName is Principals.Node or Principals.Operator
+        Principals.IsReserved(userName)
         || ((KafkaCluster)cluster).Spec.Authorization?.SuperUsers?.Contains(userName, StringComparer.Ordinal) == true;
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Rollout;

@@ -89,6 +89,12 @@ public sealed record KafkaClusterSpec
     public bool InternalTls { get; init; }
 
     [Description(
+        "If true, the nodes and the operator have principals that no OAuth token can claim. Set it on a cluster "
+            + "that may get an OAuth listener. Immutable."
+    )]
+    public bool? IsolateInternalPrincipals { get; init; }
+
+    [Description(
         "Broker and controller configuration (server.properties). " + "Keys that the operator manages are rejected."
     )]
     public IReadOnlyDictionary<string, ConfigValue> Config { get; init; } = new Dictionary<string, ConfigValue>();

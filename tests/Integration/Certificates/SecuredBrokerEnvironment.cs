@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Runner;
@@ -27,6 +28,7 @@ internal sealed class SecuredBrokerEnvironment : IAsyncDisposable
 
     private readonly SimulatedClusterResources _cluster = new();
     private readonly MountedSecretFolder _folder = new();
+    private readonly TempFolder _jwksCas = new("jwks-ca");
     private readonly LoopbackPort _replication = LoopbackPort.Reserve();
     private readonly LoopbackPort _external = LoopbackPort.Reserve();
     private KafkaBroker? _broker;
@@ -41,11 +43,27 @@ internal sealed class SecuredBrokerEnvironment : IAsyncDisposable
     /// </summary>
     public string External => _external.Address;
 
-    public static async Task<SecuredBrokerEnvironment> StartAsync(KafkaDistribution distribution)
+    public KafkaBroker Broker => _broker!;
+
+    /// <param name="customize">Changes the spec. Its listeners must have reserved loopback ports.</param>
+    /// <param name="jwksCa">The content of each OAuth listener's <c>caSecretRef</c>.</param>
+    public static async Task<SecuredBrokerEnvironment> StartAsync(
+        KafkaDistribution distribution,
+        Action<JsonNode>? customize = null,
+        string? jwksCa = null
+    )
     {
         var environment = new SecuredBrokerEnvironment();
-        await environment.BuildAsync(distribution);
-        return environment;
+        try
+        {
+            await environment.BuildAsync(distribution, customize, jwksCa);
+            return environment;
+        }
+        catch
+        {
+            await environment.DisposeAsync();
+            throw;
+        }
     }
 
     /// <summary>Creates the admin clients as the product's processes do.</summary>
@@ -93,19 +111,28 @@ internal sealed class SecuredBrokerEnvironment : IAsyncDisposable
         if (_broker is not null)
             await _broker.DisposeAsync();
         _folder.Dispose();
+        _jwksCas.Dispose();
         _replication.Dispose();
         _external.Dispose();
     }
 
-    private async Task BuildAsync(KafkaDistribution distribution)
+    private async Task BuildAsync(KafkaDistribution distribution, Action<JsonNode>? customize, string? jwksCa)
     {
-        await _cluster.CreateAsync(
+        var spec = JsonNode.Parse(
             $$"""
             {"version": "{{distribution.Version}}", "brokers": {"replicas": 1}, "internalTls": true,
              "listeners": [{"name": "external", "port": {{_external.Number}}, "type": "nodeport", "tls": true, "authentication": {"type": "mtls"} }],
              "authorization": {"type": "simple", "superUsers": ["admin"]} }
             """
-        );
+        )!;
+        customize?.Invoke(spec);
+        await _cluster.CreateAsync(spec.ToJsonString());
+        foreach (var listener in (await GetClusterAsync()).Spec.Listeners)
+        {
+            if (listener.Authentication?.Oauth?.CaSecretRef is not null)
+                await File.WriteAllTextAsync(_jwksCas.File($"{listener.Name}.crt"), jwksCa);
+        }
+
         await ReconcileCertificatesAsync();
         _folder.Update(await _cluster.GetSecretAsync("orders-brokers-certs"));
         _broker = await KafkaBroker.FormatNewAsync(default, distribution);
@@ -155,7 +182,24 @@ internal sealed class SecuredBrokerEnvironment : IAsyncDisposable
     /// </summary>
     private async Task WriteSecuritySettingsAsync()
     {
-        var (replication, external) = ($"REPLICATION://{_replication.Address}", $"EXTERNAL://{_external.Address}");
+        var cluster = await GetClusterAsync();
+        var config = ClusterRenderer
+            .Render(cluster, "11111111-2222-3333-4444-555555555555")
+            .Single(item => item.Key.Name == "orders-brokers-config");
+        var rendered = config.At("data", "server.properties")!.Value.GetString()!.Split('\n');
+        var addresses = cluster
+            .Spec.Listeners.Select(listener =>
+                $"{listener.Name.ToUpperInvariant()}://{LoopbackPort.Host}:{listener.Port}"
+            )
+            .Prepend($"REPLICATION://{_replication.Address}");
+        var protocols = rendered.Single(line =>
+            line.StartsWith("listener.security.protocol.map=", StringComparison.Ordinal)
+        );
+        var script = config.At("data", "start.sh")!.Value.GetString()!;
+        Broker.JavaOptions =
+        [
+            .. script.Split('\'').Where(part => part.StartsWith("-Dorg.apache.kafka.", StringComparison.Ordinal)),
+        ];
         var lines = await File.ReadAllLinesAsync(_broker!.SettingsFile);
         await File.WriteAllLinesAsync(
             _broker.SettingsFile,
@@ -163,28 +207,21 @@ internal sealed class SecuredBrokerEnvironment : IAsyncDisposable
                 .. lines.Select(line =>
                     line.Split('=')[0] switch
                     {
-                        "listeners" or "advertised.listeners" => $"{line},{replication},{external}",
-                        "listener.security.protocol.map" =>
-                            "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SSL,REPLICATION:SSL,EXTERNAL:SSL",
+                        "listeners" or "advertised.listeners" => $"{line},{string.Join(',', addresses)}",
+                        "listener.security.protocol.map" => $"{protocols},PLAINTEXT:PLAINTEXT",
                         "inter.broker.listener.name" => "inter.broker.listener.name=REPLICATION",
                         _ => line,
                     }
                 ),
-                .. await RenderSecuritySettingsAsync(),
+                .. SelectSecuritySettings(rendered),
             ]
         );
     }
 
-    private async Task<IEnumerable<string>> RenderSecuritySettingsAsync()
+    private IEnumerable<string> SelectSecuritySettings(string[] rendered)
     {
-        var config = ClusterRenderer
-            .Render(await GetClusterAsync(), "11111111-2222-3333-4444-555555555555")
-            .Single(item => item.Key.Name == "orders-brokers-config");
         string[] securityPrefixes = ["listener.name.", "ssl.", "authorizer.", "super.users"];
-        return config
-            .At("data", "server.properties")!
-            .Value.GetString()!
-            .Split('\n')
+        return rendered
             .Where(line => securityPrefixes.Any(prefix => line.StartsWith(prefix, StringComparison.Ordinal)))
             .Select(line =>
                 line.Replace(
@@ -193,6 +230,7 @@ internal sealed class SecuredBrokerEnvironment : IAsyncDisposable
                         StringComparison.Ordinal
                     )
                     .Replace("/etc/kafka-certs", _folder.File("."), StringComparison.Ordinal)
+                    .Replace("/etc/kafka-jwks-ca", _jwksCas.File("."), StringComparison.Ordinal)
             );
     }
 

@@ -224,6 +224,11 @@ internal static class ReasonsPage
             "Remove the manifest from one of the repositories.",
         ],
         [
+            "InternalPrincipalsChange",
+            "The commit changes `spec.isolateInternalPrincipals` of a running cluster.",
+            "Revert the change, or create a new cluster and migrate the data.",
+        ],
+        [
             "InternalTlsChange",
             "The commit changes `spec.internalTls` of a running cluster.",
             "Revert the change, or create a new cluster and migrate the data.",

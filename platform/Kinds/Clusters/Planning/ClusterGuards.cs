@@ -31,6 +31,7 @@ internal static class ClusterGuards
             ?? CheckMetadataMove(cluster, previous)
             ?? CheckModeChange(identity, previous)
             ?? CheckInternalTlsChange(cluster, previous)
+            ?? CheckIsolationChange(cluster, previous)
             ?? CheckVoterCount(identity, previous, observed)
             ?? CheckDowngrade(cluster, observed);
     }
@@ -103,6 +104,19 @@ internal static class ClusterGuards
                 "InternalTlsChange",
                 "nodes with and without internalTls cannot connect to each other: "
                     + "revert the change to spec.internalTls, or create a new cluster and migrate the data"
+            )
+            : null;
+
+    /// <summary>
+    /// Blocks a change of the internal principals. In a rolling restart, a controller would deny the requests of the
+    /// worker that a broker forwards under another name.
+    /// </summary>
+    private static BlockReason? CheckIsolationChange(KafkaCluster cluster, KafkaCluster? previous) =>
+        previous is not null && Principals.AreIsolated(previous) != Principals.AreIsolated(cluster)
+            ? new BlockReason(
+                "InternalPrincipalsChange",
+                "the nodes would disagree on the names of the super users: revert the change to "
+                    + "spec.isolateInternalPrincipals, or create a new cluster and migrate the data"
             )
             : null;
 

@@ -31,7 +31,7 @@ internal static class ConfigMapRenderer
             [ConfigFile(role)] = role.IsZooKeeper ? ZooKeeperConfig.Render(role) : ServerProperties.Render(role),
             [ConfigFiles.StartFile] = role.IsZooKeeper
                 ? ZooKeeperScript.Render(role.Identity)
-                : StartScript.Render(role.Identity),
+                : StartScript.Render(role),
             [JavaSecurity.File] = JavaSecurity.Text,
             [logging.File] = logging.Text,
         };

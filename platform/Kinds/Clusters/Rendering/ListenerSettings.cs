@@ -138,6 +138,9 @@ internal static class ListenerSettings
                 "org.apache.kafka.common.security.scram.ScramLoginModule required;"
             );
         }
+
+        foreach (var (name, value) in OAuthSettings.Of(listener))
+            yield return Setting(listener.Name, name, value);
     }
 
     private static IEnumerable<KeyValuePair<string, string>> TlsSettings(

@@ -14,6 +14,10 @@ internal sealed record ListenerView(ClusterIdentity Identity, Listener Spec)
     /// <summary>The user-provided certificate, or null if the listener serves the node certificates.</summary>
     public CertificateAndKey? OwnCertificate => Spec.External?.CertificateAndKey;
 
+    /// <summary>The settings of the token validator, or null if the listener does not use OAuth.</summary>
+    public ListenerOAuth? OAuth =>
+        Spec.Authentication is { Type: ListenerAuthenticationType.OAuth, Oauth: var settings } ? settings : null;
+
     /// <summary>Whether the NetworkPolicy restricts the listener to specific clients.</summary>
     public bool HasNetworkPolicyPeers => Spec.NetworkPolicyPeers is { Count: > 0 };
 
@@ -22,7 +26,10 @@ internal sealed record ListenerView(ClusterIdentity Identity, Listener Spec)
     /// https://kafka.apache.org/documentation/#brokerconfigs_listener.security.protocol.map.
     /// </summary>
     public string Protocol =>
-        (Spec.Tls, Spec.Authentication?.Type is ListenerAuthenticationType.ScramSha512) switch
+        (
+            Spec.Tls,
+            Spec.Authentication?.Type is ListenerAuthenticationType.ScramSha512 or ListenerAuthenticationType.OAuth
+        ) switch
         {
             (true, true) => "SASL_SSL",
             (true, false) => "SSL",

@@ -27,7 +27,7 @@ internal static class PodRenderer
             Affinity = SpreadOverNodes(identity.Selector(role.Label)),
             TopologySpreadConstraints = SpreadOverRacks(identity, role),
             Containers = [Container(identity, role)],
-            Volumes = [.. Volumes(role)],
+            Volumes = [.. Volumes(role), .. OAuthSettings.Volumes(role)],
         };
 
     private static V1Container Container(ClusterIdentity identity, NodeRoleView role) =>
@@ -43,7 +43,7 @@ internal static class PodRenderer
             ReadinessProbe = PodProbes.Readiness(role),
             LivenessProbe = PodProbes.Liveness(role),
             SecurityContext = PodSecurity.ContainerContext(),
-            VolumeMounts = [.. Mounts(role)],
+            VolumeMounts = [.. Mounts(role), .. OAuthSettings.Mounts(role)],
         };
 
     private static IEnumerable<V1EnvVar> Environment(ClusterIdentity identity, NodeRoleView role)

@@ -18,8 +18,21 @@ internal static class Principals
     /// </summary>
     public const string ClientMappingRules = $"RULE:^CN=(?!(?:{Node}|{Operator})(?:,.*)?$)([^,]+).*$/$1/,DEFAULT";
 
+    /// <summary>
+    /// The prefix of the internal principals of a cluster with <c>isolateInternalPrincipals</c>. Kafka trims the user
+    /// name of a token, so no token has a name that starts with a space. Source: Kafka's ClaimValidationUtils.
+    /// </summary>
+    private const string IsolationPrefix = " ";
+
+    public static bool AreIsolated(KafkaCluster cluster) => cluster.Spec.IsolateInternalPrincipals == true;
+
+    /// <summary>Returns whether the name is that of an internal principal, with or without isolation.</summary>
+    public static bool IsReserved(string? name) =>
+        name is Node or Operator or IsolationPrefix + Node or IsolationPrefix + Operator;
+
     public static string NodeMappingRules(ClusterIdentity identity) =>
-        $"RULE:^CN={identity.Name}-(brokers|controllers)-[0-9]+(,.*)?$/{Node}/,RULE:^CN={Operator}(,.*)?$/{Operator}/,DEFAULT";
+        $"RULE:^CN={identity.Name}-(brokers|controllers)-[0-9]+(,.*)?$/{InternalName(identity, Node)}/,"
+        + $"RULE:^CN={Operator}(,.*)?$/{InternalName(identity, Operator)}/,DEFAULT";
 
     public static IEnumerable<KeyValuePair<string, string>> AuthorizerSettings(ClusterIdentity identity)
     {
@@ -35,11 +48,14 @@ internal static class Principals
             "super.users",
             string.Join(
                 ';',
-                new[] { Node, Operator }
+                new[] { InternalName(identity, Node), InternalName(identity, Operator) }
                     .Concat(authorization.SuperUsers)
                     .Distinct(StringComparer.Ordinal)
                     .Select(name => $"User:{name}")
             )
         );
     }
+
+    private static string InternalName(ClusterIdentity identity, string name) =>
+        AreIsolated(identity.Cluster) ? IsolationPrefix + name : name;
 }

@@ -24,8 +24,13 @@ internal static class ServerProperties
     public static string Render(NodeRoleView role)
     {
         var managed = ManagedSettings(role).ToList();
-        // Of the managed settings, only the super users are free text from the manifest.
-        string[] templates = [.. managed.Select(setting => setting.Key).Where(key => key != "super.users")];
+        // Of the managed settings, only the super users and the OAuth claims are free text from the manifest.
+        string[] templates =
+        [
+            .. managed
+                .Select(setting => setting.Key)
+                .Where(key => key != "super.users" && !OAuthSettings.HasManifestText(key)),
+        ];
         return PropertiesTemplate.Render(managed.Concat(UserSettings(role)), Placeholders, templates);
     }
 

@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 
-/// <summary>The start script of a Kafka node. It is the same for all nodes of a cluster.</summary>
+/// <summary>The start script of a Kafka node. It is the same for all nodes of a role.</summary>
 internal static class StartScript
 {
     /// <summary>Returns the start script.</summary>
@@ -30,22 +30,23 @@ internal static class StartScript
     /// which writes up to 1 GB of garbage collection logs. Kafka's images include class data sharing archives
     /// (KIP-975), which halve the CPU time of a start. Java ignores an archive that another JVM
     /// created.</para></remarks>
-    public static string Render(ClusterIdentity identity) =>
-        Compose(identity, identity.UsesZooKeeper ? "" : RejoinQuorum(identity));
+    public static string Render(NodeRoleView role) =>
+        Compose(role, role.Identity.UsesZooKeeper ? "" : RejoinQuorum(role.Identity));
 
     /// <summary>
     /// Returns the script for the configuration hash. It omits the line that only matters after a volume is lost, so
     /// that no node restarts for it.
     /// </summary>
-    public static string ForConfigHash(ClusterIdentity identity) => Compose(identity, "");
+    public static string ForConfigHash(NodeRoleView role) => Compose(role, "");
 
-    private static string Compose(ClusterIdentity identity, string rejoin) =>
+    private static string Compose(NodeRoleView role, string rejoin) =>
         Setup
         + rejoin
-        + (identity.UsesZooKeeper ? "" : FormatVolumes)
+        + (role.Identity.UsesZooKeeper ? "" : FormatVolumes)
         + AwaitAnnotations
         + JvmOptions
-        + (identity.HasMetrics ? JmxExporter.Script : "")
+        + OAuthSettings.Script(role)
+        + (role.Identity.HasMetrics ? JmxExporter.Script : "")
         + Serve;
 
     private static string RejoinQuorum(ClusterIdentity identity) =>

@@ -65,7 +65,7 @@ internal static class StatefulSetRenderer
         if (!role.IsZooKeeper)
         {
             data[ConfigMapRenderer.PropertiesFile] = ServerProperties.ForConfigHash(role);
-            data[ConfigFiles.StartFile] = StartScript.ForConfigHash(role.Identity);
+            data[ConfigFiles.StartFile] = StartScript.ForConfigHash(role);
         }
 
         data.Remove(JmxExporter.File);

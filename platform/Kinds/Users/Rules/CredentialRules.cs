@@ -127,7 +127,7 @@ internal static class CredentialRules
     private static IEnumerable<Finding> CheckListenerSupportsType(KafkaUser user, RuleInput input)
     {
         if (
-            user.Spec.Authentication is { } authentication
+            user.Spec.Authentication is { Type: not ListenerAuthenticationType.OAuth } authentication
             && input.Related.ClusterOf(user) is { } cluster
             && !ListenerRules
                 .ListenersOf(cluster)

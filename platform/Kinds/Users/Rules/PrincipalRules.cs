@@ -1,9 +1,10 @@
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Users.Rules;
 
-/// <summary>KU-30 and KU-31: validates a KafkaUser that names a principal whose credentials exist elsewhere.</summary>
+/// <summary>KU-30, KU-31 and KU-50: validates a KafkaUser that names a principal whose credentials exist elsewhere.</summary>
 internal static class PrincipalRules
 {
     public static IEnumerable<Rule> All { get; } =
@@ -26,7 +27,24 @@ internal static class PrincipalRules
                     ? []
                     : [Finding.Forbidden(FieldPath.Spec.Field("principal"), "is immutable; create a new KafkaUser")]
         ),
+        Rule.State<KafkaUser>(
+            "KU-50",
+            Severity.Deny,
+            "A client of an OAuth listener is declared as a principal",
+            "The identity provider issues its tokens, so GitOpsKafka has no credential to generate.",
+            CheckNotOAuth
+        ),
     ];
+
+    private static IEnumerable<Finding> CheckNotOAuth(KafkaUser user, RuleInput input)
+    {
+        if (user.Spec.Authentication?.Type is ListenerAuthenticationType.OAuth)
+            yield return Finding.Forbidden(
+                FieldPath.Spec.Field("authentication"),
+                "GitOpsKafka issues no tokens; remove this field, and set principal to User:NAME with the token's "
+                    + "user name"
+            );
+    }
 
     private static IEnumerable<Finding> CheckFields(KafkaUser user, RuleInput input)
     {

@@ -115,7 +115,7 @@ internal static class UserNameRules
 
     private static IEnumerable<Finding> CheckNotReserved(KafkaUser user, RuleInput input)
     {
-        if (user.UserName is Principals.Node or Principals.Operator && !user.TryParentKey().IsExternalCluster())
+        if (Principals.IsReserved(user.UserName) && !user.TryParentKey().IsExternalCluster())
             yield return Finding.Forbidden(NamePath(user), $"{Print.Value(user.UserName)} {NameIsReserved}");
     }
 

@@ -13,6 +13,7 @@ internal static class RuleCases
         .. ClusterCases.All,
         .. VersionCases.All,
         .. ListenerCases.All,
+        .. OAuthListenerCases.All,
         .. RackCases.All,
         .. TemplateCases.All,
         .. ZooKeeperCases.All,
