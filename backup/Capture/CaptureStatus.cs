@@ -42,6 +42,7 @@ internal sealed record CaptureStatus
             LagRecords = LagRecords,
             GapCount = Last?.Gaps.Count ?? 0,
             Gaps = [.. (Last?.Gaps ?? []).TakeLast(MaxListed)],
+            Unreadable = Last?.Unreadable,
             Warnings = [.. Warnings.Prepend(RetentionFault).OfType<JobFault>().Take(MaxListed)],
         };
 }

@@ -16,6 +16,9 @@ internal sealed record ClusterCut(
     IReadOnlyList<LiveQuota> Quotas
 )
 {
+    /// <summary>See <see cref="Format.Checkpoint.Unreadable"/>. Empty if ACLs and quotas were read.</summary>
+    public IReadOnlyList<string> Unreadable { get; init; } = [];
+
     public IEnumerable<PartitionCut> Partitions => Topics.SelectMany(topic => topic.Partitions);
 }
 

@@ -1,7 +1,9 @@
 using GitOpsKafka.Adapters.Kafka.Records;
+using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Backup.Capture;
 
@@ -38,8 +40,19 @@ internal sealed class CutReader(ClusterClient client, BackupSettings settings, T
         await ReadOffsetsAsync(topics.Where(IsSchemaTopic), offsets, cancellationToken);
 
         var configurations = await client.DescribeConfigsAsync(topics.Select(topic => topic.Name), cancellationToken);
-        var acls = await client.DescribeAclsAsync(cancellationToken);
-        var quotas = await client.DescribeQuotasAsync(cancellationToken);
+        var unreadable = new List<string>();
+        var acls = await ReadIfAllowedAsync(
+            client.DescribeAclsAsync,
+            Checkpoint.AclsPart,
+            unreadable,
+            cancellationToken
+        );
+        var quotas = await ReadIfAllowedAsync(
+            client.DescribeQuotasAsync,
+            Checkpoint.QuotasPart,
+            unreadable,
+            cancellationToken
+        );
 
         // The requests above name topics, and deleting a topic also deletes its group offsets. So their results are
         // valid only for a topic that still has the same id.
@@ -52,7 +65,32 @@ internal sealed class CutReader(ClusterClient client, BackupSettings settings, T
             cuts.Add(new TopicCut(topic, configuration, IsSchemaTopic(topic), partitions));
         }
 
-        return new ClusterCut(startedAt, cluster.ClusterId, cuts, groups, acls, quotas);
+        return new ClusterCut(startedAt, cluster.ClusterId, cuts, groups, acls, quotas ?? [])
+        {
+            Unreadable = unreadable,
+        };
+    }
+
+    /// <summary>
+    /// Reads a part that a shared cluster or a managed service may withhold. If Kafka rejects the request, it adds the
+    /// part to <paramref name="unreadable"/> and returns null. A temporary failure still fails the round.
+    /// </summary>
+    private static async Task<T?> ReadIfAllowedAsync<T>(
+        Func<CancellationToken, Task<T>> read,
+        string part,
+        List<string> unreadable,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await read(cancellationToken);
+        }
+        catch (BackupException failure) when (failure.InnerException is KafkaAdminException { IsRejection: true })
+        {
+            unreadable.Add(part);
+            return default;
+        }
     }
 
     private bool IsSchemaTopic(LiveTopic topic) => settings.SchemaTopics.Contains(topic.Name, StringComparer.Ordinal);

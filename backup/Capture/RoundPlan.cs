@@ -75,6 +75,7 @@ internal sealed class RoundPlan
             Groups = [.. CollectGroups()],
             Acls = [.. (Cut.Acls ?? []).Select(ToState)],
             Quotas = [.. Cut.Quotas.Select(quota => new QuotaState(quota.Entity, quota.Limits))],
+            Unreadable = Cut.Unreadable.Count == 0 ? null : Cut.Unreadable,
             Gaps = CollectGaps(),
             Packs = result.Packs,
         };

@@ -9,6 +9,9 @@ namespace GitOpsKafka.Backup.Format;
 /// </summary>
 internal sealed record Checkpoint
 {
+    public const string AclsPart = "acls";
+    public const string QuotasPart = "quotas";
+
     /// <summary>Counts the checkpoints of a backup from 1, without holes.</summary>
     public long Sequence { get; init; }
 
@@ -39,6 +42,12 @@ internal sealed record Checkpoint
     public IReadOnlyList<AclState> Acls { get; init; } = [];
 
     public IReadOnlyList<QuotaState> Quotas { get; init; } = [];
+
+    /// <summary>
+    /// Which of <see cref="AclsPart"/> and <see cref="QuotasPart"/> are empty because Kafka rejected the request. Null if
+    /// both were read.
+    /// </summary>
+    public IReadOnlyList<string>? Unreadable { get; init; }
 
     /// <summary>The known gaps, including those that earlier checkpoints found and that still matter.</summary>
     public IReadOnlyList<BackupGap> Gaps { get; init; } = [];

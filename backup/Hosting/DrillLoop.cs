@@ -25,6 +25,10 @@ internal sealed class DrillLoop(
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
+        // The scheduler deletes old scratch topics even without a schedule, and that is a write too.
+        if (context.Kafka.External?.AllowsDrills() == false)
+            await Task.Delay(Timeout.InfiniteTimeSpan, context.Time, cancellationToken);
+
         var repository = await WaitForBackupAsync(previous: null, cancellationToken);
         while (true)
         {

@@ -29,7 +29,13 @@ internal sealed class ClusterClient : IDisposable
     private volatile LiveCluster? _lastKnown;
 
     /// <param name="timeout">The timeout of one request to one broker.</param>
-    public ClusterClient(string bootstrap, ConnectionSecurity security, TimeSpan timeout, TimeProvider time)
+    /// <param name="open">Opens an authenticated connection to a broker.</param>
+    public ClusterClient(
+        string bootstrap,
+        Func<BrokerView, CancellationToken, Task<BrokerSession>> open,
+        TimeSpan timeout,
+        TimeProvider time
+    )
     {
         try
         {
@@ -45,9 +51,12 @@ internal sealed class ClusterClient : IDisposable
             );
         }
 
-        _pool = new BrokerPool(security.OpenAsync, time);
+        _pool = new BrokerPool(open, time);
         _calls = BrokerCalls.Pooled(_pool, timeout);
     }
+
+    /// <summary>What may be written to a cluster that GitOpsKafka does not run. Null if there are no limits.</summary>
+    public ExternalTarget? External { get; init; }
 
     /// <summary>Converts the failure of a request into the exception that users see.</summary>
     public static BackupException ToException(KafkaAdminException failure) =>

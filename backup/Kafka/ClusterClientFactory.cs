@@ -21,6 +21,15 @@ internal static class ClusterClientFactory
         IReadOnlyDictionary<string, string>? properties = null
     )
     {
+        if (connection.External is { } target)
+        {
+            var connector = new ExternalConnector(target, time);
+            return new ClusterClient(connection.Bootstrap, connector.OpenAsync, RequestTimeout, time)
+            {
+                External = target,
+            };
+        }
+
         var config = new Dictionary<string, string>(StringComparer.Ordinal);
         AddFile(config, "ssl.ca.location", connection.CaFile);
         AddFile(config, "ssl.certificate.location", connection.CertificateFile);
@@ -31,7 +40,7 @@ internal static class ClusterClientFactory
             () => ClientPropertiesResolver.Resolve(config, connection.Bootstrap),
             time
         );
-        return new ClusterClient(connection.Bootstrap, security, RequestTimeout, time);
+        return new ClusterClient(connection.Bootstrap, security.OpenAsync, RequestTimeout, time);
     }
 
     private static void AddFile(Dictionary<string, string> config, string property, string? file)

@@ -16,12 +16,14 @@ internal sealed class AclFence(ClusterClient client, RestoreJournal journal, str
     /// <summary>The controller compares each removal with all ACLs, and handles no other request meanwhile.</summary>
     public const int MaxAclsInRequest = 250;
 
-    // The codes of ResourceType, PatternType, AclOperation and AclPermissionType in org.apache.kafka.common.
+    /// <summary>The code of AclPermissionType.DENY.</summary>
+    public const byte Deny = 2;
+
+    // The codes of ResourceType, PatternType and AclOperation in org.apache.kafka.common.
     private const byte TopicResource = 2;
     private const byte Literal = 3;
     private const byte Read = 3;
     private const byte Write = 4;
-    private const byte Deny = 2;
 
     /// <summary>Returns the ACLs that fence a topic.</summary>
     public static LiveAcl[] AclsFor(string topic) =>
@@ -55,7 +57,11 @@ internal sealed class AclFence(ClusterClient client, RestoreJournal journal, str
             throw new BackupException(
                 BackupReasons.KafkaRequestFailed,
                 $"The restore cannot manage ACLs: {cause.Message.TrimEnd('.')}. "
-                    + "Connect as a super user, or pass --no-fence and omit --acls.",
+                    + (
+                        client.External is null
+                            ? "Connect as a super user, or pass --no-fence and omit --acls."
+                            : "Allow Describe and Alter on the cluster, or omit acls."
+                    ),
                 cause
             );
         }

@@ -17,6 +17,7 @@ internal sealed class RestoreCleanup(RestoreContext context)
         var journal = new RestoreJournal(repository, id);
         if (await journal.ReadPlanAsync(cancellationToken) is { } plan)
         {
+            ExternalLimits.RequireWritable(context.Client.External);
             var superseded = await journal.ReadSupersededAsync(cancellationToken);
             var targets = plan.Targets.ExceptBy(superseded, target => target.Name, StringComparer.Ordinal).ToList();
             var names = targets.ConvertAll(target => target.Name);
@@ -61,6 +62,9 @@ internal sealed class RestoreCleanup(RestoreContext context)
     /// <summary>Returns whether Kafka has ACLs that could be this restore's fence, without the store.</summary>
     public async Task<bool> MayBeFencedAsync(CancellationToken cancellationToken)
     {
+        // A restore never fences an external cluster, where it may not even be allowed to read ACLs.
+        if (context.Client.External is not null)
+            return false;
         var settings = context.Settings;
         var acls = await context.Client.DescribeAclsAsync(cancellationToken) ?? [];
         return acls.Where(AclFence.ResemblesFence)

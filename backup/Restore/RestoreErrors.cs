@@ -3,6 +3,7 @@ using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Backup.Restore;
@@ -24,9 +25,12 @@ internal static class RestoreErrors
             _ => false,
         };
 
-    /// <summary>Returns whether the same step succeeds after the user has corrected a Secret.</summary>
-    public static bool NeedsCredentials(BackupException failure) =>
-        failure.Reason is BackupReasons.StorageAccessDenied or BackupReasons.EncryptionKeyInvalid;
+    /// <summary>Returns whether the same step succeeds after the user has corrected a Secret or the mode.</summary>
+    public static bool NeedsCorrection(BackupException failure) =>
+        failure.Reason
+            is BackupReasons.StorageAccessDenied
+                or BackupReasons.EncryptionKeyInvalid
+                or ExternalReasons.ObserveOnly;
 
     public static BackupException Canceled(string id) =>
         new(

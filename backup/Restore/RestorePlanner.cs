@@ -75,6 +75,7 @@ internal static class RestorePlanner
     )
     {
         var newest = await reader.ReadCheckpointAsync(checkpoints.Values.Max(), cancellationToken);
+        RequireRequestedParts(newest, settings);
         var topics = new List<PlannedTopic>();
         foreach (var names in checkpoints.GroupBy(topic => topic.Value, topic => topic.Key))
         {
@@ -99,6 +100,21 @@ internal static class RestorePlanner
             Quotas = settings.Quotas ? newest.Quotas : [],
             Warnings = [.. topics.SelectMany(topic => WarningsFor(topic).Concat(ExpiryWarningsFor(topic)))],
         };
+    }
+
+    /// <summary>ACLs or quotas that the backup could not read must not be restored as if there were none.</summary>
+    private static void RequireRequestedParts(Checkpoint checkpoint, RestoreSettings settings)
+    {
+        foreach (var part in checkpoint.Unreadable ?? [])
+        {
+            if ((part == Checkpoint.AclsPart && settings.Acls) || (part == Checkpoint.QuotasPart && settings.Quotas))
+            {
+                throw RestoreErrors.Invalid(
+                    $"Checkpoint {checkpoint.Sequence} has no {part}, because Kafka did not let the backup read them. "
+                        + $"Restore without {part}, or choose another checkpoint."
+                );
+            }
+        }
     }
 
     /// <summary>

@@ -40,9 +40,9 @@ internal sealed class RestoreRetries(RestoreStatus status, TimeSpan? timeout, Ti
         }
     }
 
-    /// <summary>A pod waits for corrected credentials. A caller with a timeout gets the error immediately.</summary>
+    /// <summary>A pod waits for a correction. A caller with a timeout gets the error immediately.</summary>
     private bool ShouldRetry(BackupException failure) =>
         timeout is null
-            ? RestoreErrors.IsTemporary(failure) || RestoreErrors.NeedsCredentials(failure)
+            ? RestoreErrors.IsTemporary(failure) || RestoreErrors.NeedsCorrection(failure)
             : RestoreErrors.IsTemporary(failure) && status.SinceProgress < timeout;
 }

@@ -123,6 +123,7 @@ internal sealed class RestoreRunner(
         var journal = new RestoreJournal(repository, settings.Id);
         if (await EndIfCompletedAsync(repository, cancellationToken))
             return;
+        ExternalLimits.RequireWritable(client.External);
         _steps ??= await PlanAsync(repository, journal, cancellationToken);
 
         using var attempt = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -174,6 +175,7 @@ internal sealed class RestoreRunner(
         var stored = await ReadStoredPlanAsync(journal, cancellationToken);
         var reader = await BackupReader.OpenPinnedAsync(repository, settings.Id, time, cancellationToken);
         var plan = await RestorePlanner.PlanAsync(reader, settings, stored, time.GetUtcNow(), cancellationToken);
+        plan = ExternalLimits.Apply(plan, client.External);
         if (stored is null)
         {
             stored = await new TargetCheck(reader, client, time).CheckAsync(plan, settings, cancellationToken);

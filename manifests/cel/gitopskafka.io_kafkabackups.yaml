@@ -86,6 +86,11 @@ spec:
                       reason: FieldValueForbidden
                 required:
                 - name
+                x-kubernetes-validations:
+                - rule: "(has(self.kind) ? self.kind : 'KafkaCluster') == (has(oldSelf.kind) ? oldSelf.kind : 'KafkaCluster')"
+                  message: is immutable; delete and recreate [GEN-02]
+                  reason: FieldValueForbidden
+                  fieldPath: .kind
               compression:
                 description: "Compression of the stored records: zstd or none."
                 default: zstd

@@ -106,6 +106,11 @@ spec:
                       reason: FieldValueForbidden
                 required:
                 - name
+                x-kubernetes-validations:
+                - rule: "(has(self.kind) ? self.kind : 'KafkaCluster') == (has(oldSelf.kind) ? oldSelf.kind : 'KafkaCluster')"
+                  message: is immutable; delete and recreate [GEN-02]
+                  reason: FieldValueForbidden
+                  fieldPath: .kind
               compression:
                 description: "Codec with which the brokers compress the restored records: gzip, snappy, lz4 or zstd. If omitted, they are stored uncompressed unless the topic's compression.type is a codec."
                 type: string

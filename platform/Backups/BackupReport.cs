@@ -28,5 +28,8 @@ public sealed record BackupReport
     /// <summary>Problems that do not stop the backup, such as a transaction that stays open. At most 20.</summary>
     public IReadOnlyList<JobFault> Warnings { get; init; } = [];
 
+    /// <summary>What the last checkpoint lacks of <c>acls</c> and <c>quotas</c>. Null if it has both.</summary>
+    public IReadOnlyList<string>? Unreadable { get; init; }
+
     public DrillReport? LastDrill { get; init; }
 }

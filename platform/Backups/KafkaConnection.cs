@@ -1,6 +1,6 @@
 namespace GitOpsKafka.Platform.Backups;
 
-/// <summary>How a backup or a restore connects to Kafka. Without the three files, it uses plaintext. Immutable.</summary>
+/// <summary>How a backup or a restore connects to Kafka. Without files or a target, it uses plaintext. Immutable.</summary>
 public sealed record KafkaConnection
 {
     /// <summary>Comma-separated <c>host:port</c> addresses.</summary>
@@ -14,4 +14,7 @@ public sealed record KafkaConnection
 
     /// <summary>The PEM file with the private key of the client certificate.</summary>
     public string? KeyFile { get; init; }
+
+    /// <summary>Replaces the three files for a cluster that GitOpsKafka does not run. Null otherwise.</summary>
+    public ExternalTarget? External { get; init; }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Backups.Rules;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -28,7 +29,9 @@ public sealed class BackupKind : BackupPodsKind<KafkaBackup>
     ];
 
     public override ReferenceField? Parent { get; } =
-        ReferenceField.Of<KafkaBackup>("clusterRef", KafkaCluster.KindName, backup => backup.Spec.ClusterRef);
+        ReferenceField
+            .Of<KafkaBackup>("clusterRef", KafkaCluster.KindName, backup => backup.Spec.ClusterRef)
+            .OrKind(ExternalKafkaCluster.KindName);
 
     public override ImmutableArray<ReferenceField> OtherReferences => [];
 
@@ -36,7 +39,13 @@ public sealed class BackupKind : BackupPodsKind<KafkaBackup>
         new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: false);
 
     internal override IEnumerable<Rule> Rules =>
-        [.. BackupStorageRules.All, .. BackupPodRules.All, .. SelectionRules.All, .. BackupScheduleRules.All];
+        [
+            .. BackupStorageRules.All,
+            .. BackupPodRules.All,
+            .. SelectionRules.All,
+            .. BackupScheduleRules.All,
+            ExternalBackupRules.Drill,
+        ];
 
     internal override Change CheckAgainstDeletions(
         Change change,

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -46,7 +47,13 @@ internal sealed record BackupObjects(
                 "the storage of the backup must have either s3 or volume; set exactly one"
             );
 
-        if (WaitsForBrokers(identity, inputs.Cluster, observed))
+        if (inputs.Cluster is ExternalKafkaCluster external && external.PinnedId() is null)
+        {
+            var message = $"the pods start when {identity.ClusterKey} has connected and pinned its cluster ID";
+            return new BackupObjects([], [], new Health.Progressing(ReconcileProgress.NodesNotReady, message));
+        }
+
+        if (inputs.Cluster is KafkaCluster cluster && WaitsForBrokers(identity, cluster, observed))
         {
             var message = $"the restore starts when all brokers of {identity.ClusterKey} are ready";
             return new BackupObjects([], [], new Health.Progressing(ReconcileProgress.NodesNotReady, message));

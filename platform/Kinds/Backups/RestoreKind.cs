@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Backups.Rules;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -27,7 +28,9 @@ public sealed class RestoreKind : BackupPodsKind<KafkaRestore>, IHoldingKind
     ];
 
     public override ReferenceField? Parent { get; } =
-        ReferenceField.Of<KafkaRestore>("clusterRef", KafkaCluster.KindName, restore => restore.Spec.ClusterRef);
+        ReferenceField
+            .Of<KafkaRestore>("clusterRef", KafkaCluster.KindName, restore => restore.Spec.ClusterRef)
+            .OrKind(ExternalKafkaCluster.KindName);
 
     public override ImmutableArray<ReferenceField> OtherReferences { get; } =
     [ReferenceField.Of<KafkaRestore>("backupRef", KafkaBackup.KindName, restore => restore.Spec.BackupRef)];
@@ -42,7 +45,13 @@ public sealed class RestoreKind : BackupPodsKind<KafkaRestore>, IHoldingKind
         };
 
     internal override IEnumerable<Rule> Rules =>
-        [.. BackupStorageRules.All, .. BackupPodRules.All, .. SelectionRules.All, .. RestoreRules.All];
+        [
+            .. BackupStorageRules.All,
+            .. BackupPodRules.All,
+            .. SelectionRules.All,
+            .. RestoreRules.All,
+            ExternalBackupRules.Restore,
+        ];
 
     public IEnumerable<TopicClaim> ClaimsOf(Resource? manifest, Resource? live) =>
         RestoreClaims.Of((KafkaRestore?)manifest, (KafkaRestore?)live);

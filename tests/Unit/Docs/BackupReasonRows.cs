@@ -5,6 +5,12 @@ internal static class BackupReasonRows
 {
     public static readonly string[][] All =
     [
+        ["AccessIncluded", "The last checkpoint of an external cluster has its ACLs and quotas.", "None."],
+        [
+            "AccessUnreadable",
+            "Kafka does not let the backup read ACLs or quotas. The records and offsets are still backed up.",
+            "To include them, allow Describe and DescribeConfigs on the cluster.",
+        ],
         [
             "BackupCorrupt",
             "An object of the backup is missing or damaged.",
@@ -21,6 +27,11 @@ internal static class BackupReasonRows
             "Fix the cause in the `Ready` condition. If there is none, add shards or raise the rate limit.",
         ],
         ["DrillFailed", "The last drill failed.", "Fix the cause that the message names."],
+        [
+            "DrillNotAllowed",
+            "The external cluster is in Observe mode, or does not own the scratch topics.",
+            "Change the cluster as the message says, or remove `spec.drill`.",
+        ],
         ["DrillSucceeded", "The last drill restored and verified its topics.", "None."],
         [
             "BaseTooSlow",

@@ -29,6 +29,7 @@ internal static partial class ReasonScanner
     /// <summary>Kinds, condition types, and terms of Kubernetes and Kafka.</summary>
     private static readonly string[] NotReasons =
     [
+        "AclsAndQuotasIncluded",
         "CaughtUp",
         "CertificatesHealthy",
         "ConfigMap",

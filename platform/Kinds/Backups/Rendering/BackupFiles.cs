@@ -1,5 +1,8 @@
+using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
@@ -21,6 +24,9 @@ internal static class BackupFiles
     public const string SecretAccessKey = "secret-access-key";
     public const string EncryptionKey = "encryption-key";
 
+    /// <summary>The subfolder with the Secrets of an external cluster's connection.</summary>
+    public const string ConnectionFolder = "connection";
+
     public static string PathOf(string file) => $"{Folder}/{file}";
 
     /// <summary>Returns the files that come from the user's Secrets.</summary>
@@ -36,12 +42,14 @@ internal static class BackupFiles
 
         if (inputs.Encryption is { } encryption)
             yield return (EncryptionKey, encryption.Key.SecretKeyRef);
+        foreach (var source in ConnectionOf(inputs)?.RequiredKeys() ?? [])
+            yield return (ConnectionFile(source), source);
     }
 
     public static IEnumerable<V1VolumeProjection> Projections(BackupIdentity identity, BackupInputs inputs)
     {
         yield return Projection(BackupToken.KeyOf(identity.Key).Name, (BackupToken.DataKey, Token));
-        if (inputs.Cluster.Spec.InternalTls)
+        if (inputs.Cluster is KafkaCluster { Spec.InternalTls: true })
         {
             yield return Projection(
                 CertificateSecrets.OperatorSecretName(inputs.Cluster.Metadata.Name),
@@ -53,7 +61,18 @@ internal static class BackupFiles
 
         foreach (var (file, source) in UserProvided(inputs))
             yield return Projection(source.Name, (source.Key, file));
+        foreach (var source in ConnectionOf(inputs)?.OptionalKeys() ?? [])
+        {
+            var projection = Projection(source.Name, (source.Key, ConnectionFile(source)));
+            projection.Secret.Optional = true;
+            yield return projection;
+        }
     }
+
+    private static KafkaConnectionSpec? ConnectionOf(BackupInputs inputs) =>
+        (inputs.Cluster as ExternalKafkaCluster)?.Spec.Connection;
+
+    private static string ConnectionFile(SecretKeyRef source) => $"{ConnectionFolder}/{source.Name}/{source.Key}";
 
     private static V1VolumeProjection Projection(string secret, params (string Key, string File)[] files) =>
         new()

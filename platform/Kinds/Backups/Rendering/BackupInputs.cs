@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Backups.Rules;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -10,10 +11,11 @@ namespace GitOpsKafka.Platform.Kinds.Backups.Rendering;
 /// <summary>
 /// What the pods of a backup or a restore need from the resource and its related resources. Immutable.
 /// </summary>
+/// <param name="Cluster">A KafkaCluster or an ExternalKafkaCluster.</param>
 /// <param name="Source">The KafkaBackup that a restore references. Null otherwise.</param>
 /// <param name="SchemaTopics">The topics of the cluster's schema registries, sorted. Empty for a restore.</param>
 internal sealed record BackupInputs(
-    KafkaCluster Cluster,
+    Resource Cluster,
     BackupStorage Storage,
     BackupEncryption? Encryption,
     KafkaBackup? Source,
@@ -29,7 +31,7 @@ internal sealed record BackupInputs(
     /// <returns>Null while a related resource does not exist, cannot be read or was not observed.</returns>
     public static BackupInputs? Find(BackupIdentity identity, ObservedState observed)
     {
-        if (Read<KafkaCluster>(identity.ClusterKey, observed) is not { } cluster)
+        if (FindCluster(identity.ClusterKey, observed) is not { } cluster)
             return null;
 
         if (identity.Spec is KafkaBackupSpec backup)
@@ -54,6 +56,11 @@ internal sealed record BackupInputs(
             ? new BackupInputs(cluster, recorded.Storage, recorded.Encryption, source, [])
             : new BackupInputs(cluster, source.Spec.Storage, source.Spec.Encryption, source, []);
     }
+
+    private static Resource? FindCluster(ResourceKey key, ObservedState observed) =>
+        key.Kind == ExternalKafkaCluster.KindName
+            ? Read<ExternalKafkaCluster>(key, observed)
+            : Read<KafkaCluster>(key, observed);
 
     private static ImmutableArray<string> SchemaTopicsOf(BackupIdentity identity, ObservedState observed) =>
         [

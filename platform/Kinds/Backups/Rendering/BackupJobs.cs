@@ -2,7 +2,9 @@ using System.Globalization;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Backups.Rendering;
 
@@ -32,6 +34,8 @@ public static class BackupJobs
             Acls = spec.Acls,
             Quotas = spec.Quotas,
             Schemas = spec.Schemas,
+            // The fence denies User:*, so it would also lock out the restore, which is no super user there.
+            Fence = !TargetsExternalCluster(spec),
             Compression = spec.Compression,
             MaxBytesPerSecond = RateOf(spec),
         };
@@ -59,7 +63,7 @@ public static class BackupJobs
     {
         var spec = restore.Spec;
         var hash = Planner.Hash([
-            spec.ClusterRef.Name,
+            TargetsExternalCluster(spec) ? $"{spec.ClusterRef.Kind}/{spec.ClusterRef.Name}" : spec.ClusterRef.Name,
             spec.Point?.Time?.UtcDateTime.ToString("O", CultureInfo.InvariantCulture) ?? "",
             spec.Point?.Checkpoint?.ToString(CultureInfo.InvariantCulture) ?? "",
             spec.Point?.Commit ?? "",
@@ -73,12 +77,17 @@ public static class BackupJobs
         return $"{restore.Metadata.Namespace}.{restore.Metadata.Name}.{hash[..16]}";
     }
 
+    private static bool TargetsExternalCluster(BackupPods spec) =>
+        spec.ClusterRef.Kind == ExternalKafkaCluster.KindName;
+
     private static BackupSettings BackupSettingsOf(BackupIdentity identity, KafkaBackupSpec spec, BackupInputs inputs)
     {
         var shards = Enumerable.Range(0, spec.Shards).Select(shard => BackupRenderer.UrlOf(identity.Key, shard));
+        // An external cluster outlives its resource, so its ID identifies it instead of the UID.
+        var cluster = (inputs.Cluster as ExternalKafkaCluster)?.PinnedId() ?? inputs.Cluster.Metadata.Uid;
         return new BackupSettings
         {
-            Owner = $"{identity.Namespace}/{identity.Key.Name}/{inputs.Cluster.Metadata.Uid}",
+            Owner = $"{identity.Namespace}/{identity.Key.Name}/{cluster}",
             Topics = spec.Topics,
             Groups = spec.Groups,
             SchemaTopics = inputs.SchemaTopics,
@@ -93,10 +102,19 @@ public static class BackupJobs
         };
     }
 
-    private static KafkaConnection ConnectionOf(BackupIdentity identity, KafkaCluster cluster)
+    private static KafkaConnection ConnectionOf(BackupIdentity identity, Resource cluster)
     {
+        if (cluster is ExternalKafkaCluster external)
+        {
+            return new KafkaConnection
+            {
+                Bootstrap = external.Spec.Connection.BootstrapServers,
+                External = ExternalTargets.Of(external),
+            };
+        }
+
         var plaintext = new KafkaConnection { Bootstrap = ClusterRenderer.BrokersAddress(identity.ClusterKey) };
-        if (!cluster.Spec.InternalTls)
+        if (cluster is not KafkaCluster { Spec.InternalTls: true })
             return plaintext;
 
         return plaintext with

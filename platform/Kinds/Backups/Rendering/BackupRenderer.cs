@@ -64,7 +64,7 @@ public static class BackupRenderer
             ConfigMap(identity, job),
             HeadlessService(identity),
             PodPolicy(identity),
-            BrokerPolicy(identity, inputs.Cluster),
+            .. inputs.Cluster is KafkaCluster cluster ? [BrokerPolicy(identity, cluster)] : Array.Empty<KubeObject>(),
             BackupPodRenderer.StatefulSet(identity, inputs, image, Planner.Hash([job])[..16]),
         ];
     }

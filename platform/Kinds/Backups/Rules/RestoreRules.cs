@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -45,8 +46,9 @@ internal static class RestoreRules
         Rule.State<KafkaRestore>(
             "KR-05",
             Severity.Warn,
-            "The target cluster has authorization",
-            "Without ACLs, a client can write to a topic during the restore, which then fails.",
+            "The restore can lock clients out of its topics",
+            "That needs a KafkaCluster with authorization. Otherwise a client can write to a topic during the restore, "
+                + "which then fails.",
             CheckAuthorization
         ),
         Rule.State<KafkaRestore>(
@@ -161,6 +163,15 @@ internal static class RestoreRules
     private static IEnumerable<Finding> CheckAuthorization(KafkaRestore restore, RuleInput input)
     {
         var name = restore.Spec.ClusterRef.Name;
+        if (restore.TryParentKey().IsExternalCluster())
+        {
+            yield return Finding.FieldRemark(
+                FieldPath.Spec.Field("clusterRef").Field("name"),
+                "a restore does not lock clients out of an external cluster, so a write during the restore is "
+                    + "detected but not prevented; stop the clients of the restored topics first"
+            );
+        }
+
         if (input.Related.FindParent<KafkaCluster>(restore) is not { Spec.Authorization: null })
             yield break;
 

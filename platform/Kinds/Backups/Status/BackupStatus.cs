@@ -3,6 +3,7 @@ using System.Globalization;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -16,6 +17,7 @@ public static class BackupStatus
     private const string RecoveryPointCheck = "RecoveryPointHealthy";
     private const string HistoryCheck = "HistoryHealthy";
     private const string DrillCheck = "DrillHealthy";
+    private const string AccessCheck = "AclsAndQuotasIncluded";
 
     /// <param name="backup">The live resource, with the latest status whose events were published.</param>
     public static StatusUpdate Next(
@@ -36,13 +38,17 @@ public static class BackupStatus
         };
         var health = PodHealth.Of(live, BackupIdentity.Of(backup, live.Uid), status.WorkerImage, pods, observed, now)
             ?? HealthOf(backup.Spec, report);
-        ImmutableArray<CheckResult> checks = [.. Checks(backup.Spec, status, report, now)];
+        var external = observed.FindExternalCluster(BackupIdentity.Of(backup).ClusterKey);
+        var drillProblem = external is null ? null : ExternalTargets.FindDrillProblem(external);
+        ImmutableArray<CheckResult> checks = [.. Checks(backup.Spec, status, report, drillProblem, now)];
+        ImmutableArray<CheckResult>? access = report is { Recent.Count: > 0 } ? [.. CheckAccess(backup, report)] : null;
         status = status with
         {
             Conditions =
             [
                 .. Conditions.Next(previous.Conditions, health, live.Generation, now),
                 .. Conditions.Next(previous.Conditions, checks, [], live.Generation, now),
+                .. Conditions.Next(previous.Conditions, access, [AccessCheck], live.Generation, now),
             ],
         };
         return new StatusUpdate(status, report is null ? [] : [.. EventsOf(backup.Key, previous, report)]);
@@ -96,6 +102,7 @@ public static class BackupStatus
         KafkaBackupSpec spec,
         KafkaBackupStatus status,
         BackupReport? report,
+        string? drillProblem,
         DateTimeOffset now
     )
     {
@@ -113,11 +120,33 @@ public static class BackupStatus
                 );
         }
 
-        if (spec.Drill is not null && status.LastDrill is { } drill)
+        if (spec.Drill is not null && drillProblem is not null)
+        {
+            yield return CheckResult.Unhealthy(DrillCheck, "DrillNotAllowed", drillProblem);
+        }
+        else if (spec.Drill is not null && status.LastDrill is { } drill)
         {
             yield return drill.Message is { } failure
                 ? CheckResult.Unhealthy(DrillCheck, "DrillFailed", failure)
                 : CheckResult.Healthy(DrillCheck, "DrillSucceeded", "the last drill restored and verified its topics");
+        }
+    }
+
+    /// <summary>Reports nothing for a KafkaCluster, on which the backup is a super user.</summary>
+    private static IEnumerable<CheckResult> CheckAccess(KafkaBackup backup, BackupReport report)
+    {
+        if (report.Unreadable is { } parts)
+        {
+            yield return CheckResult.Unhealthy(
+                AccessCheck,
+                "AccessUnreadable",
+                $"the last checkpoint has no {string.Join(" and no ", parts)}, because Kafka rejected the request; "
+                    + "to include them, allow Describe (acls) and DescribeConfigs (quotas) on the cluster"
+            );
+        }
+        else if (backup.Spec.ClusterRef.Kind == ExternalKafkaCluster.KindName)
+        {
+            yield return CheckResult.Healthy(AccessCheck, "AccessIncluded", "the last checkpoint has ACLs and quotas");
         }
     }
 

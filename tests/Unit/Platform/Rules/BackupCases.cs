@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.RuleCase;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
@@ -57,10 +58,62 @@ internal static class BackupCases
         };
 
     public static IEnumerable<RuleCase> All { get; } =
-    [.. StorageCases(), .. PodCases(), .. SelectionCases(), .. ScheduleCases(), .. RestoreCases()];
+    [.. StorageCases(), .. PodCases(), .. SelectionCases(), .. ScheduleCases(), .. RestoreCases(), .. ExternalCases()];
 
     public static KafkaBackup InBucket(Func<S3Storage, S3Storage> change) =>
         Backup(spec => spec with { Storage = new BackupStorage { S3 = change(Bucket) } });
+
+    private static IEnumerable<RuleCase> ExternalCases()
+    {
+        var legacy = ExternalClusterCases.Legacy;
+        var observed = legacy with { Spec = legacy.Spec with { Mode = ManagementMode.Observe } };
+        var reference = new LocalClusterRef { Kind = ExternalKafkaCluster.KindName, Name = "legacy" };
+        var backup = Backup(spec =>
+            spec with
+            {
+                ClusterRef = reference,
+                Drill = new BackupDrill { Interval = "7d" },
+            }
+        );
+        var restore = Restore(spec => spec with { ClusterRef = reference });
+        return
+        [
+            Warns(
+                "KB-16",
+                Create(backup, observed),
+                "spec.drill: no drill runs, because the mode of ExternalKafkaCluster legacy is Observe; set it to "
+                    + "Manage, or remove spec.drill",
+                Create(backup, legacy)
+            ),
+            Warns(
+                "KB-16",
+                Create(backup, Owning("billing.")),
+                "spec.drill: no drill runs, because ExternalKafkaCluster legacy does not own the scratch topics; add "
+                    + "\"gitopskafka-drill.\" to its spec.ownership.topicPrefixes",
+                Create(backup, Owning("gitopskafka-"))
+            ),
+            Warns(
+                "KR-05",
+                Create(restore, legacy, Nightly),
+                "spec.clusterRef.name: a restore does not lock clients out of an external cluster, so a write during "
+                    + "the restore is detected but not prevented; stop the clients of the restored topics first",
+                Create(Undo, UserCases.SecuredCluster, Nightly)
+            ),
+            Warns(
+                "KR-07",
+                Create(restore, observed, Nightly),
+                "spec.clusterRef.name: the restore waits, because the mode of ExternalKafkaCluster legacy is Observe; "
+                    + "set it to Manage",
+                Create(restore, legacy, Nightly)
+            ),
+        ];
+
+        ExternalKafkaCluster Owning(string prefix) =>
+            legacy with
+            {
+                Spec = legacy.Spec with { Ownership = new OwnedNames { TopicPrefixes = [prefix] } },
+            };
+    }
 
     private static IEnumerable<RuleCase> StorageCases() =>
         [

@@ -23,7 +23,7 @@ public sealed class BackupGoldenTests
         PullSecrets = ["registry"],
     };
 
-    public static TheoryData<string> Names => ["bucket", "volume"];
+    public static TheoryData<string> Names => ["bucket", "volume", "external"];
 
     [Theory]
     [MemberData(nameof(Names))]

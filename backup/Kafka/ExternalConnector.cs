@@ -1,0 +1,68 @@
+using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Adapters.Kafka.Records;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Backup.Kafka;
+
+/// <summary>
+/// Opens connections to an external cluster. For each one, it reads the mounted Secrets again, so that a rotation needs
+/// no restart, and it checks the cluster ID, because an address can lead to another cluster at any time. Thread-safe.
+/// </summary>
+internal sealed class ExternalConnector(ExternalTarget target, TimeProvider time)
+{
+    private readonly ConnectionSecurity _security = new(() => Resolve(target), time);
+
+    /// <exception cref="ConnectionException">A Secret is missing or malformed, or the connection failed.</exception>
+    /// <exception cref="KafkaAdminException">The broker belongs to another cluster.</exception>
+    public async Task<BrokerSession> OpenAsync(BrokerView broker, CancellationToken cancellationToken)
+    {
+        var session = await _security.OpenAsync(broker, cancellationToken);
+        try
+        {
+            var cluster = await session.SendAsync(TopicIdsMessage.Create([]), cancellationToken);
+            if (cluster.ClusterId == target.ClusterId)
+                return session;
+            throw new KafkaAdminException(
+                isRejection: false,
+                $"{broker.Host}:{broker.Port} belongs to the cluster with the ID {cluster.ClusterId}, but "
+                    + $"{target.Resource} is pinned to {target.ClusterId}; correct its address or its spec.clusterId"
+            );
+        }
+        catch
+        {
+            session.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>The ambient identity is that of this pod, whose ServiceAccount is in the resource's namespace.</summary>
+    private static ResolvedConnection Resolve(ExternalTarget target) =>
+        new ConnectionSecrets(name => ReadSecret(target.SecretsFolder, name)).Resolve(
+            target.Connection,
+            allowsAmbientIdentity: true
+        );
+
+    private static Dictionary<string, string>? ReadSecret(string root, string name)
+    {
+        var folder = new DirectoryInfo(Path.Combine(root, name));
+        try
+        {
+            return folder.Exists
+                ? folder
+                    .EnumerateFiles()
+                    .ToDictionary(file => file.Name, file => File.ReadAllText(file.FullName), StringComparer.Ordinal)
+                : null;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new ConnectionException(
+                ConnectionFailure.SecretNotFound,
+                $"cannot read Secret {name}: {failure.Message}",
+                failure
+            );
+        }
+    }
+}

@@ -1,0 +1,86 @@
+using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Backup.Restore;
+
+/// <summary>Keeps a restore within what a cluster that others share allows. Pure.</summary>
+internal static class ExternalLimits
+{
+    /// <param name="target">Null for a cluster without limits.</param>
+    /// <exception cref="BackupException">The cluster is in Observe mode.</exception>
+    public static void RequireWritable(ExternalTarget? target)
+    {
+        if (target is { IsReadOnly: true })
+        {
+            throw new BackupException(
+                ExternalReasons.ObserveOnly,
+                $"The restore waits, because the mode of {target.Resource} is Observe. Set its spec.mode to Manage."
+            );
+        }
+    }
+
+    /// <summary>Returns the plan without the ACLs and quotas that the restore must leave alone.</summary>
+    /// <param name="target">Null for a cluster without limits.</param>
+    /// <exception cref="BackupException">A topic is not owned, or the ACLs could lock clients out.</exception>
+    public static RestorePlan Apply(RestorePlan plan, ExternalTarget? target)
+    {
+        if (target is null)
+            return plan;
+        var foreign = plan.Topics.Select(topic => topic.TargetName).Where(name => !target.OwnedTopics.Matches(name));
+        if (foreign.ToList() is [_, ..] names)
+        {
+            throw new BackupException(
+                ExternalReasons.NotOwned,
+                $"The restore would write to {RestoreErrors.List(names)}, which {target.Resource} does not own. "
+                    + "Exclude or rename those topics, or add a prefix to spec.ownership.topicPrefixes. "
+                    + "To omit a schema topic, set schemas to false."
+            );
+        }
+
+        var acls = plan.Acls.Where(acl => MayCreate(acl, target)).ToList();
+        if (acls.Count > 0 && target.ChecksLockout)
+        {
+            throw RestoreErrors.Invalid(
+                $"The ACLs cannot be restored, because on {target.Resource} the first ACL on a resource can lock out "
+                    + "all other clients. Declare them in KafkaUsers and omit acls, or set spec.lockoutCheck to false."
+            );
+        }
+
+        var quotas = plan.Quotas.Where(quota => MaySet(quota, target)).ToList();
+        var warnings = new List<string>(plan.Warnings)
+        {
+            "A restore adds no ACLs of its own to an external cluster, so clients can use the topics during the "
+                + "restore. The restore fails if one of them writes.",
+        };
+        if (acls.Count < plan.Acls.Count || quotas.Count < plan.Quotas.Count)
+        {
+            warnings.Add(
+                $"The restore omits {Print.Count(plan.Acls.Count - acls.Count, "ACL")} and "
+                    + $"{Print.Count(plan.Quotas.Count - quotas.Count, "quota")} that belong to users outside the "
+                    + "ownership of the cluster, or that would deny access to GitOpsKafka."
+            );
+        }
+
+        return plan with
+        {
+            Acls = acls,
+            Quotas = quotas,
+            Warnings = warnings,
+        };
+    }
+
+    private static bool MayCreate(AclState acl, ExternalTarget target)
+    {
+        var user = KafkaPrincipal.NameOf(acl.Principal);
+        var appliesToSelf =
+            user == AclBinding.Wildcard || target.OwnUsers.Contains(user, StringComparer.OrdinalIgnoreCase);
+        return (target.OwnedUsers?.Matches(user) ?? true) && !(appliesToSelf && acl.Permission == AclFence.Deny);
+    }
+
+    private static bool MaySet(QuotaState quota, ExternalTarget target) =>
+        target.OwnedUsers is null
+        || (quota.Entity.GetValueOrDefault("user") is { } user && target.OwnedUsers.Matches(user));
+}

@@ -1,0 +1,54 @@
+using GitOpsKafka.Platform.Kinds.Backups;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Tests.Simulation.Backups;
+
+/// <summary>Tests the backup of an external cluster from Git to its status, with the real reconciler and worker.</summary>
+public sealed class ExternalBackupTests
+{
+    private const string ClusterYaml = """
+        apiVersion: gitopskafka.io/v1alpha1
+        kind: ExternalKafkaCluster
+        metadata: {name: legacy, namespace: streaming}
+        spec:
+          mode: Observe
+          connection:
+            bootstrapServers: kafka.example.com:9093
+            tls: {}
+            authentication: {type: scram-sha-512, secretRef: {name: backup}}
+
+        """;
+
+    private const string BackupYaml = """
+        apiVersion: gitopskafka.io/v1alpha1
+        kind: KafkaBackup
+        metadata: {name: legacy, namespace: streaming}
+        spec:
+          clusterRef: {kind: ExternalKafkaCluster, name: legacy}
+          storage: {volume: {claimName: backups}}
+          drill: {interval: 7d}
+
+        """;
+
+    private static readonly ResourceKey Key = ResourceKey.Of(KafkaBackup.KindName, "streaming", "legacy");
+
+    private readonly BackupPlatform _platform = new();
+
+    [Fact]
+    public void Pods_start_after_the_cluster_ID_is_pinned_and_the_status_reports_what_is_not_allowed() =>
+        _platform.Run(async () =>
+        {
+            await _platform.CommitAsync("legacy.yaml", $"{ClusterYaml}---\n{BackupYaml}");
+            Assert.Null(await _platform.FindStatefulSetAsync(Key));
+            Assert.EndsWith("pinned its cluster ID", await _platform.ConditionAsync(Key), StringComparison.Ordinal);
+
+            await _platform.CommitAsync("legacy.yaml", $"{ClusterYaml}  clusterId: abc\n---\n{BackupYaml}");
+            await _platform.WaitAsync(minutes: 1);
+            _platform.Environment.Backups.Of(Key).TakeCheckpoint();
+            await _platform.WaitAsync(seconds: 30);
+
+            Assert.StartsWith("True BackupRunning", await _platform.ConditionAsync(Key));
+            Assert.StartsWith("False DrillNotAllowed", await _platform.ConditionAsync(Key, "DrillHealthy"));
+            Assert.StartsWith("True AccessIncluded", await _platform.ConditionAsync(Key, "AclsAndQuotasIncluded"));
+        });
+}
