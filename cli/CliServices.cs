@@ -43,7 +43,7 @@ internal sealed record CliServices
     public required Func<IKubernetesApi, ServerRoutes, IKafkaAdminProvider> Kafka { get; init; }
 
     /// <summary>Creates the Kafka Connect clients.</summary>
-    public Func<ServerRoutes, IConnectApiProvider> Connects { get; init; } = LiveServices.Connects;
+    public Func<IKubernetesApi, ServerRoutes, IConnectApiProvider> Connects { get; init; } = LiveServices.Connects;
 
     /// <summary>
     /// Creates the port forwarder, or returns null if all connections are direct. It takes a function that returns the

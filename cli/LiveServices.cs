@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Connect;
+using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Adapters.PortForwarding;
@@ -45,14 +46,27 @@ internal static class LiveServices
         return new KubernetesAccess(api, () => api.DefaultNamespace) { Diagnostics = api.Diagnostics };
     }
 
-    public static IConnectApiProvider Connects(ServerRoutes routes) =>
-        new ConnectApis(OptionsOf(routes.Addresses), routes.Forwarder);
+    public static IConnectApiProvider Connects(IKubernetesApi kubernetes, ServerRoutes routes) =>
+        new ConnectApis(OptionsOf(routes.Addresses), routes.Forwarder, ExternalServices(kubernetes, routes));
+
+    private static ExternalServiceClients ExternalServices(IKubernetesApi kubernetes, ServerRoutes routes) =>
+        new(kubernetes, OptionsOf(routes.Addresses), TimeProvider.System, forwarder: routes.Forwarder);
 
     private static RetryingKafkaAdmins Kafka(IKubernetesApi kubernetes, ServerRoutes routes)
     {
         var time = TimeProvider.System;
         var logger = NullLogger<KafkaAdmin>.Instance;
-        return new(new KafkaAdmins(kubernetes, OptionsOf(routes.Addresses), time, logger, routes.Forwarder), time);
+        return new(
+            new KafkaAdmins(
+                kubernetes,
+                OptionsOf(routes.Addresses),
+                time,
+                logger,
+                routes.Forwarder,
+                ExternalServices(kubernetes, routes)
+            ),
+            time
+        );
     }
 
     private static IOptions<KafkaAdminOptions> OptionsOf(IReadOnlyDictionary<string, string> bootstrap)

@@ -4,6 +4,7 @@ using GitOpsKafka.Controllers.Clusters.Lag;
 using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.ExternalClusters;
+using GitOpsKafka.Controllers.ExternalServices;
 using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Runner;
@@ -29,6 +30,7 @@ internal static class ControllerModules
             .AddSourceModule()
             .AddClusterModule(configuration)
             .AddExternalClusterModule()
+            .AddExternalServiceModule()
             .AddTopicModule()
             .AddUserModule()
             .AddKarapaceModule()

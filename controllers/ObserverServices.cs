@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.ExternalClusters;
+using GitOpsKafka.Controllers.ExternalServices;
 using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Controllers.Schemas;
@@ -27,7 +28,9 @@ public static class ObserverServices
             .AddKindObserver<ExternalTopicObserver>()
             .AddKindObserver<ExternalUserObserver>()
             .AddKindObserver<SchemaObserver>()
+            .AddKindObserver<ExternalSubjectObserver>()
             .AddKindObserver<ConnectorObserver>()
+            .AddKindObserver<ExternalConnectorObserver>()
             .AddKindObserver<MirrorObserver>();
 
     /// <summary>Registers the observer of one kind, unless it is already registered.</summary>

@@ -1,6 +1,8 @@
+using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Options;
@@ -11,9 +13,12 @@ namespace GitOpsKafka.Adapters.Connect;
 /// Creates clients that reach the Connect workers through their Service or at a configured address. Thread-safe.
 /// </summary>
 /// <param name="forwarder">Null if every worker is reached directly.</param>
-public sealed class ConnectApis(IOptions<KafkaAdminOptions> options, PortForwarder? forwarder = null)
-    : IConnectApiProvider,
-        IDisposable
+/// <param name="external">Null if no ExternalKafkaConnect is used.</param>
+public sealed class ConnectApis(
+    IOptions<KafkaAdminOptions> options,
+    PortForwarder? forwarder = null,
+    ExternalServiceClients? external = null
+) : IConnectApiProvider, IDisposable
 {
     /// <summary>
     /// The limit is large enough for many connectors with their configuration. A larger response is not from Connect.
@@ -42,10 +47,13 @@ public sealed class ConnectApis(IOptions<KafkaAdminOptions> options, PortForward
 
     public IConnectApi For(ResourceKey connect)
     {
+        if (external is not null && connect.IsExternalService())
+            return ExternalConnect.Create(external, connect, options.Value.Timeout);
+
         var url = options.Value.Bootstrap.TryGetValue(connect.ToString(), out var configuredUrl)
             ? configuredUrl
             : ConnectRenderer.UrlOf(connect);
-        return new ConnectHttpApi(_http, new Uri(url), connect, options.Value.Timeout);
+        return new ConnectHttpApi(_http, new Uri(url), connect.ToString(), options.Value.Timeout);
     }
 
     public void Dispose() => _http.Dispose();

@@ -2,26 +2,32 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Adapters.Connect;
 
 /// <summary>
 /// A client for the Kafka Connect REST API. Source: https://kafka.apache.org/documentation/#connect_rest.
 /// </summary>
+/// <param name="connect">Names the Connect cluster in messages.</param>
 /// <param name="readTimeout">The timeout of reads, which a Connect worker serves from its own memory.</param>
-internal sealed class ConnectHttpApi(HttpClient http, Uri address, ResourceKey connect, TimeSpan readTimeout)
-    : IConnectApi
+internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connect, TimeSpan readTimeout) : IConnectApi
 {
     /// <summary>
     /// The shortest timeout of writes. They wait for a rebalance, and Connect itself fails them after 90 seconds.
     /// Source: REQUEST_TIMEOUT_MS in ConnectorsResource.java of Apache Kafka.
     /// </summary>
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(100);
+
+    /// <summary>The <see cref="KafkaAdminException.Reason"/> of a request that timed out.</summary>
+    public string? TimeoutReason { get; init; }
+
+    public Task ProbeAsync(CancellationToken cancellationToken) =>
+        RequestAsync(HttpMethod.Get, "connectors", null, ConnectResponses.ReadConnectorNames, cancellationToken);
 
     /// <summary>Connect leaves a connector without a status out of any list that expands the status.</summary>
     public async Task<ImmutableSortedDictionary<string, ConnectorView>> DescribeConnectorsAsync(
@@ -105,7 +111,7 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, ResourceKey c
         CancellationToken cancellationToken
     ) => RequestAsync(HttpMethod.Get, $"connectors?{query}", null, ConnectResponses.ReadConnectors, cancellationToken);
 
-    private static string PathOf(string connector) => $"connectors/{Uri.EscapeDataString(connector)}";
+    private static string PathOf(string connector) => $"connectors/{PathSegment.Of(connector)}";
 
     private static string VerbOf(ConnectorState state) =>
         state switch
@@ -159,7 +165,10 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, ResourceKey c
                 isRejection: false,
                 $"the workers of {connect} did not respond: {reason}",
                 failure
-            );
+            )
+            {
+                Reason = deadline.IsCancellationRequested ? TimeoutReason : null,
+            };
         }
     }
 

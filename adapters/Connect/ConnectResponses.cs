@@ -7,7 +7,6 @@ using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Adapters.Connect;
 
@@ -70,7 +69,7 @@ internal static partial class ConnectResponses
     /// Converts an error response to an exception. A 4xx status is a permanent rejection, except for 404, 408, 409 and
     /// 429: a conflict means that the Connect workers are rebalancing, and a missing connector may exist soon.
     /// </summary>
-    public static KafkaAdminException ToException(ResourceKey connect, HttpStatusCode status, byte[] content)
+    public static KafkaAdminException ToException(string connect, HttpStatusCode status, byte[] content)
     {
         var isRejection =
             (int)status is >= 400 and < 500

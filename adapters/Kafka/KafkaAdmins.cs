@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
+using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Adapters.Kafka.External;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Adapters.Registries;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
@@ -17,12 +19,14 @@ namespace GitOpsKafka.Adapters.Kafka;
 /// Provides the client certificates for clusters with <c>internalTls</c>, and the listener addresses.
 /// </param>
 /// <param name="forwarder">Null if every server is reached directly.</param>
+/// <param name="externalServices">Null if no ExternalSchemaRegistry is used.</param>
 public sealed class KafkaAdmins(
     IKubernetesApi kubernetes,
     IOptions<KafkaAdminOptions> options,
     TimeProvider time,
     ILogger<KafkaAdmin> logger,
-    PortForwarder? forwarder = null
+    PortForwarder? forwarder = null,
+    ExternalServiceClients? externalServices = null
 ) : IKafkaAdminProvider, IDisposable
 {
     /// <summary>
@@ -47,9 +51,11 @@ public sealed class KafkaAdmins(
     }
 
     public ISchemaRegistry ForRegistry(ResourceKey registry) =>
-        _registries.GetOrAdd(registry, key => new RegistryClient(
-            new RegistryCalls(cancellationToken => _registryConnections.ConnectAsync(key, cancellationToken))
-        ));
+        externalServices is not null && registry.IsExternalService()
+            ? ExternalRegistry.Create(externalServices, registry, options.Value.Timeout)
+            : _registries.GetOrAdd(registry, key => new RegistryClient(
+                new RegistryCalls(cancellationToken => _registryConnections.ConnectAsync(key, cancellationToken))
+            ));
 
     public void Dispose()
     {

@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Connect;
+using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -25,6 +26,7 @@ public static class KafkaServices
     /// <summary>Registers the HTTP client for Connect, unless another implementation is already registered.</summary>
     public static IServiceCollection AddConnectApis(this IServiceCollection services)
     {
+        services.TryAddSingleton<ExternalServiceClients>();
         services.TryAddSingleton<IConnectApiProvider, ConnectApis>();
         return services;
     }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
+using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -24,7 +25,10 @@ internal sealed class RegistryCalls(Func<CancellationToken, Task<HttpClient>> co
     // itself.
     private volatile HttpClient? _client;
 
-    public static string PathOf(string subject) => $"subjects/{Uri.EscapeDataString(subject)}";
+    /// <summary>The <see cref="KafkaAdminException.Reason"/> of a request that timed out.</summary>
+    public string? TimeoutReason { get; init; }
+
+    public static string PathOf(string subject) => $"subjects/{PathSegment.Of(subject)}";
 
     /// <summary>Reads a list.</summary>
     /// <returns>
@@ -79,6 +83,15 @@ internal sealed class RegistryCalls(Func<CancellationToken, Task<HttpClient>> co
         {
             _client = null;
             throw new KafkaAdminException(isRejection: false, $"{operation}: {failure.Message}", failure)
+            {
+                Server = ISchemaRegistry.Server,
+                Reason = failure is OperationCanceledException ? TimeoutReason : null,
+            };
+        }
+        catch (KafkaAdminException rejection) when (rejection is { IsRejection: true, Reason: null, Code: null })
+        {
+            // A proxy in front of an external registry has rejected the request.
+            throw new KafkaAdminException(isRejection: true, $"{operation}: {rejection.Message}", rejection)
             {
                 Server = ISchemaRegistry.Server,
             };

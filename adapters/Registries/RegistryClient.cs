@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -12,6 +13,68 @@ namespace GitOpsKafka.Adapters.Registries;
 internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
 {
     private readonly SchemaReferences _references = new(calls);
+
+    /// <summary>
+    /// Makes it a rejection with this reason if the registry reports a subject as missing during its registration.
+    /// Karapace does so for a user without permission. Null if that is a transient failure.
+    /// </summary>
+    public string? HiddenSubjectReason { get; init; }
+
+    public Task ProbeAsync(CancellationToken cancellationToken) => ListSubjectsAsync("?limit=1", cancellationToken);
+
+    /// <summary>Returns the names of the subjects that are not deleted.</summary>
+    public Task<List<string>> ListSubjectsAsync(CancellationToken cancellationToken) =>
+        ListSubjectsAsync("", cancellationToken);
+
+    /// <summary>
+    /// Returns the latest version of a subject with its own compatibility level, or null if it is gone.
+    /// </summary>
+    public Task<SchemaSpec?> ReadLatestAsync(string subject, CancellationToken cancellationToken) =>
+        ReadAsync<SchemaSpec?>($"read subject {subject}", async () =>
+        {
+            var path = $"{RegistryCalls.PathOf(subject)}/versions/latest";
+            if (
+                await calls.RequestAsync($"read subject {subject}", HttpMethod.Get, path, null, cancellationToken)
+                is not { } latest
+            )
+                return null;
+            return new SchemaSpec
+            {
+                Subject = subject,
+                Type = Optional<SchemaType?>(latest, "schemaType") ?? SchemaType.Avro,
+                Schema = latest.GetProperty("schema").GetString() ?? "",
+                References = Optional<List<SchemaReference>>(latest, "references") ?? [],
+                Compatibility = await GetCompatibilityAsync(subject, cancellationToken),
+            };
+        });
+
+    public Task<SubjectView> DescribeSubjectAsync(
+        Schema schema,
+        SubjectView? previous,
+        CancellationToken cancellationToken
+    ) => ReadAsync($"look up subject {schema.SubjectName}", async () =>
+        {
+            var hash = schema.LookupHash();
+            ImmutableArray<int> versions =
+            [
+                .. (await ListVersionsAsync(schema.SubjectName, "", cancellationToken)).Order(),
+            ];
+            var registration = SchemaRegistration.None;
+            if (
+                previous is { Registration.Version: > 0 }
+                && previous.LookupHash == hash
+                && previous.Versions.SequenceEqual(versions)
+            )
+                registration = previous.Registration;
+            else if (!versions.IsEmpty)
+                registration = RegistrationOf(await LookUpAsync(schema, cancellationToken));
+            return new SubjectView(hash, versions, registration)
+            {
+                Level = schema.Spec.Compatibility is null
+                    ? null
+                    : await GetCompatibilityAsync(schema.SubjectName, cancellationToken),
+            };
+        });
 
     public Task<RegistryView> DescribeAsync(
         IReadOnlyCollection<string> subjectsWithCompatibility,
@@ -26,9 +89,9 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
                 cancellationToken
             );
             // Karapace includes deleted subjects in the list of latest schemas, so that list is filtered by this one.
-            var activeSubjects = (await calls.ListAsync("list subjects", "subjects", cancellationToken))
-                .Select(subject => subject.GetString())
-                .ToHashSet(StringComparer.Ordinal);
+            var activeSubjects = (await ListSubjectsAsync(cancellationToken)).ToHashSet<string?>(
+                StringComparer.Ordinal
+            );
             var latestSchemas = await calls.ListAsync("list schemas", "schemas?latestOnly=true", cancellationToken);
             var subjectLevels = await Task.WhenAll(
                 subjectsWithCompatibility.Select(async subject =>
@@ -72,12 +135,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
                     subject,
                     await GetCompatibilityAsync(subject, cancellationToken)
                 ),
-                Place = match is { } found
-                    ? new SchemaRegistration(
-                        found.GetProperty("version").GetInt32(),
-                        found.GetProperty("id").GetInt32()
-                    )
-                    : SchemaRegistration.None,
+                Place = RegistrationOf(match),
             };
         });
 
@@ -96,10 +154,17 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
             )
             is null
         )
-            throw TransientFailure(
+        {
+            throw new KafkaAdminException(
+                isRejection: HiddenSubjectReason is not null,
                 $"{operation}: the registry reported that the subject does not exist; "
                     + "check that the admin user has access to it"
-            );
+            )
+            {
+                Server = ISchemaRegistry.Server,
+                Reason = HiddenSubjectReason,
+            };
+        }
     }
 
     public Task SetCompatibilityAsync(
@@ -110,7 +175,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         calls.RequestAsync(
             $"set the compatibility level{(subject is null ? "" : $" of subject {subject}")}",
             level is null ? HttpMethod.Delete : HttpMethod.Put,
-            subject is null ? "config" : $"config/{Uri.EscapeDataString(subject)}",
+            subject is null ? "config" : $"config/{PathSegment.Of(subject)}",
             level is null ? null : new { Compatibility = level },
             cancellationToken
         );
@@ -135,6 +200,13 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
             return false;
         }
     }
+
+    private Task<List<string>> ListSubjectsAsync(string query, CancellationToken cancellationToken) =>
+        ReadAsync("list subjects", async () =>
+            (await calls.ListAsync("list subjects", $"subjects{query}", cancellationToken))
+                .Select(subject => subject.GetString() ?? "")
+                .ToList()
+        );
 
     private async Task<IEnumerable<int>> ListVersionsAsync(
         string subject,
@@ -167,7 +239,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
                 cancellationToken
             );
         }
-        catch (KafkaAdminException rejection) when (rejection.IsRejection)
+        catch (KafkaAdminException rejection) when (rejection is { IsRejection: true, Code: not null })
         {
             return null;
         }
@@ -182,7 +254,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
             await calls.RequestAsync(
                 $"read the compatibility level of subject {subject}",
                 HttpMethod.Get,
-                $"config/{Uri.EscapeDataString(subject)}",
+                $"config/{PathSegment.Of(subject)}",
                 null,
                 cancellationToken
             )
@@ -192,7 +264,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
     /// Runs a read, and reports a response with an unexpected format as a failure. Such a server is not a supported
     /// registry, so its contents are unknown.
     /// </summary>
-    private static async Task<RegistryView> ReadAsync(string operation, Func<Task<RegistryView>> read)
+    private static async Task<T> ReadAsync<T>(string operation, Func<Task<T>> read)
     {
         try
         {
@@ -209,7 +281,16 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
     }
 
     private static SchemaCompatibility? ParseCompatibility(JsonElement? response) =>
-        response?.GetProperty("compatibilityLevel").Deserialize<SchemaCompatibility>(ResourceJson.Options);
+        response is { } config ? Optional<SchemaCompatibility?>(config, "compatibilityLevel") : null;
+
+    /// <summary>Returns the default value if the response omits the property.</summary>
+    private static T? Optional<T>(JsonElement response, string name) =>
+        response.TryGetProperty(name, out var value) ? value.Deserialize<T>(ResourceJson.Options) : default;
+
+    private static SchemaRegistration RegistrationOf(JsonElement? match) =>
+        match is { } found
+            ? new SchemaRegistration(found.GetProperty("version").GetInt32(), found.GetProperty("id").GetInt32())
+            : SchemaRegistration.None;
 
     private static object BodyOf(Schema schema) =>
         new

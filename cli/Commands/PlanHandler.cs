@@ -170,7 +170,7 @@ internal sealed class PlanHandler(CliServices services)
             return (observed, policy);
         using var forwarder = services.Forwarder(() => kubernetes.Api, request.PortForward);
         var routes = new ServerRoutes(request.KafkaBootstrap, forwarder);
-        var connects = services.Connects(routes);
+        var connects = services.Connects(kubernetes.Api, routes);
         using var connectsOwner = connects as IDisposable;
         var kafka = services.Kafka(kubernetes.Api, routes);
         using var kafkaOwner = kafka as IDisposable;

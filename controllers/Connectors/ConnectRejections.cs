@@ -3,6 +3,7 @@ using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -25,7 +26,7 @@ internal sealed class ConnectRejections(UncachedObserver observer, ConnectObject
         CancellationToken cancellationToken
     )
     {
-        if (rejection.Code != (int)HttpStatusCode.BadRequest)
+        if (rejection.Code != (int)HttpStatusCode.BadRequest || connect.IsExternalService())
             return null;
         if (await IsRollingOutAsync(connect, cancellationToken))
         {

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Connect;
+using GitOpsKafka.Controllers.ExternalServices;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
@@ -20,7 +21,8 @@ internal sealed class ConnectorController(
     DependentDeleter deleter,
     StatusWriter status,
     IConnectApiProvider connects,
-    ConnectRejections rejections
+    ConnectRejections rejections,
+    ExternalConnectorReconciler external
 ) : DependentController(resources, cache)
 {
     public override string Kind => KafkaConnector.KindName;
@@ -30,8 +32,11 @@ internal sealed class ConnectorController(
 
     public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaConnector)desired.Value).ConnectKey;
 
-    public override Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
-        deleter.DeleteWithFinalizerAsync(run, cancellationToken);
+    public override async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)
+    {
+        await external.RecordIfKeptAsync(run, cancellationToken);
+        return await deleter.DeleteWithFinalizerAsync(run, cancellationToken);
+    }
 
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
         status.WriteAsync(run.Resource, live => ConnectorStatus.Of(live, health, status.Now), cancellationToken);
@@ -43,7 +48,7 @@ internal sealed class ConnectorController(
     {
         var connect = ParentOf(run.Desired);
         var views = await connects.For(connect).DescribeConnectorsAsync(cancellationToken);
-        return run.Resource.ToObservedState().WithView(connect, views);
+        return (await external.ObserveResourcesAsync(run, cancellationToken)).WithView(connect, views);
     }
 
     protected override async Task<StepResult> ReconcileAsync(
@@ -53,13 +58,19 @@ internal sealed class ConnectorController(
     )
     {
         var connector = (KafkaConnector)run.Desired.Value;
-        var connect = connects.For(connector.ConnectKey);
         var change = run.Plan(observed);
         if (change?.Blocked is { } blocked)
+        {
+            await ReportAsync(run, new Health.Stalled(blocked.Code, blocked.Explanation), cancellationToken);
             return new StepResult.Failed(blocked);
+        }
+
+        if (await external.CompleteIfObservedAsync(run, observed, cancellationToken) is { } completed)
+            return completed;
+
         try
         {
-            await ConnectorWriter.WriteAsync(connect, run, change?.Effects ?? [], cancellationToken);
+            await WriteAsync(run, change?.Effects ?? [], observed, cancellationToken);
         }
         catch (KafkaAdminException rejection) when (rejection.IsRejection)
         {
@@ -97,5 +108,31 @@ internal sealed class ConnectorController(
             cancellationToken
         );
         return run.Complete(observed);
+    }
+
+    /// <summary>Sends the preserved values with the effects, and keeps them out of the message of a failure.</summary>
+    private async Task WriteAsync(
+        ChangeRun run,
+        IEnumerable<Effect> effects,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var connector = (KafkaConnector)run.Desired.Value;
+        var view = observed.Connectors[connector.ConnectKey].GetValueOrDefault(connector.ConnectorName);
+        var completed = effects.Select(effect => PreservedConfig.Complete(effect, connector, view));
+        try
+        {
+            await ConnectorWriter.WriteAsync(connects.For(connector.ConnectKey), run, completed, cancellationToken);
+        }
+        catch (KafkaAdminException failure) when (connector.Spec.PreservedConfig is { Count: > 0 })
+        {
+            // The cause is dropped, because logs would show its message.
+            throw new KafkaAdminException(failure.IsRejection, PreservedConfig.Hide(failure.Message, connector, view))
+            {
+                Code = failure.Code,
+                Reason = failure.Reason,
+            };
+        }
     }
 }

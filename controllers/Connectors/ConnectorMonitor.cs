@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -40,16 +41,21 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
             .ToList();
         if (liveConnectors.Count == 0)
             return;
+        var external = connect.IsExternalService() ? observed.FindExternalService(connect) : null;
         var views = await api.DescribeConnectorsAsync(cancellationToken);
         foreach (var live in liveConnectors)
         {
             // Skip a connector that differs from its resource. The reconciler detects that drift and requests a change.
             if (
                 ResourceJson.TryRead<KafkaConnector>(live.Json) is { } connector
+                && (
+                    external?.Admits(connector, observed)
+                    ?? (!connect.IsExternalService() && live.Key.Namespace == connect.Namespace)
+                )
                 && views.GetValueOrDefault(connector.ConnectorName) is { } view
                 && ConnectorConfig.IsApplied(connector, view)
             )
-                await ReconcileAsync(live, connector, view, api, cancellationToken);
+                await ReconcileAsync(live, WithAllowedRestarts(connector, external), view, api, cancellationToken);
         }
     }
 
@@ -131,6 +137,15 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
     /// </summary>
     private TimeSpan TimeSinceTransition(KubeObject live) =>
         time.GetUtcNow() - (live.ConditionSince("Ready") ?? DateTimeOffset.MinValue);
+
+    /// <summary>A restart is a write, which the mode Observe excludes.</summary>
+    private static KafkaConnector WithAllowedRestarts(KafkaConnector connector, ExternalService? external) =>
+        external?.CommonSpec().Mode == ManagementMode.Observe
+            ? connector with
+            {
+                Spec = connector.Spec with { AutoRestart = null },
+            }
+            : connector;
 
     /// <summary>Returns the backoff of 1, 2, 4, … minutes.</summary>
     private static TimeSpan BackoffAfter(int restarts) =>

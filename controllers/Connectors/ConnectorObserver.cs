@@ -11,16 +11,22 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Connectors;
 
 /// <summary>Observes the connectors of Kafka Connect clusters, with one request for all connectors of each.</summary>
-internal sealed class ConnectorObserver(IConnectApiProvider connects)
+internal class ConnectorObserver(IConnectApiProvider connects)
     : KindObserver<ImmutableSortedDictionary<string, ConnectorView>>
 {
     public override ResourceType Type => ResourceKinds.Connectors;
 
     public override ResourceType ServerType => ResourceKinds.Connects;
 
-    /// <summary>Returns the KafkaConnects that have a KafkaConnector.</summary>
+    protected IConnectApiProvider Connects => connects;
+
+    /// <summary>Returns the Connect clusters that have a KafkaConnector.</summary>
     public override IEnumerable<ResourceKey> FindServers(ObservedState live) =>
-        live.OfType(Type).Values.Select(ResourceKinds.ParentOf).OfType<ResourceKey>().Distinct();
+        live.OfType(Type)
+            .Values.Select(ResourceKinds.ParentOf)
+            .OfType<ResourceKey>()
+            .Where(server => server.Kind == ServerType.Kind)
+            .Distinct();
 
     public override Task<ImmutableSortedDictionary<string, ConnectorView>> ObserveAsync(
         ResourceKey server,

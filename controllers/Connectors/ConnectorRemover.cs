@@ -1,5 +1,8 @@
+using GitOpsKafka.Controllers.ExternalClusters;
+using GitOpsKafka.Controllers.ExternalServices;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -14,17 +17,36 @@ internal sealed class ConnectorRemover(
     IKubernetesApi kubernetes,
     UncachedObserver observer,
     IConnectApiProvider connects,
-    StatusWriter status
+    StatusWriter status,
+    TenantGuard tenants,
+    ExternalServiceReader services,
+    RecentRejections rejections
 ) : ResourceRemover(kubernetes, observer)
 {
-    protected override Task RemoveFromClusterAsync(
+    /// <summary>Returns the name of the connector, even if the rest of the resource cannot be parsed.</summary>
+    public static string NameOf(KubeObject live) => live.At("spec", "connectorName")?.GetString() ?? live.Key.Name;
+
+    protected override async Task<bool> MustRemoveAsync(
         KubeObject live,
         ResourceKey cluster,
         CancellationToken cancellationToken
     ) =>
-        connects
-            .For(cluster)
-            .DeleteConnectorAsync(live.At("spec", "connectorName")?.GetString() ?? live.Key.Name, cancellationToken);
+        await tenants.FindReasonToKeepAsync(live, cancellationToken) is null
+        && (
+            cluster.IsExternalService()
+                ? await services.MayDeleteAsync(live, cancellationToken)
+                : await base.MustRemoveAsync(live, cluster, cancellationToken)
+        );
+
+    protected override Task RemoveFromClusterAsync(
+        KubeObject live,
+        ResourceKey cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        Task DeleteAsync() => connects.For(cluster).DeleteConnectorAsync(NameOf(live), cancellationToken);
+        return cluster.IsExternalService() ? rejections.RunAsync(live, DeleteAsync) : DeleteAsync();
+    }
 
     protected override Task ReportHealthAsync(KubeObject live, Health health, CancellationToken cancellationToken) =>
         status.WriteAsync(live, ConnectorStatus.Of(live, health, status.Now), cancellationToken);

@@ -1,10 +1,8 @@
 using GitOpsKafka.Controllers.Clusters.Monitoring;
-using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.ExternalClusters;
 
@@ -13,9 +11,7 @@ internal sealed class ExternalClusterChecker(
     ExternalClusterReader reader,
     IKafkaAdminProvider kafka,
     SlaEvaluator sla,
-    StatusWriter status,
-    KubernetesEventRecorder events,
-    ILogger<ExternalClusterChecker> logger
+    ConnectionReporter reporter
 )
 {
     /// <summary>Any name shows whether Kafka answers a request for users.</summary>
@@ -27,17 +23,8 @@ internal sealed class ExternalClusterChecker(
         var cluster = ResourceJson.Read<ExternalKafkaCluster>(live.Json);
         var next = await ObserveAsync(live, cluster, checksAccess, cancellationToken);
         var serviceLevel = await sla.EvaluateAsync(live, cluster, cancellationToken);
-        next = next.WithServiceLevel(cluster, serviceLevel, sla.GetStatus(live.Uid), status.Now);
-        try
-        {
-            // The precondition keeps an outdated cache from replacing the pinned ID.
-            if (await status.WriteIfUnchangedAsync(live, next, cancellationToken))
-                await ReportTransitionAsync(live, cluster, next, cancellationToken);
-        }
-        catch (KubernetesApiException failure)
-        {
-            logger.StatusUpdateFailed(failure, live.ToString());
-        }
+        next = next.WithServiceLevel(cluster, serviceLevel, sla.GetStatus(live.Uid), reporter.Now);
+        await reporter.ReportAsync(live, next, cancellationToken);
     }
 
     private async Task<ExternalKafkaClusterStatus> ObserveAsync(
@@ -53,11 +40,11 @@ internal sealed class ExternalClusterChecker(
             var connection = await reader.ResolveAsync(cluster, cancellationToken);
             var view = await admin.DescribeClusterAsync(cancellationToken);
             var access = checksAccess ? await CheckAccessAsync(admin, cancellationToken) : null;
-            return ExternalClusterStatus.Connected(live, connection, view, access, status.Now);
+            return ExternalClusterStatus.Connected(live, connection, view, access, reporter.Now);
         }
         catch (KafkaAdminException failure)
         {
-            return ExternalClusterStatus.Failed(live, failure, status.Now);
+            return ExternalClusterStatus.Failed(live, failure, reporter.Now);
         }
     }
 
@@ -74,26 +61,5 @@ internal sealed class ExternalClusterChecker(
             // Managed services and minimal ACLs hide the configuration of the brokers. The spec decides then.
             return new AccessCheck(users, SetsAllowEveryone: false);
         }
-    }
-
-    private async Task ReportTransitionAsync(
-        KubeObject live,
-        ExternalKafkaCluster cluster,
-        ExternalKafkaClusterStatus next,
-        CancellationToken cancellationToken
-    )
-    {
-        var ready = next.Conditions.First(condition => condition.Type == "Ready");
-        if (cluster.Status?.Conditions.FirstOrDefault(condition => condition.Type == "Ready")?.Reason == ready.Reason)
-            return;
-
-        var isFailing = ready.Status != "True";
-        logger.ConnectionChanged(
-            isFailing ? LogLevel.Warning : LogLevel.Information,
-            cluster.Key,
-            ready.Reason,
-            ready.Message
-        );
-        await events.RecordAsync(live, ready.Reason, ready.Message, isWarning: isFailing, cancellationToken);
     }
 }

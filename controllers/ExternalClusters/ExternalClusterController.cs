@@ -1,25 +1,8 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.ExternalClusters;
 
-/// <summary>
-/// Applies and deletes an ExternalKafkaCluster. It never contacts Kafka, so a wrong address can always be corrected.
-/// </summary>
-internal sealed class ExternalClusterController(ResourceApplier resources, ObjectWriter writer) : IKindController
-{
-    public string Kind => ExternalKafkaCluster.KindName;
-
-    public async Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken) =>
-        await resources.ApplyAsync(run, cancellationToken) ?? run.Complete(run.Resource.ToObservedState());
-
-    public async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)
-    {
-        await writer.DeleteResourceAsync(run, cancellationToken);
-        return run.Complete();
-    }
-
-    /// <summary>Reports nothing, because the status belongs to the loop that checks the connection.</summary>
-    public Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) => Task.CompletedTask;
-}
+/// <summary>Applies and deletes an ExternalKafkaCluster.</summary>
+internal sealed class ExternalClusterController(ResourceApplier resources, ObjectWriter writer)
+    : ConnectionController(ExternalKafkaCluster.KindName, resources, writer);

@@ -9,11 +9,14 @@ internal static class ExternalClusterModule
     public static IServiceCollection AddExternalClusterModule(this IServiceCollection services) =>
         services
             .AddKindController<ExternalClusterController>()
+            .AddSingleton<ConnectionChecks>()
+            .AddSingleton<ConnectionReporter>()
+            .AddSingleton<RecentRejections>()
             .AddSingleton<ExternalClusterReader>()
             .AddSingleton<ExternalClusterChecker>()
             .AddSingleton<ExternalTopicReconciler>()
             .AddSingleton<ExternalUserReconciler>()
             .AddSingleton<ExternalUserRemover>()
             .AddLoop<ExternalClusterLoop>()
-            .AddLoop<RejectionRetryLoop>();
+            .AddLoop<ClusterRetryLoop>();
 }

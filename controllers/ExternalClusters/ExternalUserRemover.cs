@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
@@ -12,37 +11,22 @@ namespace GitOpsKafka.Controllers.ExternalClusters;
 /// Removes what a terminating KafkaUser manages from its external cluster, if the cluster allows deletion: the ACLs,
 /// the declared quotas, and the password if the resource has one. Thread-safe.
 /// </summary>
-internal sealed class ExternalUserRemover(ExternalClusterReader clusters, IKafkaAdminProvider kafka, TimeProvider time)
+internal sealed class ExternalUserRemover(
+    ExternalClusterReader clusters,
+    IKafkaAdminProvider kafka,
+    RecentRejections rejections
+)
 {
-    /// <summary>The loop retries every few seconds, but a request that Kafka rejected is sent only this often.</summary>
-    private static readonly TimeSpan RejectionDelay = TimeSpan.FromMinutes(1);
-
-    private readonly ConcurrentDictionary<string, (long At, KafkaAdminException Failure)> _rejections = new(
-        StringComparer.Ordinal
-    );
-
     /// <exception cref="KafkaAdminException">Kafka rejected the removal or did not respond.</exception>
     public async Task RemoveAsync(KubeObject live, ResourceKey cluster, CancellationToken cancellationToken)
     {
-        foreach (var expired in _rejections.Where(entry => time.GetElapsedTime(entry.Value.At) >= RejectionDelay))
-            _rejections.TryRemove(expired);
         if (
             ResourceJson.TryRead<KafkaUser>(live.Json) is not { } user
             || (await clusters.FindAsync(cluster, cancellationToken))?.MayDeleteUser(user) != true
         )
             return;
-        if (_rejections.TryGetValue(live.Uid, out var recent))
-            throw new KafkaAdminException(isRejection: true, recent.Failure.Message, recent.Failure);
 
-        try
-        {
-            await RemoveAsync(kafka.For(cluster), user, cancellationToken);
-        }
-        catch (KafkaAdminException rejection) when (rejection.IsRejection)
-        {
-            _rejections[live.Uid] = (time.GetTimestamp(), rejection);
-            throw;
-        }
+        await rejections.RunAsync(live, () => RemoveAsync(kafka.For(cluster), user, cancellationToken));
     }
 
     private static async Task RemoveAsync(IKafkaAdmin admin, KafkaUser user, CancellationToken cancellationToken)

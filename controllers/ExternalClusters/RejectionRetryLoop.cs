@@ -2,8 +2,6 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
@@ -12,64 +10,65 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Controllers.ExternalClusters;
 
 /// <summary>
-/// Marks the topics and users that an external cluster rejected as RetryPending when their
+/// Marks the resources that an external server rejected as RetryPending when their
 /// <see cref="RejectionBackoff"/> ends. The reconciler then requests their changes again.
 /// </summary>
-internal sealed class RejectionRetryLoop(
+internal abstract class RejectionRetryLoop(
     WatchCaches caches,
     WorkerAssignment assignment,
     StatusWriter status,
     TimeProvider time,
-    ILogger<RejectionRetryLoop> logger
+    ILogger logger
 ) : ILoop
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     private readonly LoopStatusWriter _writer = new(status, time, logger);
 
+    /// <summary>The kind of the external servers.</summary>
+    protected abstract ResourceType ServerType { get; }
+
+    /// <summary>The kinds that are applied on those servers.</summary>
+    protected abstract IEnumerable<Dependent> Dependents { get; }
+
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         await caches.WaitForSyncAsync(cancellationToken);
-        var clusters = caches.Of(ResourceKinds.ExternalClusters);
+        var servers = caches.Of(ServerType);
         while (!cancellationToken.IsCancellationRequested)
         {
-            var version = clusters.Version;
-            if (clusters.Snapshot.IsEmpty)
+            var version = servers.Version;
+            if (servers.Snapshot.IsEmpty)
             {
-                await clusters.WaitForChangeAsync(version, cancellationToken);
+                await servers.WaitForChangeAsync(version, cancellationToken);
                 continue;
             }
 
-            await RetryAsync(
-                ResourceKinds.Topics,
-                (live, health) => TopicStatus.Of(live, view: null, health, status.Now),
-                cancellationToken
-            );
-            await RetryAsync(
-                ResourceKinds.Users,
-                (live, health) => UserStatus.Of(live, health, status.Now),
-                cancellationToken
-            );
+            foreach (var dependent in Dependents)
+                await RetryAsync(dependent, cancellationToken);
             await Task.Delay(Interval, time, cancellationToken);
         }
     }
 
-    private async Task RetryAsync(
-        ResourceType type,
-        Func<KubeObject, Health, object> statusOf,
-        CancellationToken cancellationToken
-    )
+    private async Task RetryAsync(Dependent dependent, CancellationToken cancellationToken)
     {
-        var clusters = caches.Of(ResourceKinds.ExternalClusters).Snapshot;
-        foreach (var live in caches.Of(type).Snapshot.Values.Where(live => live.IsConditionTrue("Stalled")))
+        var servers = caches.Of(ServerType).Snapshot;
+        foreach (var live in caches.Of(dependent.Type).Snapshot.Values.Where(live => live.IsConditionTrue("Stalled")))
         {
             if (
                 ResourceKinds.ParentOf(live) is { } parent
-                && clusters.GetValueOrDefault(ResourceKinds.ObjectOf(parent)) is { } cluster
+                && servers.GetValueOrDefault(ResourceKinds.ObjectOf(parent)) is { } server
                 && assignment.Owns(ResourceKinds.ResourceOf(live.Key))
-                && RejectionBackoff.DueRetry(live, cluster, status.Now) is { } health
+                && RejectionBackoff.DueRetry(live, server, status.Now) is { } health
             )
-                await _writer.TryWriteIfUnchangedAsync(live, statusOf(live, health), cancellationToken);
+                await _writer.TryWriteIfUnchangedAsync(
+                    live,
+                    dependent.StatusOf(live, health, status.Now),
+                    cancellationToken
+                );
         }
     }
+
+    /// <param name="StatusOf">Returns the status of a live resource with another health.</param>
+    protected sealed record Dependent(ResourceType Type, Func<KubeObject, Health, DateTimeOffset, object> StatusOf);
 }

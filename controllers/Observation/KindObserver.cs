@@ -41,6 +41,12 @@ public abstract class KindObserver
 
     internal abstract Task<object> ObserveViewAsync(ResourceKey server, CancellationToken cancellationToken);
 
+    internal abstract Task<object> PreviewViewAsync(
+        ResourceKey server,
+        ObservedState live,
+        CancellationToken cancellationToken
+    );
+
     internal abstract Task<object> RefreshViewAsync(
         ViewRefresh refresh,
         object? previous,
@@ -61,6 +67,16 @@ public abstract class KindObserver<TView> : KindObserver
     /// <summary>Reads the whole view of a server.</summary>
     public abstract Task<TView> ObserveAsync(ResourceKey server, CancellationToken cancellationToken);
 
+    /// <summary>
+    /// Reads the view for a command that plans once. By default, it does not depend on the resources.
+    /// </summary>
+    /// <param name="live">The Kubernetes objects.</param>
+    public virtual Task<TView> PreviewAsync(
+        ResourceKey server,
+        ObservedState live,
+        CancellationToken cancellationToken
+    ) => ObserveAsync(server, cancellationToken);
+
     /// <summary>Returns the successor of a cached view. By default, the whole view is read again.</summary>
     /// <param name="previous">The cached view; null if there is none, or if it is stale.</param>
     public virtual Task<TView> RefreshAsync(
@@ -73,6 +89,12 @@ public abstract class KindObserver<TView> : KindObserver
         ResourceKey server,
         CancellationToken cancellationToken
     ) => await ObserveAsync(server, cancellationToken);
+
+    internal sealed override async Task<object> PreviewViewAsync(
+        ResourceKey server,
+        ObservedState live,
+        CancellationToken cancellationToken
+    ) => await PreviewAsync(server, live, cancellationToken);
 
     internal sealed override async Task<object> RefreshViewAsync(
         ViewRefresh refresh,

@@ -21,7 +21,7 @@ public sealed class ViewReader(IEnumerable<KindObserver> observers, Action<Resou
             {
                 try
                 {
-                    var view = await observer.ObserveViewAsync(server, cancellationToken);
+                    var view = await observer.PreviewViewAsync(server, observed, cancellationToken);
                     observed = observer.AddView(observed, server, view);
                 }
                 catch (KafkaAdminException failure)
@@ -47,7 +47,9 @@ public sealed class ViewReader(IEnumerable<KindObserver> observers, Action<Resou
         {
             var manifest = change.Desired!.Manifest;
             var server = Dependencies.Of(manifest);
-            var observer = observers.FirstOrDefault(candidate => candidate.Type == manifest.Key.Type);
+            var observer = observers.FirstOrDefault(candidate =>
+                candidate.Type == manifest.Key.Type && candidate.ServerType.Kind == server.Kind
+            );
             if (observer is null || failed.Contains(server))
                 continue;
             try

@@ -1,5 +1,7 @@
+using GitOpsKafka.Controllers.ExternalServices;
 using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Objects;
@@ -20,15 +22,17 @@ internal sealed class SchemaController(
     DependentDeleter deleter,
     StatusWriter status,
     RegistryObserver registries,
-    SubjectWriter subjects
+    SubjectWriter subjects,
+    ExternalSubjectReconciler external
 ) : DependentController(resources, cache)
 {
     public override string Kind => Schema.KindName;
 
     public override ResourceKey ParentOf(DesiredResource desired) => ((Schema)desired.Value).RegistryKey;
 
-    public override Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
-        deleter.DeleteFromParentAsync(
+    public override async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
+        await external.DeleteOnlyResourceAsync(run, cancellationToken)
+        ?? await deleter.DeleteFromParentAsync(
             run,
             (registry, effect) => subjects.WriteAsync(registry, null, effect, cancellationToken),
             cancellationToken
@@ -41,7 +45,9 @@ internal sealed class SchemaController(
         SubjectStatus.WithoutRegistry(live, observed, now);
 
     protected override Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken) =>
-        registries.WithSubjectAsync(run.Resource.ToObservedState(), (Schema)run.Desired.Value, cancellationToken);
+        ParentOf(run.Desired).IsExternalService()
+            ? external.ObserveAsync(run, cancellationToken)
+            : registries.WithSubjectAsync(run.Resource.ToObservedState(), (Schema)run.Desired.Value, cancellationToken);
 
     protected override async Task<StepResult> ReconcileAsync(
         ChangeRun run,
@@ -50,6 +56,9 @@ internal sealed class SchemaController(
     )
     {
         var schema = (Schema)run.Desired.Value;
+        if (schema.RegistryKey.IsExternalService())
+            return await external.ReconcileAsync(run, observed, cancellationToken);
+
         var change = run.Plan(observed);
         if (change?.Blocked is { } blocked)
         {

@@ -30,8 +30,10 @@ data:
   resource.customizations.health.gitopskafka.io_KafkaTopic: *health
   resource.customizations.health.gitopskafka.io_KafkaUser: *health
   resource.customizations.health.gitopskafka.io_SchemaRegistry: *health
+  resource.customizations.health.gitopskafka.io_ExternalSchemaRegistry: *health
   resource.customizations.health.gitopskafka.io_Schema: *health
   resource.customizations.health.gitopskafka.io_KafkaConnect: *health
+  resource.customizations.health.gitopskafka.io_ExternalKafkaConnect: *health
   resource.customizations.health.gitopskafka.io_KafkaConnector: *health
   resource.customizations.health.gitopskafka.io_RestProxy: *health
   resource.customizations.health.gitopskafka.io_KafkaBackup: *health

@@ -77,7 +77,7 @@ spec:
                 minLength: 1
                 maxLength: 512
               config:
-                description: Connector configuration. Store sensitive values in a Secret that the KafkaConnect lists, and reference them as ${secrets:NAME:KEY}.
+                description: Connector configuration. Store sensitive values in a Secret that the KafkaConnect lists, and reference them as ${secrets:NAME:KEY}. An ExternalKafkaConnect receives the values unchanged, and resolves references with its own config providers.
                 type: object
                 additionalProperties:
                   maxItems: 0
@@ -95,15 +95,21 @@ spec:
                     - KafkaConnect
                     - ExternalKafkaConnect
                   name:
-                    description: Name of the Connect cluster, in the same namespace.
+                    description: Name of the Connect cluster.
                     type: string
                     minLength: 1
                     maxLength: 253
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                  namespace:
+                    description: Namespace of the Connect cluster. Defaults to the namespace of this resource. Only an ExternalKafkaConnect can be in another namespace, and it must list this namespace in spec.tenants.
+                    type: string
+                    minLength: 1
+                    maxLength: 63
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                 required:
                 - name
                 x-kubernetes-validations:
-                - rule: "self.name == oldSelf.name && (has(self.kind) ? self.kind : 'KafkaConnect') == (has(oldSelf.kind) ? oldSelf.kind : 'KafkaConnect')"
+                - rule: "self.name == oldSelf.name && (has(self.kind) ? self.kind : 'KafkaConnect') == (has(oldSelf.kind) ? oldSelf.kind : 'KafkaConnect') && (has(self.__namespace__) ? self.__namespace__ : '') == (has(oldSelf.__namespace__) ? oldSelf.__namespace__ : '')"
                   message: is immutable; create a new KafkaConnector [CT-09]
                   reason: FieldValueForbidden
               connectorName:
@@ -115,6 +121,13 @@ spec:
                 description: If true, the connector cannot be deleted.
                 default: false
                 type: boolean
+              preservedConfig:
+                description: Configuration keys that keep the values that Kafka Connect has, such as the passwords of an adopted connector. GitOpsKafka never compares, reports or logs these values. The connector must already exist.
+                type: array
+                items:
+                  type: string
+                maxItems: 64
+                x-kubernetes-list-type: atomic
               state:
                 description: "Desired state: running, paused (tasks are suspended) or stopped (tasks are shut down)."
                 default: running

@@ -62,7 +62,7 @@ spec:
             type: object
             properties:
               compatibility:
-                description: Compatibility level of the subject. Defaults to the compatibility level of the SchemaRegistry.
+                description: Compatibility level of the subject. Defaults to the compatibility level of the SchemaRegistry. If it is omitted, the subject in an ExternalSchemaRegistry keeps the level that it has.
                 type: string
                 enum:
                 - NONE
@@ -140,7 +140,7 @@ spec:
                     - SchemaRegistry
                     - ExternalSchemaRegistry
                   name:
-                    description: Name of the registry, in the same namespace.
+                    description: Name of the registry.
                     type: string
                     minLength: 1
                     maxLength: 253
@@ -149,8 +149,23 @@ spec:
                     - rule: self == oldSelf
                       message: is immutable; delete and recreate [GEN-02]
                       reason: FieldValueForbidden
+                  namespace:
+                    description: Namespace of the registry. Defaults to the namespace of this resource. Only an ExternalSchemaRegistry can be in another namespace, and it must list this namespace in spec.tenants.
+                    type: string
+                    minLength: 1
+                    maxLength: 63
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                 required:
                 - name
+                x-kubernetes-validations:
+                - rule: "(has(self.kind) ? self.kind : 'SchemaRegistry') == (has(oldSelf.kind) ? oldSelf.kind : 'SchemaRegistry')"
+                  message: is immutable; delete and recreate [GEN-02]
+                  reason: FieldValueForbidden
+                  fieldPath: .kind
+                - rule: "(has(self.__namespace__) ? self.__namespace__ : '') == (has(oldSelf.__namespace__) ? oldSelf.__namespace__ : '')"
+                  message: is immutable; delete and recreate [GEN-02]
+                  reason: FieldValueForbidden
+                  fieldPath: .namespace
               subject:
                 description: Name of the subject, such as orders.v1-value. Defaults to metadata.name. Immutable.
                 type: string

@@ -77,7 +77,7 @@ spec:
                 minLength: 1
                 maxLength: 512
               config:
-                description: Connector configuration. Store sensitive values in a Secret that the KafkaConnect lists, and reference them as ${secrets:NAME:KEY}.
+                description: Connector configuration. Store sensitive values in a Secret that the KafkaConnect lists, and reference them as ${secrets:NAME:KEY}. An ExternalKafkaConnect receives the values unchanged, and resolves references with its own config providers.
                 type: object
                 additionalProperties:
                   maxItems: 0
@@ -95,11 +95,17 @@ spec:
                     - KafkaConnect
                     - ExternalKafkaConnect
                   name:
-                    description: Name of the Connect cluster, in the same namespace.
+                    description: Name of the Connect cluster.
                     type: string
                     minLength: 1
                     maxLength: 253
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                  namespace:
+                    description: Namespace of the Connect cluster. Defaults to the namespace of this resource. Only an ExternalKafkaConnect can be in another namespace, and it must list this namespace in spec.tenants.
+                    type: string
+                    minLength: 1
+                    maxLength: 63
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                 required:
                 - name
               connectorName:
@@ -111,6 +117,13 @@ spec:
                 description: If true, the connector cannot be deleted.
                 default: false
                 type: boolean
+              preservedConfig:
+                description: Configuration keys that keep the values that Kafka Connect has, such as the passwords of an adopted connector. GitOpsKafka never compares, reports or logs these values. The connector must already exist.
+                type: array
+                items:
+                  type: string
+                maxItems: 64
+                x-kubernetes-list-type: atomic
               state:
                 description: "Desired state: running, paused (tasks are suspended) or stopped (tasks are shut down)."
                 default: running

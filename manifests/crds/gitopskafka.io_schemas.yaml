@@ -62,7 +62,7 @@ spec:
             type: object
             properties:
               compatibility:
-                description: Compatibility level of the subject. Defaults to the compatibility level of the SchemaRegistry.
+                description: Compatibility level of the subject. Defaults to the compatibility level of the SchemaRegistry. If it is omitted, the subject in an ExternalSchemaRegistry keeps the level that it has.
                 type: string
                 enum:
                 - NONE
@@ -140,11 +140,17 @@ spec:
                     - SchemaRegistry
                     - ExternalSchemaRegistry
                   name:
-                    description: Name of the registry, in the same namespace.
+                    description: Name of the registry.
                     type: string
                     minLength: 1
                     maxLength: 253
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                  namespace:
+                    description: Namespace of the registry. Defaults to the namespace of this resource. Only an ExternalSchemaRegistry can be in another namespace, and it must list this namespace in spec.tenants.
+                    type: string
+                    minLength: 1
+                    maxLength: 63
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                 required:
                 - name
               subject:

@@ -11,7 +11,7 @@ metadata:
 rules:
   # BEGIN generated: reconciler-rules
   - apiGroups: [gitopskafka.io]
-    resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, schemaregistries, schemas, kafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
+    resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
     verbs: [list, watch]
   - apiGroups: [gitopskafka.io]
     resources: [gitsources/status]
@@ -30,9 +30,9 @@ rules:
     verbs: [list, watch]
   # END generated
   # The reconciler reads these resources to find out whether a cluster uses internalTls and how to connect to an
-  # external cluster or a registry.
+  # external server or a registry.
   - apiGroups: [gitopskafka.io]
-    resources: [kafkaclusters, externalkafkaclusters, schemaregistries]
+    resources: [kafkaclusters, externalkafkaclusters, schemaregistries, externalschemaregistries, externalkafkaconnects]
     verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -47,7 +47,7 @@ subjects:
 # - NAME-operator-certs of each cluster with internalTls, which holds the client certificate of GitOpsKafka
 # - the certificate and user Secrets of each schema registry
 # - gitopskafka-events, which holds the client certificate for the event cluster
-# - the Secrets that GitSources and ExternalKafkaClusters refer to
+# - the Secrets that GitSources and the resources of external servers refer to
 # RBAC cannot match names by pattern, so this role covers all Secrets. To restrict it, replace the ClusterRoleBinding
 # with a RoleBinding in each namespace that has such resources, or use a Role with resourceNames. Without access to a
 # Secret, the reconciler cannot observe the affected cluster or registry, or read the affected GitSource. Other

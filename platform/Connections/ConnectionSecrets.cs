@@ -3,7 +3,7 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Connections;
 
-/// <summary>Resolves a <see cref="KafkaConnectionSpec"/> with the contents of its Secrets. Pure.</summary>
+/// <summary>Resolves the spec of a connection with the contents of its Secrets. Pure.</summary>
 /// <param name="readSecret">Returns the data of the Secret with a name as text, or null if it does not exist.</param>
 public sealed class ConnectionSecrets(Func<string, IReadOnlyDictionary<string, string>?> readSecret)
 {
@@ -11,6 +11,7 @@ public sealed class ConnectionSecrets(Func<string, IReadOnlyDictionary<string, s
     public const string PasswordKey = "password";
     public const string CertificateKey = "tls.crt";
     public const string PrivateKeyKey = "tls.key";
+    public const string TokenKey = "token";
     public const string ClientIdKey = "clientId";
     public const string ClientSecretKey = "clientSecret";
     public const string AccessKeyIdKey = "accessKeyId";
@@ -35,6 +36,20 @@ public sealed class ConnectionSecrets(Func<string, IReadOnlyDictionary<string, s
         }
 
         return new ResolvedConnection(BootstrapAddresses.Normalize(spec.BootstrapServers), ResolveTls(spec), sasl);
+    }
+
+    /// <summary>Resolves the connection to a REST API, and validates its spec again.</summary>
+    /// <exception cref="ConnectionException">The spec is invalid, or a Secret is missing or malformed.</exception>
+    public ResolvedHttpConnection Resolve(HttpConnectionSpec spec)
+    {
+        if (HttpConnectionRules.FindProblem(spec) is { } problem)
+            throw new ConnectionException(ConnectionFailure.InvalidConnection, problem);
+
+        var tls = new TlsSettings { CaPem = ReadCa(spec.Tls?.CaSecretRef) };
+        if (spec.Tls?.ClientCertificateSecretRef is { } certificate)
+            tls = AddClientCertificate(tls, certificate.Name);
+        var credentials = spec.Authentication is { } authentication ? ResolveCredentials(authentication) : null;
+        return new ResolvedHttpConnection(new Uri(spec.Url), tls, credentials);
     }
 
     /// <summary>Returns the CA certificates in a Secret key in PEM format, or null if there is no reference.</summary>
@@ -69,8 +84,7 @@ public sealed class ConnectionSecrets(Func<string, IReadOnlyDictionary<string, s
 
     private string? Find(string secret, string key)
     {
-        var data =
-            readSecret(secret)
+        var data = readSecret(secret)
             ?? throw new ConnectionException(ConnectionFailure.SecretNotFound, $"Secret {secret} does not exist");
         return data.GetValueOrDefault(key)?.TrimEnd('\r', '\n') is { Length: > 0 } value ? value : null;
     }
@@ -96,6 +110,21 @@ public sealed class ConnectionSecrets(Func<string, IReadOnlyDictionary<string, s
             KafkaAuthenticationType.AwsMskIam => new SaslSettings.AwsIam(spec.Aws!.Region, ReadKeys(spec.SecretRef)),
             _ => throw new UnreachableException(),
         };
+
+    private HttpCredentials ResolveCredentials(ServiceAuthenticationSpec spec)
+    {
+        var secret = spec.SecretRef.Name;
+        return spec.Type switch
+        {
+            ServiceAuthenticationType.Basic => new HttpCredentials.Basic(
+                Read(secret, UserKey),
+                new SensitiveText(Read(secret, PasswordKey))
+            ),
+            ServiceAuthenticationType.Bearer => new HttpCredentials.Bearer(new SensitiveText(Read(secret, TokenKey))),
+            ServiceAuthenticationType.OAuth => new HttpCredentials.OAuth(ReadOAuth(spec.Oauth!, secret)),
+            _ => throw new UnreachableException(),
+        };
+    }
 
     private SaslSettings.UserPassword ReadPassword(string mechanism, string secret) =>
         new(mechanism, Read(secret, UserKey), new SensitiveText(Read(secret, PasswordKey)));

@@ -100,7 +100,10 @@ internal static partial class KafkaConnectionRules
 
     private static IEnumerable<Finding> CheckTlsIsEnabled(KafkaConnectionSpec spec)
     {
-        if (spec is { Tls: null, Authentication.Type: KafkaAuthenticationType.Mtls or KafkaAuthenticationType.AwsMskIam })
+        if (
+            spec is
+            { Tls: null, Authentication.Type: KafkaAuthenticationType.Mtls or KafkaAuthenticationType.AwsMskIam }
+        )
         {
             yield return Finding.Required(
                 Connection.Field("tls"),
@@ -109,11 +112,12 @@ internal static partial class KafkaConnectionRules
         }
     }
 
-    private static IEnumerable<Finding> CheckOAuth(KafkaConnectionSpec spec)
-    {
-        if (spec.Authentication?.Oauth is not { } oauth)
-            yield break;
+    private static IEnumerable<Finding> CheckOAuth(KafkaConnectionSpec spec) =>
+        spec.Authentication?.Oauth is { } oauth ? CheckTokenRequest(oauth) : [];
 
+    /// <summary>Validates <c>spec.connection.authentication.oauth</c>.</summary>
+    internal static IEnumerable<Finding> CheckTokenRequest(OAuthClientSpec oauth)
+    {
         if (
             !Uri.TryCreate(oauth.TokenEndpoint, UriKind.Absolute, out var url)
             || url is not { Scheme: "https", UserInfo: "", Fragment: "" }

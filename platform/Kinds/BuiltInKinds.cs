@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.RestProxies;
@@ -26,8 +27,10 @@ internal static class BuiltInKinds
         TopicKind.Instance,
         UserKind.Instance,
         RegistryKind.Instance,
+        ExternalRegistryKind.Instance,
         SchemaKind.Instance,
         ConnectKind.Instance,
+        ExternalConnectKind.Instance,
         ConnectorKind.Instance,
         RestProxyKind.Instance,
         BackupKind.Instance,

@@ -9,6 +9,9 @@ namespace GitOpsKafka.Platform.Ports;
 /// </summary>
 public interface IConnectApi
 {
+    /// <summary>Sends a cheap request that needs the same credentials as the others.</summary>
+    Task ProbeAsync(CancellationToken cancellationToken);
+
     /// <summary>Returns all connectors by name. A connector that has no status yet is UNASSIGNED.</summary>
     Task<ImmutableSortedDictionary<string, ConnectorView>> DescribeConnectorsAsync(CancellationToken cancellationToken);
 

@@ -24,6 +24,16 @@ public interface ISchemaRegistry
         CancellationToken cancellationToken
     );
 
+    /// <summary>Sends a cheap request that needs no permission on a particular subject.</summary>
+    Task ProbeAsync(CancellationToken cancellationToken);
+
+    /// <summary>
+    /// Describes only the subject of a schema, with requests that every registry supports and that need no permission
+    /// on other subjects.
+    /// </summary>
+    /// <param name="previous">An earlier result, which saves the lookup if the subject is unchanged; or null.</param>
+    Task<SubjectView> DescribeSubjectAsync(Schema schema, SubjectView? previous, CancellationToken cancellationToken);
+
     /// <summary>Describes the subject of a schema, and looks up the version of the schema in that subject.</summary>
     Task<RegistryView> FindAsync(Schema schema, CancellationToken cancellationToken);
 

@@ -42,18 +42,27 @@ internal static class ResourceLookups
             .Where(other => other.Metadata.Name != resource.Metadata.Name && other.Metadata.DeletionTimestamp is null);
 
     /// <summary>
+    /// Returns the resources of the same kind and parent, in any namespace, that have the same key in an index. The
+    /// result may include the resource itself.
+    /// </summary>
+    public static IEnumerable<T> WithSameKey<T>(this IRelatedResources related, T resource, ResourceIndex<T> index)
+        where T : Resource =>
+        related
+            .FindByIndex(index, ResourceIndex.NamespaceOf(resource), index.KeyOf(resource))
+            .Where(other => other.HasSameParentAs(resource));
+
+    /// <summary>
     /// Returns the other resources of the same kind and parent, in any namespace, that have the same key in an index
     /// and are not being deleted. A resource that is not entitled to its name has no siblings and is none.
     /// </summary>
     public static IEnumerable<T> ActiveSiblings<T>(this IRelatedResources related, T resource, ResourceIndex<T> index)
         where T : Resource =>
         related
-            .FindByIndex(index, ResourceIndex.NamespaceOf(resource), index.KeyOf(resource))
+            .WithSameKey(resource, index)
             .Where(other =>
                 other.Metadata.DeletionTimestamp is null
                 && (other.Metadata.Namespace, other.Metadata.Name)
                     != (resource.Metadata.Namespace, resource.Metadata.Name)
-                && other.HasSameParentAs(resource)
                 && related.MayBeEntitled(other)
                 && related.MayBeEntitled(resource)
             );

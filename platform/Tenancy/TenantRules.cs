@@ -43,14 +43,14 @@ internal static class TenantRules
         ),
         ForTenantResources(
             "TN-02",
-            "A tenant's topics and users have its prefixes",
+            "A tenant's topics, users, subjects and connectors have its prefixes",
             "Otherwise a tenant could take over the topics and users of others, or become a super user.",
             (resource, cluster, _) => TenantAccess.CheckName(resource, cluster)
         ),
         // For a commit, TN-06 adds up the partitions once, instead of once for each topic.
         ForTenantResources(
             "TN-03",
-            "A tenant's ACLs and partitions stay within its grant",
+            "A tenant's ACLs, partitions and config provider references stay within its grant",
             "Otherwise a tenant could read the records of others, or exhaust the cluster.",
             (resource, cluster, input) =>
                 TenantAccess.CheckLimits(
@@ -79,6 +79,19 @@ internal static class TenantRules
     public static bool HasUserPrefix(Resource cluster, string userName) =>
         TenantsOf(cluster).Any(entry => TenantGrant.Covers(entry.Tenant.UserPrefixes, userName));
 
+    /// <summary>Checks a list of prefixes that the tenants of another type than <see cref="Tenant"/> have.</summary>
+    /// <param name="prefixes">The value of the field in each entry of <c>spec.tenants</c>.</param>
+    public static IEnumerable<Finding> CheckExclusivePrefixes(
+        string field,
+        IEnumerable<IReadOnlyList<string>?> prefixes
+    )
+    {
+        var items = prefixes
+            .SelectMany((list, index) => ItemsOf(FieldPath.Spec.Field("tenants").Index(index), field, list))
+            .ToList();
+        return CheckPrefixes(items, reservedPrefixes: []).Concat(CheckOverlaps(items));
+    }
+
     private static Rule ForTenantResources(
         string id,
         string title,
@@ -95,7 +108,7 @@ internal static class TenantRules
         var tenants = TenantsOf(cluster).ToList();
         return CheckNamespaces(cluster, tenants)
             .Concat(ExclusiveFields.Append(ReadableTopics).SelectMany(field => CheckPrefixes(field, tenants)))
-            .Concat(ExclusiveFields.SelectMany(field => CheckOverlaps(field, tenants)));
+            .Concat(ExclusiveFields.SelectMany(field => CheckOverlaps(ItemsOf(tenants, field.Name, field.Read))));
     }
 
     private static IEnumerable<Finding> CheckNamespaces(Resource cluster, List<(FieldPath Path, Tenant Tenant)> tenants)
@@ -128,7 +141,12 @@ internal static class TenantRules
     private static IEnumerable<Finding> CheckPrefixes(PrefixField field, List<(FieldPath Path, Tenant Tenant)> tenants)
     {
         var reservedPrefixes = field == Topics || field == ReadableTopics ? ReservedTopicPrefixes : [];
-        foreach (var (_, path, prefix) in ItemsOf(tenants, field.Name, field.Read))
+        return CheckPrefixes(ItemsOf(tenants, field.Name, field.Read), reservedPrefixes);
+    }
+
+    private static IEnumerable<Finding> CheckPrefixes(IEnumerable<ListItem> items, string[] reservedPrefixes)
+    {
+        foreach (var (_, path, prefix) in items)
         {
             if (prefix.Length == 0 || prefix.Contains('*'))
                 yield return Finding.Invalid(
@@ -146,10 +164,10 @@ internal static class TenantRules
     }
 
     /// <summary>In sorted order, the prefixes that extend another one directly follow it.</summary>
-    private static IEnumerable<Finding> CheckOverlaps(PrefixField field, List<(FieldPath Path, Tenant Tenant)> tenants)
+    private static IEnumerable<Finding> CheckOverlaps(IEnumerable<ListItem> prefixes)
     {
         ListItem? shortest = null;
-        var items = ItemsOf(tenants, field.Name, field.Read).Where(item => item.Value.Length > 0);
+        var items = prefixes.Where(item => item.Value.Length > 0);
         foreach (var item in items.OrderBy(item => item.Value, StringComparer.Ordinal))
         {
             if (shortest is null || !Overlap(shortest.Value, item.Value))
@@ -171,11 +189,12 @@ internal static class TenantRules
         List<(FieldPath Path, Tenant Tenant)> tenants,
         string field,
         Func<Tenant, IReadOnlyList<string>?> read
-    ) =>
-        from tenant in tenants
-        from entry in (read(tenant.Tenant) ?? []).Index()
+    ) => tenants.SelectMany(tenant => ItemsOf(tenant.Path, field, read(tenant.Tenant)));
+
+    private static IEnumerable<ListItem> ItemsOf(FieldPath tenant, string field, IReadOnlyList<string>? values) =>
+        from entry in (values ?? []).Index()
         where entry.Item is not null
-        select new ListItem(tenant.Path, tenant.Path.Field(field).Index(entry.Index), entry.Item);
+        select new ListItem(tenant, tenant.Field(field).Index(entry.Index), entry.Item);
 
     private sealed record PrefixField(string Name, Func<Tenant, IReadOnlyList<string>?> Read);
 

@@ -29,6 +29,8 @@ public sealed class SimulatedConnect : IConnectApi
     /// <summary>The message with which new connectors are rejected with status 400; null to accept them.</summary>
     public string? Rejection { get; set; }
 
+    public Task ProbeAsync(CancellationToken cancellationToken) => DescribeConnectorsAsync(cancellationToken);
+
     public Task<ImmutableSortedDictionary<string, ConnectorView>> DescribeConnectorsAsync(
         CancellationToken cancellationToken
     ) => RespondAsync(() => _connectors);

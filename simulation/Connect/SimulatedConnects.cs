@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -9,7 +10,7 @@ namespace GitOpsKafka.Simulation.Connect;
 
 /// <summary>
 /// Simulates the Connect workers in the pods of a simulated Kubernetes cluster. A group responds while one of its pods
-/// is Ready, and never loses its connectors. Thread-safe.
+/// is Ready, and always if it is external. It never loses its connectors. Thread-safe.
 /// </summary>
 public sealed class SimulatedConnects(SimulatedKubernetes api) : IConnectApiProvider
 {
@@ -32,8 +33,8 @@ public sealed class SimulatedConnects(SimulatedKubernetes api) : IConnectApiProv
     }
 
     private bool IsUp(ResourceKey connect) =>
-        api
-            .Store.List(ResourceType.Pods, connect.Namespace)
+        connect.IsExternalService()
+        || api.Store.List(ResourceType.Pods, connect.Namespace)
             .Items.Any(pod =>
                 pod.Label(MetadataKeys.Cluster) == ConnectRenderer.LabelOf(connect.Name) && Pods.IsReady(pod)
             );

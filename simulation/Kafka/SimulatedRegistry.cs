@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -8,7 +9,8 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Simulation.Kafka;
 
 /// <summary>
-/// Simulates one schema registry, which responds while one of its pods is Ready. Its only compatibility rule is that
+/// Simulates one schema registry, which responds while one of its pods is Ready or if it is external.
+/// Its only compatibility rule is that
 /// the top-level type of an Avro or JSON schema must not change. Thread-safe.
 /// </summary>
 internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
@@ -30,6 +32,25 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
         IReadOnlyCollection<string> subjectsWithCompatibility,
         CancellationToken cancellationToken
     ) => RespondAsync(() => View(_subjects.Keys, subjectsWithCompatibility), cancellationToken);
+
+    public Task ProbeAsync(CancellationToken cancellationToken) => DescribeAsync([], cancellationToken);
+
+    public async Task<SubjectView> DescribeSubjectAsync(
+        Schema schema,
+        SubjectView? previous,
+        CancellationToken cancellationToken
+    )
+    {
+        var view = await FindAsync(schema, cancellationToken);
+        lock (_lock)
+        {
+            var versions = ActiveVersions(schema.SubjectName).Select(version => version.Version);
+            return new SubjectView(schema.LookupHash(), [.. versions], view.Place!)
+            {
+                Level = view.Levels[schema.SubjectName],
+            };
+        }
+    }
 
     public Task<RegistryView> FindAsync(Schema schema, CancellationToken cancellationToken) =>
         RespondAsync(
@@ -192,7 +213,7 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
         {
             try
             {
-                return _readyPods.Count == 0
+                return _readyPods.Count == 0 && !key.IsExternalService()
                     ? throw CreateFailure(isRejection: false, $"no pod of {key} is reachable")
                     : Task.FromResult(call());
             }

@@ -37,11 +37,12 @@ public sealed partial class ModuleTests
         // The clients of the servers that one kind runs. They find a server's address and credentials in its resource.
         ("adapters/Kafka/KafkaEndpointResolver.cs", ["Clusters", "ExternalClusters"]),
         ("adapters/Kafka/OperatorCredentials.cs", ["Clusters"]),
-        ("adapters/Kafka/KafkaAdmins.cs", ["ExternalClusters"]),
+        ("adapters/Kafka/KafkaAdmins.cs", ["ExternalClusters", "ExternalServices"]),
+        ("adapters/Http/", ["ExternalClusters", "ExternalServices"]),
         ("adapters/Kafka/External/", ["ExternalClusters"]),
         ("adapters/Backups/", ["Backups"]),
-        ("adapters/Connect/", ["Connect", "Connectors"]),
-        ("adapters/Registries/", ["Karapace", "Registries", "Schemas"]),
+        ("adapters/Connect/", ["Connect", "Connectors", "ExternalServices"]),
+        ("adapters/Registries/", ["ExternalClusters", "ExternalServices", "Karapace", "Registries", "Schemas"]),
         ("platform/Ports/ISchemaRegistry.cs", ["Schemas"]),
         // The ACL fields of a KafkaUser are also the model of the ACLs that Kafka reports.
         ("platform/Observation/AclBinding.cs", ["Users"]),

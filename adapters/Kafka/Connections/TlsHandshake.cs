@@ -25,7 +25,7 @@ internal static class TlsHandshake
         options.RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
         {
             hasServerCertificate = true;
-            problem = FindProblem(errors & ~TlsClientOptions.IgnoredErrors(tls), host, certificate, chain);
+            problem = FindProblem(errors & ~TlsClientOptions.IgnoredErrors(tls), "broker", host, certificate, chain);
             return problem is null;
         };
         try
@@ -71,8 +71,11 @@ internal static class TlsHandshake
     private static bool IsAboutCertificate(AuthenticationException failure) =>
         failure.GetBaseException().Message.Contains("certificate", StringComparison.OrdinalIgnoreCase);
 
-    private static string? FindProblem(
+    /// <summary>Describes why the certificate of a server is not accepted, or returns null if it is.</summary>
+    /// <param name="server">The noun for the server, such as <c>broker</c>.</param>
+    public static string? FindProblem(
         SslPolicyErrors errors,
+        string server,
         string host,
         X509Certificate? certificate,
         X509Chain? chain
@@ -81,11 +84,11 @@ internal static class TlsHandshake
         if (errors == SslPolicyErrors.None)
             return null;
         if (errors == SslPolicyErrors.RemoteCertificateNameMismatch)
-            return $"the broker's certificate is not valid for the name {host} ({errors}); use one of its names";
+            return $"the {server}'s certificate is not valid for the name {host} ({errors}); use one of its names";
         var statuses = (chain?.ChainStatus ?? []).Select(status => status.Status).Distinct().ToList();
         if (statuses is [X509ChainStatusFlags.NotTimeValid])
-            return $"the broker's certificate or its CA has expired or is not valid yet ({statuses[0]}); renew it";
-        return $"the broker's certificate from \"{certificate?.Issuer}\" is not trusted "
+            return $"the {server}'s certificate or its CA has expired or is not valid yet ({statuses[0]}); renew it";
+        return $"the {server}'s certificate from \"{certificate?.Issuer}\" is not trusted "
             + $"({string.Join(", ", statuses)}); add its root CA to the trusted certificates";
     }
 }

@@ -1,14 +1,15 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
-/// <summary>References a Connect cluster of either kind in the same namespace. Immutable.</summary>
+/// <summary>References a Connect cluster of either kind. Immutable.</summary>
 public sealed record ConnectRef : IReference
 {
-    [AllowedValues(KafkaConnect.KindName, "ExternalKafkaConnect")]
+    [AllowedValues(KafkaConnect.KindName, ExternalKafkaConnect.KindName)]
     [Description("Either KafkaConnect or ExternalKafkaConnect. Defaults to KafkaConnect.")]
     public string? Kind { get; init; }
 
@@ -18,6 +19,17 @@ public sealed record ConnectRef : IReference
         MaxLength(NamePatterns.MaxSubdomainLength),
         RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
     ]
-    [Description("Name of the Connect cluster, in the same namespace.")]
+    [Description("Name of the Connect cluster.")]
     public string Name { get; init; } = "";
+
+    [
+        MinLength(1),
+        MaxLength(NamePatterns.MaxLabelLength),
+        RegularExpression(NamePatterns.Label, ErrorMessage = NamePatterns.LabelHint)
+    ]
+    [Description(
+        "Namespace of the Connect cluster. Defaults to the namespace of this resource. Only an "
+            + "ExternalKafkaConnect can be in another namespace, and it must list this namespace in spec.tenants."
+    )]
+    public string? Namespace { get; init; }
 }

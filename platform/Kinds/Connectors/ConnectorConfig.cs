@@ -11,13 +11,15 @@ namespace GitOpsKafka.Platform.Kinds.Connectors;
 public static class ConnectorConfig
 {
     /// <summary>
-    /// Returns the whole configuration as Kafka Connect stores it, with the paths of the referenced Secrets.
+    /// Returns the declared configuration as Kafka Connect stores it. Secret references get their paths only on a
+    /// KafkaConnect, because the workers of an external cluster have their own config providers.
     /// </summary>
     public static ImmutableSortedDictionary<string, string> Of(KafkaConnector connector) =>
         connector
             .Spec.Config.ToImmutableSortedDictionary(
                 setting => setting.Key,
-                setting => ConnectSettings.ExpandSecretPaths(setting.Value.Text),
+                setting =>
+                    connector.IsExternal ? setting.Value.Text : ConnectSettings.ExpandSecretPaths(setting.Value.Text),
                 StringComparer.Ordinal
             )
             .SetItem("name", connector.ConnectorName)
@@ -29,17 +31,21 @@ public static class ConnectorConfig
     /// considered.
     /// </summary>
     public static bool IsApplied(KafkaConnector connector, ConnectorView view) =>
-        ChangedKeys(Of(connector), view).IsEmpty && (view.TargetState ?? connector.Spec.State) == connector.Spec.State;
+        ChangedKeys(connector, view).IsEmpty && (view.TargetState ?? connector.Spec.State) == connector.Spec.State;
 
-    /// <summary>Returns the names of the differing settings, sorted.</summary>
-    internal static ImmutableArray<string> ChangedKeys(
-        ImmutableSortedDictionary<string, string> desired,
-        ConnectorView view
-    ) =>
+    /// <summary>Returns the names of the differing settings, sorted. Preserved settings never differ.</summary>
+    internal static ImmutableArray<string> ChangedKeys(KafkaConnector connector, ConnectorView view)
+    {
+        var desired = Of(connector);
+        // Other tools may omit this key, for which Kafka Connect has a default.
+        var actual = view.Config.ContainsKey("tasks.max") ? view.Config : view.Config.Add("tasks.max", "1");
+        return
         [
             .. desired
-                .Keys.Union(view.Config.Keys, StringComparer.Ordinal)
-                .Where(name => desired.GetValueOrDefault(name) != view.Config.GetValueOrDefault(name))
+                .Keys.Union(actual.Keys, StringComparer.Ordinal)
+                .Where(name => desired.GetValueOrDefault(name) != actual.GetValueOrDefault(name))
+                .Where(name => !connector.Preserves(name))
                 .Order(StringComparer.Ordinal),
         ];
+    }
 }

@@ -1,16 +1,20 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors.Rules;
+using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Platform.Kinds.ExternalServices.Planning;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
 /// <summary>The definition of <see cref="KafkaConnector"/>, a connector in Kafka Connect.</summary>
-public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlannedKind, IHeldKind
+public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlannedKind, IHeldKind, ITenantKind
 {
     private ConnectorKind()
         : base("kafkaconnectors") { }
@@ -29,9 +33,10 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
     ];
 
     public override ReferenceField? Parent { get; } =
-        ReferenceField.Of<KafkaConnector>("connectRef", KafkaConnect.KindName, connector =>
-            connector.Spec.ConnectRef
-        ) with
+        ReferenceField
+            .Of<KafkaConnector>("connectRef", KafkaConnect.KindName, connector => connector.Spec.ConnectRef)
+            .OrKind(ExternalKafkaConnect.KindName)
+            .InAnyNamespace() with
         {
             HasOwnImmutabilityRule = true,
         };
@@ -68,10 +73,29 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
 
-    public object? SelectView(Resource resource, ObservedState observed) =>
-        observed.Connectors.GetValueOrDefault(((KafkaConnector)resource).ConnectKey);
+    public object? SelectView(Resource resource, ObservedState observed)
+    {
+        var connector = (KafkaConnector)resource;
+        return connector.IsExternal
+            ? ExternalConnectorPlanning.StateOf(connector, observed)
+            : observed.Connectors.GetValueOrDefault(connector.ConnectKey);
+    }
 
     public Hold? FindHold(Resource resource, Holds holds) => ConnectorHolds.Find((KafkaConnector)resource, holds);
+
+    IEnumerable<Finding> ITenantKind.CheckName(Resource resource, TenantGrant grant) =>
+        ServiceTenants.CheckName(resource, "connectorName", grant);
+
+    IEnumerable<Finding> ITenantKind.CheckLimits(Resource resource, TenantGrant grant, IRelatedResources related) =>
+        ServiceTenants.CheckReferences((KafkaConnector)resource, grant);
+
+    IEnumerable<Resource> ITenantKind.FindWithSameName(Resource resource, IRelatedResources related) =>
+        related.WithSameKey((KafkaConnector)resource, ConnectorFieldRules.ByConnectorName);
+
+    internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
+        reason.Code is PreservedConfig.PreservedConfigMissing or ServiceReasons.UndeclaredConfig
+            ? !IsServerObserved(live, observed)
+            : ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ParentOf(live) is { } parent && observed.Connectors.ContainsKey(parent);
@@ -82,10 +106,14 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
         ResourceDifference difference,
         KafkaConnector resource,
         ObservedState observed
-    ) => ConnectorPlanning.Plan(difference, resource, observed);
+    ) =>
+        resource.IsExternal
+            ? ExternalConnectorPlanning.Plan(difference, resource, observed)
+            : ConnectorPlanning.Plan(difference, resource, observed);
 
-    /// <summary>Returns no effects, because a worker stops the connector during the teardown.</summary>
-    protected override IEnumerable<Effect> PlanDeletion(KafkaConnector resource, ObservedState observed) => [];
+    /// <summary>Returns no writes, because a worker stops the connector during the teardown.</summary>
+    protected override IEnumerable<Effect> PlanDeletion(KafkaConnector resource, ObservedState observed) =>
+        resource.IsKeptOnService(observed) ? [new ExternalServiceEffect.KeepConnector(resource.ConnectorName)] : [];
 
     /// <summary>Returns null, because Connect keeps the offsets of a deleted connector.</summary>
     protected override string? GuardedNameOf(KafkaConnector resource) => null;

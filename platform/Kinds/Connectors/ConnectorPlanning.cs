@@ -29,7 +29,7 @@ internal static class ConnectorPlanning
         var change = difference.ToChange(
             effects,
             FindExternalDifferences(difference, connector, view, effects, restartRequest),
-            null
+            PreservedConfig.CheckAvailable(connector, view)
         );
         return AttributeRestart(change, difference, connector, restartRequest);
     }
@@ -61,7 +61,7 @@ internal static class ConnectorPlanning
         var (name, state, config) = (connector.ConnectorName, connector.Spec.State, ConnectorConfig.Of(connector));
         if (view is null)
             return [new ConnectorEffect.CreateConnector(name, state, config)];
-        var changed = ConnectorConfig.ChangedKeys(config, view);
+        var changed = ConnectorConfig.ChangedKeys(connector, view);
         // A connector that has failed or is moving to another worker does not report its target state. A new desired
         // state is then sent unconditionally.
         var hasDesiredState = view.TargetState is { } targetState
@@ -119,7 +119,8 @@ internal static class ConnectorPlanning
         ReconcileProgress.FindTrueCondition(live, "Stalled") is { } stalled
         && stalled.GetProperty("reason").ValueEquals("RefusedByKafka");
 
-    private static IEnumerable<FieldDelta> DeltasOf(Effect effect, KafkaConnector connector, ConnectorView? view) =>
+    /// <summary>Returns the differences that an effect removes, without values that may be secrets.</summary>
+    public static IEnumerable<FieldDelta> DeltasOf(Effect effect, KafkaConnector connector, ConnectorView? view) =>
         effect switch
         {
             ConnectorEffect.CreateConnector create =>
@@ -132,7 +133,7 @@ internal static class ConnectorPlanning
             ],
             ConnectorEffect.ConfigureConnector configure => configure.Changed.Select(name => new FieldDelta(
                 $"connect.config[{name}]",
-                ToJson(Redact(name, view!.Config.GetValueOrDefault(name))),
+                ToJson(Redact(connector, name, view!.Config.GetValueOrDefault(name))),
                 ToJson(configure.Config.GetValueOrDefault(name))
             )),
             ConnectorEffect.SetConnectorState =>
@@ -148,9 +149,15 @@ internal static class ConnectorPlanning
 
     /// <summary>
     /// Redacts a value that looks like a secret. Values that were set directly in Kafka Connect were never validated.
+    /// On an external cluster, where others write literal passwords under any name, it shows a value only if the
+    /// manifest has a literal value for the same key.
     /// </summary>
-    private static string? Redact(string name, string? value) =>
-        value is not null && LiteralSecrets.IsLikely(name, value) ? Redacted : value;
+    private static string? Redact(KafkaConnector connector, string name, string? value)
+    {
+        var declared = ConnectorConfig.Of(connector).GetValueOrDefault(name);
+        var isUnknown = connector.IsExternal && declared?.Contains("${", StringComparison.Ordinal) != false;
+        return value is not null && (isUnknown || LiteralSecrets.IsLikely(name, value)) ? Redacted : value;
+    }
 
     private static JsonElement? ToJson(string? value) =>
         value is null ? null : JsonSerializer.SerializeToElement(value);

@@ -11,6 +11,9 @@ namespace GitOpsKafka.Platform.Kinds.Connectors;
 /// <summary>Computes the status of a KafkaConnector. Pure.</summary>
 public static class ConnectorStatus
 {
+    /// <summary>The reason of a connector that has failed and is not restarted automatically.</summary>
+    public const string ConnectorFailed = nameof(ConnectorFailed);
+
     /// <summary>
     /// Returns the status with updated conditions. It keeps the last reported state of the connector and its tasks.
     /// </summary>
@@ -37,7 +40,7 @@ public static class ConnectorStatus
         int restarts,
         bool willRestart,
         DateTimeOffset now
-    ) => FromView(live, view, HealthOf(view, willRestart), restarts, now);
+    ) => FromView(live, view, HealthOf(Redact(live, view), willRestart), restarts, now);
 
     /// <summary>
     /// Returns the status after a restart whose result is not known yet. If the connector fails again immediately, the
@@ -49,7 +52,7 @@ public static class ConnectorStatus
         ConnectorView view,
         int restarts,
         DateTimeOffset now
-    ) => FromView(live, view, HealthAfterRestart(view), restarts, now);
+    ) => FromView(live, view, HealthAfterRestart(Redact(live, view)), restarts, now);
 
     /// <inheritdoc cref="MissingParent.HealthOf"/>
     public static KafkaConnectorStatus? WithoutConnect(KubeObject live, ObservedState observed, DateTimeOffset now) =>
@@ -57,6 +60,9 @@ public static class ConnectorStatus
         && ResourceJson.TryRead<KafkaConnector>(live.Json) is not null
             ? Of(live, health, now)
             : null;
+
+    private static ConnectorView Redact(KubeObject live, ConnectorView view) =>
+        PreservedConfig.HideInErrors(LiveRelatedResources.Read(live) as KafkaConnector, view);
 
     private static KafkaConnectorStatus FromView(
         KubeObject live,
@@ -70,7 +76,7 @@ public static class ConnectorStatus
         return next with
         {
             State = view.State,
-            Tasks = view.Tasks,
+            Tasks = Redact(live, view).Tasks,
             Restarts = restarts,
             // Clear the value when the annotation is removed, so that the same value can request another restart.
             RestartedFor = live.Annotation(NodeAnnotations.RestartReason) is null ? null : next.RestartedFor,
@@ -90,7 +96,7 @@ public static class ConnectorStatus
             { Failure: { } failure } => willRestart
                 ? new Health.Retrying(ReconcileProgress.TasksNotReady, failure)
                 : new Health.Stalled(
-                    "ConnectorFailed",
+                    ConnectorFailed,
                     $"{failure}; to restart the connector, set annotation {NodeAnnotations.RestartReason} "
                         + "to a new value"
                 ),

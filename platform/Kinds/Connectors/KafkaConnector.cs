@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -9,7 +10,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
 /// <summary>
-/// A connector that runs on the workers of a KafkaConnect. Immutable. Source:
+/// A connector that runs on the workers of a Connect cluster. Immutable. Source:
 /// https://kafka.apache.org/documentation/#connect.
 /// </summary>
 [Description("A Kafka Connect connector, which copies records into or out of Kafka.")]
@@ -25,9 +26,16 @@ public sealed record KafkaConnector : Resource
     /// <summary>The name in Kafka Connect: <c>spec.connectorName</c>, or <c>metadata.name</c> by default.</summary>
     public string ConnectorName => Spec.ConnectorName ?? Metadata.Name;
 
-    /// <summary>The key of the KafkaConnect that runs the connector, which is in the same namespace.</summary>
+    /// <summary>The key of the Connect cluster that runs the connector.</summary>
     public ResourceKey ConnectKey =>
-        ResourceKey.Of(Spec.ConnectRef.Kind ?? KafkaConnect.KindName, Metadata.Namespace, Spec.ConnectRef.Name);
+        ResourceKey.Of(
+            Spec.ConnectRef.Kind ?? KafkaConnect.KindName,
+            Spec.ConnectRef.Namespace ?? Metadata.Namespace,
+            Spec.ConnectRef.Name
+        );
+
+    /// <summary>Whether the connector runs on an ExternalKafkaConnect.</summary>
+    internal bool IsExternal => Spec.ConnectRef.Kind == ExternalKafkaConnect.KindName;
 }
 
 public sealed record KafkaConnectorSpec
@@ -48,9 +56,17 @@ public sealed record KafkaConnectorSpec
     [MaxLength(512)]
     [Description(
         "Connector configuration. Store sensitive values in a Secret that the KafkaConnect lists, and "
-            + "reference them as ${secrets:NAME:KEY}."
+            + "reference them as ${secrets:NAME:KEY}. An ExternalKafkaConnect receives the values unchanged, and "
+            + "resolves references with its own config providers."
     )]
     public IReadOnlyDictionary<string, ConfigValue> Config { get; init; } = new Dictionary<string, ConfigValue>();
+
+    [MaxLength(64)]
+    [Description(
+        "Configuration keys that keep the values that Kafka Connect has, such as the passwords of an adopted "
+            + "connector. GitOpsKafka never compares, reports or logs these values. The connector must already exist."
+    )]
+    public IReadOnlyList<string>? PreservedConfig { get; init; }
 
     [DefaultValue(ConnectorState.Running)]
     [Description("Desired state: running, paused (tasks are suspended) or stopped (tasks are shut down).")]

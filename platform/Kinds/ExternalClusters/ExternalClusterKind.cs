@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -65,38 +66,14 @@ public sealed class ExternalClusterKind : KindDefinition<ExternalKafkaCluster>, 
         && observed.FindExternalCluster(change.Key) is { } live
         && PermissionsOf(desired.Spec) != PermissionsOf(live.Spec);
 
-    /// <summary>
-    /// Keeps a cluster that allows deletion until its topics and users are gone. A worker needs its connection to delete
-    /// them in Kafka, and would otherwise leave them there.
-    /// </summary>
     internal override Change CheckAgainstDeletions(
         Change change,
         IReadOnlyList<Change> deletions,
         ObservedState observed
-    )
-    {
-        if (
-            change is not { Operation: ChangeOperation.Delete, Blocked: null }
-            || observed.FindExternalCluster(change.Key)?.AllowsDeletion() != true
-        )
-            return change;
-
-        var terminating = ResourceKinds
-            .All.SelectMany(kind => observed.OfType(kind.Type).Values)
-            .Where(live => live.IsTerminating && TeardownFinalizer.IsSetOn(live));
-        var isPending = deletions
-            .Where(deletion => deletion.Blocked is null)
-            .Select(deletion => observed.Find(ResourceKinds.ObjectOf(deletion.Key))!)
-            .Concat(terminating)
-            .Any(live => ResourceKinds.ParentOf(live) == change.Key);
-        const string Explanation = "the cluster is deleted after its topics and users have been deleted in Kafka";
-        return isPending
-            ? change with
-            {
-                Blocked = new BlockReason(ExternalReasons.DependentDeletionPending, Explanation),
-            }
+    ) =>
+        observed.FindExternalCluster(change.Key)?.AllowsDeletion() == true
+            ? DependentDeletions.BlockIfPending(change, deletions, observed)
             : change;
-    }
 
     protected override bool IsDeletionProtected(ExternalKafkaCluster resource) => false;
 

@@ -16,6 +16,7 @@ public static class ExternalReasons
 
     public const string PermissionDenied = nameof(PermissionDenied);
     public const string RefusedByKafka = nameof(RefusedByKafka);
+    public const string RefusedByRegistry = nameof(RefusedByRegistry);
     public const string IgnoredByKafka = nameof(IgnoredByKafka);
 
     public const string NotOwned = nameof(NotOwned);
@@ -27,11 +28,12 @@ public static class ExternalReasons
     public const string DependentDeletionPending = nameof(DependentDeletionPending);
 
     /// <summary>Returns whether the reason reports what Kafka did, so that only another attempt can end it.</summary>
-    public static bool IsRejection(string? reason) => reason is PermissionDenied or RefusedByKafka or IgnoredByKafka;
+    public static bool IsRejection(string? reason) =>
+        reason is PermissionDenied or RefusedByKafka or RefusedByRegistry or IgnoredByKafka;
 
     /// <summary>Returns the reason of a request that failed.</summary>
     public static string Of(KafkaAdminException failure) =>
         failure.Reason
         ?? failure.ConnectionFailure?.ToString()
-        ?? (failure.IsRejection ? RefusedByKafka : "KafkaUnreachable");
+        ?? (failure.IsRejection ? $"RefusedBy{failure.Server}" : $"{failure.Server}Unreachable");
 }

@@ -1,14 +1,15 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Schemas;
 
-/// <summary>References a schema registry of either kind in the same namespace. Immutable.</summary>
+/// <summary>References a schema registry of either kind. Immutable.</summary>
 public sealed record RegistryRef : IReference
 {
-    [AllowedValues(SchemaRegistry.KindName, "ExternalSchemaRegistry")]
+    [AllowedValues(SchemaRegistry.KindName, ExternalSchemaRegistry.KindName)]
     [Description("Either SchemaRegistry or ExternalSchemaRegistry. Defaults to SchemaRegistry.")]
     public string? Kind { get; init; }
 
@@ -18,6 +19,17 @@ public sealed record RegistryRef : IReference
         MaxLength(NamePatterns.MaxSubdomainLength),
         RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
     ]
-    [Description("Name of the registry, in the same namespace.")]
+    [Description("Name of the registry.")]
     public string Name { get; init; } = "";
+
+    [
+        MinLength(1),
+        MaxLength(NamePatterns.MaxLabelLength),
+        RegularExpression(NamePatterns.Label, ErrorMessage = NamePatterns.LabelHint)
+    ]
+    [Description(
+        "Namespace of the registry. Defaults to the namespace of this resource. Only an "
+            + "ExternalSchemaRegistry can be in another namespace, and it must list this namespace in spec.tenants."
+    )]
+    public string? Namespace { get; init; }
 }

@@ -21,13 +21,17 @@ public sealed record Schema : Resource
     /// <summary>The subject name in the registry: <c>spec.subject</c>, or <c>metadata.name</c> by default.</summary>
     public string SubjectName => Spec.Subject ?? Metadata.Name;
 
-    /// <summary>The key of the subject's SchemaRegistry, which is in the same namespace.</summary>
+    /// <summary>The key of the subject's registry.</summary>
     public ResourceKey RegistryKey =>
         ResourceKey.Of(
             Spec.SchemaRegistryRef.Kind ?? SchemaRegistry.KindName,
-            Metadata.Namespace,
+            Spec.SchemaRegistryRef.Namespace ?? Metadata.Namespace,
             Spec.SchemaRegistryRef.Name
         );
+
+    /// <summary>Returns a hash of the fields that decide which version of a subject is this schema.</summary>
+    public string LookupHash() =>
+        Planner.Hash([$"{Spec.Type}", Spec.Schema, .. Spec.References.Select(reference => $"{reference}")]);
 }
 
 public sealed record SchemaSpec
@@ -62,7 +66,10 @@ public sealed record SchemaSpec
     [MaxLength(256), Description("References to schemas in other subjects.")]
     public IReadOnlyList<SchemaReference> References { get; init; } = [];
 
-    [Description("Compatibility level of the subject. Defaults to the compatibility level of the SchemaRegistry.")]
+    [Description(
+        "Compatibility level of the subject. Defaults to the compatibility level of the SchemaRegistry. "
+            + "If it is omitted, the subject in an ExternalSchemaRegistry keeps the level that it has."
+    )]
     public SchemaCompatibility? Compatibility { get; init; }
 
     [Description("Mode of the subject. Only READWRITE is supported. Defaults to the mode of the SchemaRegistry.")]

@@ -1,4 +1,7 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Platform.Kinds.ExternalServices.Planning;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas.Rules;
 using GitOpsKafka.Platform.Manifests;
@@ -6,11 +9,12 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Schemas;
 
 /// <summary>The definition of <see cref="Schema"/>, a subject in a schema registry.</summary>
-public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IHeldKind
+public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IHeldKind, ITenantKind
 {
     private SchemaKind()
         : base("schemas") { }
@@ -29,9 +33,10 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
     ];
 
     public override ReferenceField? Parent { get; } =
-        ReferenceField.Of<Schema>("schemaRegistryRef", SchemaRegistry.KindName, schema =>
-            schema.Spec.SchemaRegistryRef
-        );
+        ReferenceField
+            .Of<Schema>("schemaRegistryRef", SchemaRegistry.KindName, schema => schema.Spec.SchemaRegistryRef)
+            .OrKind(ExternalSchemaRegistry.KindName)
+            .InAnyNamespace();
 
     public override ImmutableArray<ReferenceField> OtherReferences => [];
 
@@ -61,8 +66,13 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
 
-    public object? SelectView(Resource resource, ObservedState observed) =>
-        observed.Registries.GetValueOrDefault(((Schema)resource).RegistryKey);
+    public object? SelectView(Resource resource, ObservedState observed)
+    {
+        var schema = (Schema)resource;
+        return schema.RegistryKey.IsExternalService()
+            ? ExternalSubjectPlanning.StateOf(schema, observed)
+            : observed.Registries.GetValueOrDefault(schema.RegistryKey);
+    }
 
     /// <summary>Holds a registration, which could take an ID that the restored schemas use.</summary>
     public Hold? FindHold(Resource resource, Holds holds) =>
@@ -70,8 +80,26 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
             ? RegistryKind.Instance.FindHoldOnTopic(registry, holds)
             : null;
 
+    IEnumerable<Finding> ITenantKind.CheckName(Resource resource, TenantGrant grant) =>
+        ServiceTenants.CheckName(resource, "subject", grant);
+
+    IEnumerable<Finding> ITenantKind.CheckLimits(Resource resource, TenantGrant grant, IRelatedResources related) => [];
+
+    IEnumerable<Resource> ITenantKind.FindWithSameName(Resource resource, IRelatedResources related) =>
+        related.WithSameKey((Schema)resource, SubjectRules.BySubjectName);
+
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
-        ParentOf(live) is { } parent && observed.Registries.ContainsKey(parent);
+        ParentOf(live) is { } parent
+        && (
+            parent.IsExternalService()
+                ? LiveRelatedResources.Read(live) is Schema schema
+                    && ExternalSubjectPlanning.FindView(schema, observed) is not null
+                : observed.Registries.ContainsKey(parent)
+        );
+
+    internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
+        ParentOf(live).IsExternalService()
+        && ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
 
     internal override ManifestNode.Map? InlineFiles(
         ManifestNode.Map manifest,
@@ -88,7 +116,9 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
     protected override IEnumerable<Effect> PlanDeletion(Schema resource, ObservedState observed)
     {
         var registry = observed.Registries.GetValueOrDefault(resource.RegistryKey);
-        if (registry is null || registry.Subjects.ContainsKey(resource.SubjectName))
+        if (resource.IsKeptOnService(observed))
+            yield return new ExternalServiceEffect.KeepSubject(resource.SubjectName);
+        else if (registry is null || registry.Subjects.ContainsKey(resource.SubjectName))
             yield return new SchemaEffect.DeleteSubject(resource.SubjectName);
     }
 

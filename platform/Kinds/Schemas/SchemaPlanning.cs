@@ -1,4 +1,6 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Platform.Kinds.ExternalServices.Planning;
 using GitOpsKafka.Platform.Kinds.Karapace;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Observation;
@@ -26,6 +28,8 @@ internal static class SchemaPlanning
     {
         if (KarapaceGuards.NotServed(schema, NoRelatedResources.Instance) is { } notServed)
             return difference.ToChange([], ExternalDifferences.None, notServed);
+        if (schema.RegistryKey.IsExternalService())
+            return ExternalSubjectPlanning.Plan(difference, schema, observed);
         if (!observed.Registries.TryGetValue(schema.RegistryKey, out var registry))
             return ReportedRejection(difference) is var rejection && (difference.MustApply || rejection is not null)
                 ? difference.ToChange([], ExternalDifferences.None, rejection)

@@ -28,6 +28,12 @@ internal static class ReferenceRules
             .For(kind => kind.References.Any()),
     ];
 
+    /// <summary>
+    /// A CEL expression on a reference that is true if its namespace is unchanged. Kubernetes escapes the name of the
+    /// field, because it is a reserved word in CEL.
+    /// </summary>
+    public static string SameNamespaceExpression => SameValueExpression("__namespace__", "");
+
     /// <summary>Returns a CEL expression on a reference that is true if its effective kind is unchanged.</summary>
     public static string SameKindExpression(string defaultKind) => SameValueExpression("kind", defaultKind);
 
@@ -48,9 +54,8 @@ internal static class ReferenceRules
         yield return new CelConstraint($"{scope}.name", "self == oldSelf", FieldErrorType.Forbidden, Immutable);
         if (field.Kinds.Length > 1)
             yield return OfOptionalField("kind", SameKindExpression(field.Kind));
-        // "namespace" is a reserved word in CEL, so Kubernetes escapes the field name.
         if (field.AcceptsNamespace)
-            yield return OfOptionalField("namespace", SameValueExpression("__namespace__", ""));
+            yield return OfOptionalField("namespace", SameNamespaceExpression);
 
         CelConstraint OfOptionalField(string name, string expression) =>
             new($"{scope}.{name}", expression, FieldErrorType.Forbidden, Immutable) { Scope = scope };

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Kinds.Schemas;
@@ -62,6 +63,8 @@ internal static class ResourceManifest
             KafkaBackup backup => backup.Status,
             KafkaRestore restore => restore.Status,
             ExternalKafkaCluster external => external.Status,
+            ExternalSchemaRegistry external => external.Status,
+            ExternalKafkaConnect external => external.Status,
             GitSource source => source.Status,
             _ => ((KafkaCluster)resource).Status,
         };

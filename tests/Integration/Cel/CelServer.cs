@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Kinds.Schemas;
@@ -164,6 +165,8 @@ internal sealed class CelServer : IAsyncDisposable
             KafkaBackup backup => backup.Spec,
             KafkaRestore restore => restore.Spec,
             ExternalKafkaCluster external => external.Spec,
+            ExternalSchemaRegistry external => external.Spec,
+            ExternalKafkaConnect external => external.Spec,
             GitSource source => source.Spec,
             _ => ((KafkaCluster)resource).Spec,
         };

@@ -148,10 +148,10 @@ internal sealed class ExternalTeam(LivePlatform platform, string @namespace) : I
             await PushAsync(null);
 
         // The webhook denies the deletion of a cluster that is in use, and a user waits for its cluster.
-        await KubectlAsync("delete", "kafkatopics,kafkausers", "--all", "--wait=false");
+        await KubectlAsync("delete", "kafkatopics,kafkausers,schemas,kafkaconnectors", "--all", "--wait=false");
         await Eventually.TrueAsync(
             async () =>
-                await platform.Kubectl.RunAsync(default, "-n", @namespace, "delete", "externalkafkaclusters", "--all")
+                await platform.Kubectl.RunAsync(default, "-n", @namespace, "delete", "gkek,gkesr,gkec", "--all")
                     is { ExitCode: 0 },
             $"the clusters of {@namespace} to be deleted"
         );
@@ -163,7 +163,7 @@ internal sealed class ExternalTeam(LivePlatform platform, string @namespace) : I
             ?.Deserialize<List<Condition>>(ResourceJson.Options)!
             .Find(condition => condition.Type == type);
 
-    private string Manifest(string kind, string name, string spec) =>
+    public string Manifest(string kind, string name, string spec) =>
         $$"""
             ---
             apiVersion: {{ApiVersion}}

@@ -20,6 +20,8 @@ internal sealed class LocalizedConnect(IConnectApi inner, string localFolder) : 
             StringComparer.Ordinal
         );
 
+    public Task ProbeAsync(CancellationToken cancellationToken) => inner.ProbeAsync(cancellationToken);
+
     public Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken) =>
         inner.DescribePluginsAsync(cancellationToken);
 

@@ -29,6 +29,8 @@ internal sealed class RealRegistry : IAsyncDisposable
 
     public ISchemaRegistry Client { get; }
 
+    public Uri Url => _http.BaseAddress!;
+
     public static async Task<RealRegistry> StartAsync(CancellationToken cancellationToken)
     {
         var registry = new RealRegistry();

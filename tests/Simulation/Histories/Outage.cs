@@ -60,6 +60,14 @@ internal sealed class Outage(IKafkaAdminProvider kafka, IConnectApiProvider conn
             CancellationToken cancellationToken
         ) => outage.ReadAsync(key, () => inner.DescribeAsync(subjectsWithCompatibility, cancellationToken));
 
+        public Task ProbeAsync(CancellationToken cancellationToken) => DescribeAsync([], cancellationToken);
+
+        public Task<SubjectView> DescribeSubjectAsync(
+            Schema schema,
+            SubjectView? previous,
+            CancellationToken cancellationToken
+        ) => outage.ReadAsync(key, () => inner.DescribeSubjectAsync(schema, previous, cancellationToken));
+
         public Task<RegistryView> FindAsync(Schema schema, CancellationToken cancellationToken) =>
             outage.ReadAsync(key, () => inner.FindAsync(schema, cancellationToken));
 
@@ -81,6 +89,8 @@ internal sealed class Outage(IKafkaAdminProvider kafka, IConnectApiProvider conn
         public Task<ImmutableSortedDictionary<string, ConnectorView>> DescribeConnectorsAsync(
             CancellationToken cancellationToken
         ) => outage.ReadAsync(key, () => inner.DescribeConnectorsAsync(cancellationToken));
+
+        public Task ProbeAsync(CancellationToken cancellationToken) => DescribeConnectorsAsync(cancellationToken);
 
         public Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken) =>
             outage.ReadAsync(key, () => inner.DescribePluginsAsync(cancellationToken));

@@ -10,6 +10,7 @@ using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Controllers.Clusters.Teardowns;
 using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Connectors;
+using GitOpsKafka.Controllers.ExternalServices;
 using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Topics;
@@ -104,6 +105,10 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
             loops.Add(provider.GetRequiredService<BackupLoop>().RunAsync);
             loops.Add(provider.GetRequiredService<TopicRemovalLoop>().RunAsync);
             loops.Add(provider.GetRequiredService<UserSecretLoop>().RunAsync);
+            loops.Add(provider.GetRequiredService<ExternalRegistryLoop>().RunAsync);
+            loops.Add(provider.GetRequiredService<ExternalConnectLoop>().RunAsync);
+            loops.Add(provider.GetRequiredService<SubjectRetryLoop>().RunAsync);
+            loops.Add(provider.GetRequiredService<ConnectorRetryLoop>().RunAsync);
         }
 
         await RunLoopsAsync(cancellationToken, [.. loops]);

@@ -121,8 +121,10 @@ public sealed class GetCommandTests : IDisposable
         Assert.Equal(
             "error: unknown kind deployments; valid kinds are gitsources (gkg), kafkaclusters (gkc), "
                 + "externalkafkaclusters (gkek), kafkatopics "
-                + "(gkt), kafkausers (gku), schemaregistries (gksr), schemas (gks), kafkaconnects (gkco), "
-                + "kafkaconnectors (gkcr), restproxies (gkrp), kafkabackups (gkbk), kafkarestores (gkrs), kafkamirrors (gkmi)\n",
+                + "(gkt), kafkausers (gku), schemaregistries (gksr), externalschemaregistries (gkesr), "
+                + "schemas (gks), kafkaconnects (gkco), externalkafkaconnects (gkec), "
+                + "kafkaconnectors (gkcr), restproxies (gkrp), kafkabackups (gkbk), kafkarestores (gkrs), "
+                + "kafkamirrors (gkmi)\n",
             (await _harness.RunAsync("get", "deployments")).Error
         );
 

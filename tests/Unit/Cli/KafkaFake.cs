@@ -73,6 +73,14 @@ internal sealed class KafkaFake : IKafkaAdminProvider
             return RespondAsync(fake.Registries, registry);
         }
 
+        public Task ProbeAsync(CancellationToken cancellationToken) => throw Unexpected.Call();
+
+        public Task<SubjectView> DescribeSubjectAsync(
+            Schema schema,
+            SubjectView? previous,
+            CancellationToken cancellationToken
+        ) => throw Unexpected.Call();
+
         public Task<RegistryView> FindAsync(Schema schema, CancellationToken cancellationToken) =>
             throw Unexpected.Call();
 

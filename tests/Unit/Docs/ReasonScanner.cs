@@ -46,6 +46,8 @@ internal static partial class ReasonScanner
         "ErrImageNeverPull",
         "ErrImagePull",
         "ExternalKafkaCluster",
+        "ExternalKafkaConnect",
+        "ExternalSchemaRegistry",
         "FieldValueInvalid",
         "FileConfigProvider",
         "GitOpsKafka",

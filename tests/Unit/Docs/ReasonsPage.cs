@@ -696,6 +696,7 @@ internal static class ReasonsPage
             Blocks,
             Sources,
             ExternalReasonRows.All,
+            ServiceReasonRows.All,
             HealthChecks,
             BackupReasonRows.All,
             MirrorReasonRows.All,
@@ -730,9 +731,16 @@ internal static class ReasonsPage
         page.AddTable(header, Blocks.Select(Row));
         page.Add("## External clusters");
         page.Add(
-            "These reasons describe an [external cluster](../guides/external-clusters.md), its topics and its users."
+            "These reasons describe an [external cluster](../guides/external-clusters.md), an "
+                + "[external registry or Connect cluster](../guides/external-services.md), and the resources on them."
         );
-        page.AddTable(header, ExternalReasonRows.All.Select(Row));
+        page.AddTable(
+            header,
+            ExternalReasonRows
+                .All.Concat(ServiceReasonRows.All)
+                .OrderBy(row => row[0], StringComparer.Ordinal)
+                .Select(Row)
+        );
         page.Add("## Git sources");
         page.Add("These reasons appear in the conditions of a GitSource.");
         page.AddTable(header, Sources.Select(Row));

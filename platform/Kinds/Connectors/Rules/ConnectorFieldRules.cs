@@ -5,7 +5,7 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
 
-/// <summary>CT-01, CT-02, CT-09 and CT-11: validates the spec fields of a KafkaConnector.</summary>
+/// <summary>CT-01, CT-02, CT-09, CT-11 and CT-13: validates the spec fields of a KafkaConnector.</summary>
 internal static class ConnectorFieldRules
 {
     private const int MaxRecommendedTasks = 100;
@@ -24,7 +24,7 @@ internal static class ConnectorFieldRules
         ("tasks.max", "tasksMax"),
     ];
 
-    private static readonly ResourceIndex<KafkaConnector> ByConnectorName = new(connector => connector.ConnectorName);
+    internal static readonly ResourceIndex<KafkaConnector> ByConnectorName = new(connector => connector.ConnectorName);
 
     public static IEnumerable<Rule> All { get; } =
     [
@@ -61,7 +61,8 @@ internal static class ConnectorFieldRules
             .InSchema(
                 new CelConstraint(
                     "spec.connectRef",
-                    $"self.name == oldSelf.name && {ReferenceRules.SameKindExpression(KafkaConnect.KindName)}",
+                    $"self.name == oldSelf.name && {ReferenceRules.SameKindExpression(KafkaConnect.KindName)} && "
+                        + ReferenceRules.SameNamespaceExpression,
                     FieldErrorType.Forbidden,
                     Immutable
                 ),
@@ -74,6 +75,13 @@ internal static class ConnectorFieldRules
             "Two resources would keep overwriting each other's configuration, and the tasks would restart each time.",
             CheckNameIsUnique
         ),
+        Rule.State<KafkaConnector>(
+            "CT-13",
+            Severity.Deny,
+            "A preserved key has no value in the manifest",
+            "The key cannot both keep the value in Kafka Connect and get the value of the manifest.",
+            CheckPreservedKeys
+        ),
     ];
 
     private static FieldPath ConnectorNamePath => FieldPath.Spec.Field("connectorName");
@@ -84,6 +92,32 @@ internal static class ConnectorFieldRules
             yield return Finding.Required(FieldPath.Spec.Field("class"), ClassRequired);
         foreach (var (setting, field) in SpecFields.Where(entry => connector.Spec.Config.ContainsKey(entry.Setting)))
             yield return Finding.Forbidden(Settings.Path(setting), $"use spec.{field}");
+    }
+
+    private static IEnumerable<Finding> CheckPreservedKeys(KafkaConnector connector, RuleInput input)
+    {
+        foreach (var (index, key) in (connector.Spec.PreservedConfig ?? []).Index())
+        {
+            var path = FieldPath.Spec.Field("preservedConfig").Index(index);
+            if (string.IsNullOrWhiteSpace(key))
+                yield return Finding.Required(path, "name a configuration key");
+            else if (key.Contains('='))
+                yield return Finding
+                    .InvalidWithoutValue(path, "must be only a key; remove the value")
+                    .WithHiddenValue(key);
+            else if (connector.Spec.Config.ContainsKey(key))
+                yield return Finding.Invalid(
+                    path,
+                    Print.Value(key),
+                    "is also in spec.config; remove it from one of them"
+                );
+            else if (SpecFields.Any(entry => entry.Setting == key))
+                yield return Finding.Invalid(
+                    path,
+                    Print.Value(key),
+                    "is always set from a field of the spec; remove it"
+                );
+        }
     }
 
     private static CelConstraint ForbidConfigKey(string setting, string field) =>
@@ -115,7 +149,7 @@ internal static class ConnectorFieldRules
         RuleInput input
     )
     {
-        if (!old.HasSameParentAs(connector))
+        if (!old.HasSameParentAs(connector) || old.Spec.ConnectRef.Namespace != connector.Spec.ConnectRef.Namespace)
             yield return Finding.Forbidden(FieldPath.Spec.Field("connectRef"), Immutable);
         if (old.ConnectorName != connector.ConnectorName)
             yield return Finding.Forbidden(ConnectorNamePath, Immutable);

@@ -8,6 +8,11 @@ namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
 /// <summary>CT-04 and CN-12: rejects literal secrets in a KafkaConnector or KafkaConnect.</summary>
 internal static class ConnectorSecretRules
 {
+    private const string Remedy = "use a ${secrets:NAME:KEY} reference";
+    private const string ExternalRemedy =
+        "use a config provider of the Connect workers, such as ${file:PATH:KEY}, or move the key to "
+        + "spec.preservedConfig";
+
     public static IEnumerable<Rule> All { get; } =
     [
         Rule.State<KafkaConnector>(
@@ -15,7 +20,8 @@ internal static class ConnectorSecretRules
             Severity.Deny,
             "The configuration contains no literal secrets",
             "Anyone who can read the manifest or the audit log, or reach the Connect REST API, would see the secret.",
-            (connector, _) => CheckConfigHasNoSecrets(connector.Spec.Config)
+            (connector, _) =>
+                CheckConfigHasNoSecrets(connector.Spec.Config, connector.IsExternal ? ExternalRemedy : Remedy)
         ),
         Rule.State<KafkaConnect>(
             "CN-12",
@@ -23,11 +29,15 @@ internal static class ConnectorSecretRules
             "The configuration and plugin URLs contain no literal secrets",
             "Anyone who can read the manifest, the audit log or the worker configuration would see the secret.",
             (connect, _) =>
-                CheckConfigHasNoSecrets(connect.Spec.Config).Concat(CheckPluginUrlsHaveNoSecrets(connect.Spec.Plugins))
+                CheckConfigHasNoSecrets(connect.Spec.Config, Remedy)
+                    .Concat(CheckPluginUrlsHaveNoSecrets(connect.Spec.Plugins))
         ),
     ];
 
-    private static IEnumerable<Finding> CheckConfigHasNoSecrets(IReadOnlyDictionary<string, ConfigValue> config)
+    private static IEnumerable<Finding> CheckConfigHasNoSecrets(
+        IReadOnlyDictionary<string, ConfigValue> config,
+        string remedy
+    )
     {
         foreach (
             var (name, value) in config.Where(entry =>
@@ -35,9 +45,7 @@ internal static class ConnectorSecretRules
             )
         )
         {
-            var finding = Finding
-                .Invalid(Settings.Path(name), Print.Redacted, "use a ${secrets:NAME:KEY} reference")
-                .WithHiddenValue(value.Text);
+            var finding = Finding.Invalid(Settings.Path(name), Print.Redacted, remedy).WithHiddenValue(value.Text);
             yield return LiteralSecrets.IsCertain(name, value.Text) ? finding : finding.AsWarning();
         }
     }

@@ -19,7 +19,9 @@ internal static partial class SecretReferenceRules
     public static IEnumerable<Rule> All { get; } =
     [
         Rule.State<KafkaConnector>("CT-12", Severity.Warn, Title, Why, (connector, input) =>
-            CheckReferences(connector.Spec.Config, input.Related.ConnectOf(connector))
+            connector.IsExternal
+                ? CheckExternalReferences(connector.Spec.Config)
+                : CheckReferences(connector.Spec.Config, input.Related.ConnectOf(connector))
         ),
         Rule.State<KafkaConnect>("CN-15", Severity.Warn, Title, Why, (connect, _) =>
             CheckReferences(connect.Spec.Config, connect)
@@ -44,6 +46,25 @@ internal static partial class SecretReferenceRules
         )
         where problem is not null
         select Finding.FieldRemark(Settings.Path(setting.Key), problem);
+
+    /// <summary>
+    /// Finds references in the form of a KafkaConnect. They may still be right, because Strimzi's provider is often
+    /// named <c>secrets</c>. Its usual form <c>NAMESPACE/NAME:KEY</c> is not reported.
+    /// </summary>
+    private static IEnumerable<Finding> CheckExternalReferences(IReadOnlyDictionary<string, ConfigValue> config) =>
+        from setting in config
+        where
+            ReferenceRegex()
+                .Matches(setting.Value?.Text ?? "")
+                .Any(reference =>
+                    reference.Groups["provider"].Value == SecretsProvider
+                    && !reference.Groups["rest"].Value.Contains('/', StringComparison.Ordinal)
+                )
+        select Finding.FieldRemark(
+            Settings.Path(setting.Key),
+            "GitOpsKafka mounts no Secret in an ExternalKafkaConnect and sends this reference unchanged; "
+                + "use a config provider that its workers have, or move the key to spec.preservedConfig"
+        );
 
     private static string? FindProblem(string setting, string provider, string rest, KafkaConnect? connect)
     {

@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 
-/// <summary>How a topic or user in an external cluster differs from its manifest. Immutable.</summary>
+/// <summary>How an object on an external server differs from its manifest. Immutable.</summary>
 /// <param name="Effects">The writes that remove the differences.</param>
 /// <param name="Deltas">The differences that count as drift once the manifest is applied.</param>
 internal sealed record Comparison(ImmutableArray<Effect> Effects, ImmutableArray<FieldDelta> Deltas)
@@ -17,9 +17,14 @@ internal sealed record Comparison(ImmutableArray<Effect> Effects, ImmutableArray
     /// <summary>The rejection of the request for the current state, or null if the state is known.</summary>
     public KafkaAdminException? Unreadable { get; init; }
 
-    /// <summary>Whether the topic does not exist.</summary>
-    public bool IsMissing { get; init; }
+    /// <summary>
+    /// A reason of Stalled that describes the state on the server, such as a missing topic, and not a rejected change.
+    /// </summary>
+    public string? AccurateStall { get; init; }
 
-    /// <summary>The rotation request that the writes fulfill, or null.</summary>
+    /// <summary>Whether the status has values that the server no longer reports.</summary>
+    public bool IsStatusOutdated { get; init; }
+
+    /// <summary>The rotation or restart request that the writes fulfill, or null.</summary>
     public string? Rotation { get; init; }
 }

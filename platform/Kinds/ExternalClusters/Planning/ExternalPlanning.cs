@@ -6,13 +6,19 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 
 /// <summary>
-/// Turns the <see cref="Comparison"/> of a topic or user into a change, according to the mode of its external cluster
+/// Turns the <see cref="Comparison"/> of a resource into a change, according to the mode of its external server
 /// and to what Kafka has rejected. Only a worker can create the resource and settle its status, so the reconciler
 /// requests that part even if nothing may be written to Kafka. See decision 0058.
 /// </summary>
-internal sealed class ExternalPlanning(ResourceDifference difference, ExternalKafkaCluster cluster)
+internal sealed class ExternalPlanning(ResourceDifference difference, ExternalServer server)
 {
     private const int MaxListedFields = 10;
+
+    public ExternalPlanning(ResourceDifference difference, ExternalKafkaCluster cluster)
+        : this(
+            difference,
+            new ExternalServer(cluster.Key, "Kafka", cluster.Spec.Mode, cluster.Status?.ObservedGeneration)
+        ) { }
 
     /// <summary>Only a worker continues a change.</summary>
     private bool IsForWorker => difference.ChangeId is not null;
@@ -48,11 +54,11 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalKa
     {
         if (comparison.Unreadable is { } failure)
             return PlanUnreadable(new BlockReason(ExternalReasons.Of(failure), failure.Message));
-        return cluster.Spec.Mode == ManagementMode.Observe ? PlanObservation(comparison) : PlanWrites(comparison);
+        return server.Mode == ManagementMode.Observe ? PlanObservation(comparison) : PlanWrites(comparison);
     }
 
     /// <summary>The resource is applied despite the failure, so that its status can name the missing permission.</summary>
-    private Change PlanUnreadable(BlockReason failure)
+    public Change PlanUnreadable(BlockReason failure)
     {
         if (IsForWorker)
             return Blocked(difference, Comparison.Empty, failure);
@@ -63,21 +69,21 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalKa
 
     private Change? PlanObservation(Comparison comparison)
     {
-        var isReportedMissing = comparison.IsMissing && ReasonOf("Stalled") == ExternalReasons.TopicNotFound;
-        if (IsForWorker || difference.MustApply || IsStatusUnsettled || (difference.WasRejected && !isReportedMissing))
+        if (IsForWorker || difference.MustApply || IsStatusUnsettled || WasRejected(comparison))
             return Request(Comparison.Empty);
         if (comparison.Deltas.IsEmpty)
             return null;
 
         var fields = string.Join(", ", comparison.Deltas.Take(MaxListedFields).Select(delta => delta.Path));
         var omitted = comparison.Deltas.Length - MaxListedFields;
+        var more = omitted > 0 ? $" and {omitted} more" : "";
         return Blocked(
             difference,
             comparison,
             new BlockReason(
                 PolicyGate.DriftReportOnly,
-                $"Kafka differs from the manifest in {fields}{(omitted > 0 ? $" and {omitted} more" : "")}, and the "
-                    + $"mode of {cluster.Key} is Observe; update the manifest or Kafka, or set spec.mode to Manage"
+                $"{server.Noun} differs from the manifest in {fields}{more}, and the mode of {server.Key} is Observe; "
+                    + $"update the manifest or {server.Noun}, or set spec.mode to Manage"
             )
         );
     }
@@ -85,7 +91,7 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalKa
     private Change? PlanWrites(Comparison comparison)
     {
         // What was never reached is not drift, although it differs from an applied manifest.
-        if (difference.WasRejected)
+        if (WasRejected(comparison))
             comparison = comparison with { Deltas = [] };
 
         if (comparison.Block is { } block)
@@ -93,7 +99,10 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalKa
         if (comparison.Effects.IsEmpty)
         {
             var isStatusOutdated =
-                IsStatusUnsettled || difference.WasRejected || ReasonOf("Ready") == ExternalReasons.Observed;
+                comparison.IsStatusOutdated
+                || IsStatusUnsettled
+                || WasRejected(comparison)
+                || ReasonOf("Ready") == ExternalReasons.Observed;
             return difference.MustApply || isStatusOutdated ? Request(comparison) : null;
         }
 
@@ -118,11 +127,14 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalKa
         [
             difference.ClusterMissingSince,
             difference.Live?.ConditionSince("Stalled")?.ToString("O", CultureInfo.InvariantCulture),
-            cluster.Status?.ObservedGeneration.ToString(CultureInfo.InvariantCulture),
+            server.CheckedGeneration?.ToString(CultureInfo.InvariantCulture),
             comparison.Rotation,
         ];
         return difference.ToChange(comparison.Effects, DifferencesOf(difference, comparison, occurrences), null);
     }
+
+    private bool WasRejected(Comparison comparison) =>
+        difference.WasRejected && ReasonOf("Stalled") != comparison.AccurateStall;
 
     private string? ReasonOf(string condition) =>
         difference.Live is { } live

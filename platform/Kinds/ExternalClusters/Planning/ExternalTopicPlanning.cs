@@ -71,7 +71,7 @@ internal static class ExternalTopicPlanning
             deltas = [TopicPlanning.DeletionDelta(topic)];
         return new Comparison([creation], deltas)
         {
-            IsMissing = true,
+            AccurateStall = cluster.Spec.Mode == ManagementMode.Observe ? ExternalReasons.TopicNotFound : null,
             Block = ProviderLimits.CheckCreation(cluster.Spec.Provider, creation),
         };
     }

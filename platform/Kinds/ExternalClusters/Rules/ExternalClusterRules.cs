@@ -58,7 +58,8 @@ internal static class ExternalClusterRules
         CheckPrefixes("topicPrefixes", cluster.Spec.Ownership?.TopicPrefixes)
             .Concat(CheckPrefixes("userPrefixes", cluster.Spec.Ownership?.UserPrefixes));
 
-    private static IEnumerable<Finding> CheckPrefixes(string field, IReadOnlyList<string>? prefixes)
+    /// <summary>Checks a list of prefixes in <c>spec.ownership</c>.</summary>
+    internal static IEnumerable<Finding> CheckPrefixes(string field, IReadOnlyList<string>? prefixes)
     {
         foreach (var (index, prefix) in (prefixes ?? []).Index())
         {

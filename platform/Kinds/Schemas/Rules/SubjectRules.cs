@@ -7,7 +7,7 @@ namespace GitOpsKafka.Platform.Kinds.Schemas.Rules;
 /// <summary>SR-09, SR-101 and SR-102: validates the subject name of a Schema.</summary>
 internal static class SubjectRules
 {
-    private static readonly ResourceIndex<Schema> BySubjectName = new(schema => schema.SubjectName);
+    internal static readonly ResourceIndex<Schema> BySubjectName = new(schema => schema.SubjectName);
 
     public static IEnumerable<Rule> All { get; } =
     [

@@ -61,7 +61,7 @@ public sealed class ConnectResponsesTests
         var message = string.Concat(Enumerable.Repeat("://:", 5_000_000));
 
         var rejection = ConnectResponses.ToException(
-            Shop,
+            $"{Shop}",
             HttpStatusCode.BadRequest,
             Encoding.UTF8.GetBytes($$"""{"message": "no route to {{message}}"}""")
         );
@@ -81,7 +81,7 @@ public sealed class ConnectResponsesTests
     public void Only_a_bad_request_is_a_permanent_rejection(HttpStatusCode status, bool isRejection)
     {
         var rejection = ConnectResponses.ToException(
-            Shop,
+            $"{Shop}",
             status,
             Encoding.UTF8.GetBytes("""{"error_code": 400, "message": "Connector config is invalid"}""")
         );

@@ -28,6 +28,8 @@ public sealed class WatchCachesTests
             [
                 "ConfigMap",
                 "ExternalKafkaCluster",
+                "ExternalKafkaConnect",
+                "ExternalSchemaRegistry",
                 "GitSource",
                 "Ingress",
                 "KafkaBackup",

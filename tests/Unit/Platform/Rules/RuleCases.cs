@@ -22,6 +22,7 @@ internal static class RuleCases
         .. UserCases.All,
         .. RotationCases.All,
         .. ExternalClusterCases.All,
+        .. ExternalServiceCases.All,
         .. CommonRuleCases.All,
         .. TenantCases.All,
         .. SchemaRegistryCases.All,

@@ -1,0 +1,25 @@
+using GitOpsKafka.Adapters.Http;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Adapters.Connect;
+
+/// <summary>Creates clients for Connect clusters that GitOpsKafka does not run.</summary>
+public static class ExternalConnect
+{
+    /// <summary>Creates a client without Kubernetes. The caller owns <paramref name="http"/>.</summary>
+    /// <param name="timeout">The timeout of a read.</param>
+    public static IConnectApi Create(ExternalHttpClient http, TimeSpan timeout) =>
+        Create(http.SendAsync, http.Connection.ToString(), timeout);
+
+    /// <summary>Creates a client for a live ExternalKafkaConnect.</summary>
+    internal static IConnectApi Create(ExternalServiceClients clients, ResourceKey connect, TimeSpan timeout) =>
+        Create(clients.CreateSender(connect, request => request.Method != HttpMethod.Get), connect.ToString(), timeout);
+
+    private static ConnectHttpApi Create(HttpSender send, string name, TimeSpan timeout) =>
+        new(ExternalRequests.CreateClient(send, Timeout.InfiniteTimeSpan), ExternalRequests.BaseAddress, name, timeout)
+        {
+            TimeoutReason = ServiceReasons.ServerUnreachable,
+        };
+}

@@ -1,0 +1,4 @@
+namespace GitOpsKafka.Adapters.Http;
+
+/// <inheritdoc cref="ExternalHttpClient.SendAsync"/>
+internal delegate Task<HttpResponseMessage> HttpSender(HttpRequestMessage request, CancellationToken cancellationToken);

@@ -1,0 +1,64 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Http;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Adapters.Registries;
+
+/// <summary>Creates clients for schema registries that GitOpsKafka does not run.</summary>
+public static class ExternalRegistry
+{
+    private const int MaxConcurrentRequests = 4;
+
+    /// <summary>Creates a client without Kubernetes. The caller owns <paramref name="http"/>.</summary>
+    /// <param name="timeout">The timeout of one request.</param>
+    public static ISchemaRegistry Create(ExternalHttpClient http, TimeSpan timeout) => Create(http.SendAsync, timeout);
+
+    /// <summary>
+    /// Reads the latest version and the own compatibility level of subjects, sorted by name. It takes two requests for
+    /// each subject, because Confluent Schema Registry lists at most 1,000 schemas by default.
+    /// </summary>
+    /// <returns>The specs, without <see cref="SchemaSpec.SchemaRegistryRef"/>.</returns>
+    /// <exception cref="KafkaAdminException">A request failed.</exception>
+    public static async Task<ImmutableArray<SchemaSpec>> ExportAsync(
+        ExternalHttpClient http,
+        TimeSpan timeout,
+        Func<string, bool> includesSubject,
+        CancellationToken cancellationToken
+    )
+    {
+        var registry = Create(http.SendAsync, timeout);
+        var subjects = (await registry.ListSubjectsAsync(cancellationToken)).Where(includesSubject);
+        var specs = ImmutableArray.CreateBuilder<SchemaSpec>();
+        foreach (var batch in subjects.Order(StringComparer.Ordinal).Chunk(MaxConcurrentRequests))
+        {
+            var found = await Task.WhenAll(
+                batch.Select(subject => registry.ReadLatestAsync(subject, cancellationToken))
+            );
+            specs.AddRange(found.OfType<SchemaSpec>());
+        }
+        return specs.ToImmutable();
+    }
+
+    /// <summary>Creates a client for a live ExternalSchemaRegistry.</summary>
+    internal static ISchemaRegistry Create(ExternalServiceClients clients, ResourceKey registry, TimeSpan timeout) =>
+        Create(clients.CreateSender(registry, IsWrite), timeout);
+
+    private static RegistryClient Create(HttpSender send, TimeSpan timeout)
+    {
+        var client = ExternalRequests.CreateClient(send, timeout);
+        var calls = new RegistryCalls(_ => Task.FromResult(client))
+        {
+            TimeoutReason = ServiceReasons.ServerUnreachable,
+        };
+        return new RegistryClient(calls) { HiddenSubjectReason = ExternalReasons.PermissionDenied };
+    }
+
+    /// <summary><c>POST /subjects/NAME</c> only looks up a schema.</summary>
+    private static bool IsWrite(HttpRequestMessage request) =>
+        request.Method != HttpMethod.Get
+        && !(request.Method == HttpMethod.Post && request.RequestUri!.Segments is ["/", "subjects/", _]);
+}

@@ -1,0 +1,26 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.ExternalClusters;
+
+/// <summary>
+/// Applies and deletes the resource of an external server. It never contacts that server, so a wrong address can always
+/// be corrected.
+/// </summary>
+internal abstract class ConnectionController(string kind, ResourceApplier resources, ObjectWriter writer)
+    : IKindController
+{
+    public string Kind => kind;
+
+    public async Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken) =>
+        await resources.ApplyAsync(run, cancellationToken) ?? run.Complete(run.Resource.ToObservedState());
+
+    public async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)
+    {
+        await writer.DeleteResourceAsync(run, cancellationToken);
+        return run.Complete();
+    }
+
+    /// <summary>Reports nothing, because the status belongs to the loop that checks the connection.</summary>
+    public Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) => Task.CompletedTask;
+}

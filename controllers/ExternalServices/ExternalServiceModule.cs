@@ -1,0 +1,20 @@
+using GitOpsKafka.Controllers.Runner;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Controllers.ExternalServices;
+
+/// <summary>Registers the services that reconcile external services, their subjects and their connectors.</summary>
+internal static class ExternalServiceModule
+{
+    public static IServiceCollection AddExternalServiceModule(this IServiceCollection services) =>
+        services
+            .AddKindController<ExternalRegistryController>()
+            .AddKindController<ExternalConnectController>()
+            .AddSingleton<ExternalServiceReader>()
+            .AddSingleton<ExternalSubjectReconciler>()
+            .AddSingleton<ExternalConnectorReconciler>()
+            .AddLoop<ExternalRegistryLoop>()
+            .AddLoop<ExternalConnectLoop>()
+            .AddLoop<SubjectRetryLoop>()
+            .AddLoop<ConnectorRetryLoop>();
+}

@@ -1,0 +1,14 @@
+using System.ComponentModel;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Connections;
+
+/// <summary>Selects the certificates of an HTTPS connection. Immutable.</summary>
+public sealed record HttpTlsSpec
+{
+    [Description("Secret key that contains the trusted CA certificates, in PEM format. Defaults to the system's CAs.")]
+    public SecretKeyRef? CaSecretRef { get; init; }
+
+    [Description("Secret with the keys `tls.crt` and `tls.key`, which GitOpsKafka presents for mTLS.")]
+    public ObjectRef? ClientCertificateSecretRef { get; init; }
+}

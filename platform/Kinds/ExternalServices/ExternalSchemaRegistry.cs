@@ -1,0 +1,31 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.ExternalServices;
+
+/// <summary>A schema registry that GitOpsKafka does not run. Immutable.</summary>
+[Description(
+    "A schema registry that GitOpsKafka does not run, and that has the REST API of Confluent Schema Registry. "
+        + "Deleting the resource never changes the registry."
+)]
+public sealed record ExternalSchemaRegistry : ExternalService
+{
+    public const string KindName = "ExternalSchemaRegistry";
+
+    [Required]
+    public ExternalSchemaRegistrySpec Spec { get; init; } = new();
+
+    public ExternalServiceStatus? Status { get; init; }
+
+    internal override ExternalServiceSpec Common => Spec;
+
+    internal override IReadOnlyList<ServiceTenant>? Tenants => Spec.Tenants;
+}
+
+public sealed record ExternalSchemaRegistrySpec : ExternalServiceSpec
+{
+    [MaxLength(Tenant.MaxCount)]
+    [Description("Other namespaces whose Schemas can reference this registry, and their subject prefixes.")]
+    public IReadOnlyList<ServiceTenant>? Tenants { get; init; }
+}

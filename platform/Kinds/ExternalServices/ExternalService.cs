@@ -1,0 +1,60 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.ExternalServices;
+
+/// <summary>A schema registry or Connect cluster that GitOpsKafka does not run. Immutable.</summary>
+public abstract record ExternalService : Resource
+{
+    /// <summary>The part of the spec that both kinds have.</summary>
+    internal abstract ExternalServiceSpec Common { get; }
+
+    /// <summary>
+    /// The entries of <c>spec.tenants</c>. Before schema validation, the list and its items may be null.
+    /// </summary>
+    internal abstract IReadOnlyList<ServiceTenant>? Tenants { get; }
+}
+
+/// <summary>The spec fields that external registries and Connect clusters share. Immutable.</summary>
+public abstract record ExternalServiceSpec
+{
+    [Required, Description("How GitOpsKafka connects. The Secrets must be in the namespace of this resource.")]
+    public HttpConnectionSpec Connection { get; init; } = new();
+
+    [DefaultValue(ManagementMode.Manage)]
+    [Description("Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing.")]
+    public ManagementMode Mode { get; init; }
+
+    [Description("Limits the names that resources can manage. If omitted, they can manage any name.")]
+    public OwnedPrefixes? Ownership { get; init; }
+
+    [DefaultValue(false)]
+    [Description(
+        "If true, deleting a Schema or KafkaConnector can delete its subject or connector on the server. "
+            + "If false, only the resource is deleted."
+    )]
+    public bool AllowDeletion { get; init; }
+}
+
+public sealed record OwnedPrefixes
+{
+    [Required, MaxLength(256)]
+    [Description("Name prefixes of the subjects or connectors that can be managed. Use [] for none.")]
+    public IReadOnlyList<string> Prefixes { get; init; } = [];
+}
+
+/// <summary>Grants other namespaces the use of an external service. Immutable.</summary>
+public record ServiceTenant
+{
+    private protected const int MaxItems = 64;
+
+    [Required, MinLength(1), MaxLength(MaxItems)]
+    [Description("Namespaces of the tenant. They share its prefixes. A namespace belongs to one tenant.")]
+    public IReadOnlyList<string> Namespaces { get; init; } = [];
+
+    [MaxLength(MaxItems)]
+    [Description("Name prefixes of the subjects or connectors that the tenant can manage. If omitted, there are none.")]
+    public IReadOnlyList<string> Prefixes { get; init; } = [];
+}

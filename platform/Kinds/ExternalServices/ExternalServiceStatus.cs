@@ -1,0 +1,22 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.ExternalServices;
+
+/// <summary>The status of an external registry or Connect cluster. Immutable.</summary>
+public sealed record ExternalServiceStatus : ResourceStatus
+{
+    /// <summary>Returns the status after a check of the connection.</summary>
+    public static ExternalServiceStatus Of(KubeObject live, Health health, DateTimeOffset now)
+    {
+        var previous = live.At("status")?.Deserialize<ExternalServiceStatus>(ResourceJson.Options) ?? new();
+        return previous with
+        {
+            ObservedGeneration = live.Generation,
+            Conditions = Status.Conditions.Next(previous.Conditions, health, live.Generation, now),
+            Commit = live.Annotation(MetadataKeys.Commit),
+        };
+    }
+}

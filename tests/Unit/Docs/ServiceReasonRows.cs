@@ -1,0 +1,49 @@
+namespace GitOpsKafka.Tests.Unit.Docs;
+
+/// <summary>The rows of <see cref="ReasonsPage"/> for external registries and Connect clusters.</summary>
+internal static class ServiceReasonRows
+{
+    public static readonly string[][] All =
+    [
+        [
+            "AddressNotAllowed",
+            "The host of the URL is link-local, or GitOpsKafka runs it for another namespace.",
+            "Use the exposed address of the server.",
+        ],
+        [
+            "ConnectorNotFound",
+            "The connector does not exist, and the mode is `Observe`.",
+            "Create the connector, or set `spec.mode` to `Manage`.",
+        ],
+        [
+            "PreservedConfigMissing",
+            "The connector does not exist, or Kafka Connect masks a value that `spec.preservedConfig` must keep.",
+            "Make the change in Kafka Connect, or move the keys to `spec.config` as config provider references.",
+        ],
+        [
+            "Redirected",
+            "The server responded with a redirect, which GitOpsKafka does not follow.",
+            "Use the URL of the API itself.",
+        ],
+        [
+            "SchemaNotRegistered",
+            "The schema is not a version of its subject, and the mode is `Observe`.",
+            "Correct the manifest, or set `spec.mode` to `Manage`.",
+        ],
+        [
+            "ServerUnreachable",
+            "The name does not resolve, the server does not respond, or a gateway in front of it fails.",
+            "Check the URL, firewalls and NetworkPolicies.",
+        ],
+        [
+            "UndeclaredConfig",
+            "An existing connector has configuration keys that the manifest omits.",
+            "Add the keys to `spec.config` or `spec.preservedConfig`, or remove them in Kafka Connect.",
+        ],
+        [
+            "UnexpectedResponse",
+            "The response is not from a schema registry or from Kafka Connect.",
+            "Correct the scheme and the path of the URL.",
+        ],
+    ];
+}
