@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Cli.Observed;
@@ -7,8 +8,10 @@ using GitOpsKafka.Cli.Usage;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Cli;
 
@@ -41,6 +44,10 @@ internal sealed record CliServices
     /// and the routes to the clusters.
     /// </summary>
     public required Func<IKubernetesApi, ServerRoutes, IKafkaAdminProvider> Kafka { get; init; }
+
+    /// <summary>Creates the admin client of a cluster that has no resource. It takes the timeout of a request.</summary>
+    public Func<ResolvedConnection, TimeSpan, IKafkaAdmin> UnmanagedKafka { get; init; } =
+        (connection, timeout) => new KafkaAdmin(connection, timeout, NullLogger<KafkaAdmin>.Instance);
 
     /// <summary>Creates the Kafka Connect clients.</summary>
     public Func<IKubernetesApi, ServerRoutes, IConnectApiProvider> Connects { get; init; } = LiveServices.Connects;

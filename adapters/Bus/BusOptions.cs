@@ -7,6 +7,8 @@ namespace GitOpsKafka.Adapters.Bus;
 /// <summary>Configures the event topic and the connection to its Kafka cluster.</summary>
 public sealed class BusOptions
 {
+    public const string DefaultTopic = "gitopskafka.changes";
+
     /// <summary>The bootstrap brokers, as a comma-separated list of <c>host:port</c>.</summary>
     /// <remarks>Leave it empty and set <c>EventCluster:Namespace</c> to use the managed event cluster.</remarks>
     [Required]
@@ -19,7 +21,7 @@ public sealed class BusOptions
         "^[a-zA-Z0-9._-]{1,249}$",
         ErrorMessage = "{0} must be a Kafka topic name: at most 249 letters, digits, dots, underscores and dashes."
     )]
-    public string Topic { get; set; } = "gitopskafka.changes";
+    public string Topic { get; set; } = DefaultTopic;
 
     /// <summary>
     /// Additional librdkafka properties for TLS, SASL and tuning, by their librdkafka names. TLS and SASL also accept the

@@ -57,23 +57,29 @@ internal sealed class KafkaUserReader
 
     private async Task<UserListing> DescribeAllAsync()
     {
-        var users = await ReadAsync(names: null);
-        return users.Select(users.Names);
+        var acls = _metadata.RequestAsync(AclsMessage.All, CancellationToken.None);
+        var users = await ReadAsync(names: null, async () => await AddResourceIdsIfNumericAsync((await acls).ByUser));
+        var listing = users.Select(users.Names);
+        return listing.AclsFailure is null ? listing with { UnknownAcls = (await acls).Unknown } : listing;
     }
 
     private async Task<IReadOnlyList<CallResult<UserListing>>> DescribeNamedAsync(IReadOnlyList<string> calls)
     {
-        var users = await ReadAsync(calls.ToHashSet(StringComparer.Ordinal));
+        var names = calls.ToHashSet(StringComparer.Ordinal);
+        var users = await ReadAsync(names, () => ReadAclsAsync(names));
         return [.. calls.Select(name => new CallResult<UserListing>(users.Select([name])))];
     }
 
     /// <param name="names">Null for all users.</param>
-    private async Task<UserTables> ReadAsync(HashSet<string>? names)
+    private async Task<UserTables> ReadAsync(
+        HashSet<string>? names,
+        Func<Task<ImmutableDictionary<string, ImmutableHashSet<AclBinding>>>> readAcls
+    )
     {
         var iterations = TryReadAsync(() =>
             _metadata.RequestAsync(PasswordsMessage.Create(names), CancellationToken.None)
         );
-        var acls = TryReadAsync(() => ReadAclsAsync(names));
+        var acls = TryReadAsync(readAcls);
         var quotas = TryReadAsync(() => ReadQuotasAsync(names));
         await Task.WhenAll(iterations, acls, quotas);
         return new UserTables(await iterations, await acls, await quotas);
@@ -91,14 +97,8 @@ internal sealed class KafkaUserReader
         }
     }
 
-    private async Task<ImmutableDictionary<string, ImmutableHashSet<AclBinding>>> ReadAclsAsync(HashSet<string>? names)
+    private async Task<ImmutableDictionary<string, ImmutableHashSet<AclBinding>>> ReadAclsAsync(HashSet<string> names)
     {
-        if (names is null)
-        {
-            var all = await _metadata.RequestAsync(AclsMessage.Create(user: null), CancellationToken.None);
-            return all.Keys.Any(name => name.All(char.IsAsciiDigit)) ? await AddResourceIdsAsync(all) : all;
-        }
-
         if (names.Count > MaxFilteredUsers + (_lastAclCount / AclsPerRequest))
         {
             var response = await _metadata.RequestAsync(AclsMessage.ForUsers(names), CancellationToken.None);
@@ -111,6 +111,10 @@ internal sealed class KafkaUserReader
             acls = acls.SetItems(await _metadata.RequestAsync(AclsMessage.Create(name), CancellationToken.None));
         return acls;
     }
+
+    private async Task<ImmutableDictionary<string, ImmutableHashSet<AclBinding>>> AddResourceIdsIfNumericAsync(
+        ImmutableDictionary<string, ImmutableHashSet<AclBinding>> acls
+    ) => acls.Keys.Any(name => name.All(char.IsAsciiDigit)) ? await AddResourceIdsAsync(acls) : acls;
 
     /// <summary>
     /// Adds the ACLs of Confluent Cloud's accounts under their resource IDs, such as <c>sa-1a2b3c</c>. An unfiltered

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Cli.Import.Live;
 using GitOpsKafka.Cli.Import.Strimzi;
 using GitOpsKafka.Cli.Import.Writing;
 using GitOpsKafka.Cli.Output;
@@ -10,8 +11,11 @@ internal sealed class ImportCommand
 {
     private static readonly HelpSections Help = new(
         """
-        # Show what an import would write
-        gitopskafka import kafka --dry-run
+        # Import a cluster with the client properties that Kafka's tools use
+        gitopskafka import kafka --bootstrap-servers kafka.example.com:9093 --command-config client.properties
+
+        # Show what an import of one team's topics and users would write
+        gitopskafka import kafka --bootstrap-servers kafka.example.com:9092 --include 'billing*' --dry-run
         """,
         """
         0  Everything was imported
@@ -34,7 +38,10 @@ internal sealed class ImportCommand
         "Replace existing files that have other content. By default, they are kept and listed."
     );
 
-    private readonly Option<bool> _dryRun = CommonOptions.Flag("--dry-run", "Print the report, but write no files.");
+    private readonly Option<bool> _dryRun = CommonOptions.Flag(
+        "--dry-run",
+        "Print what would change, and change nothing."
+    );
     private readonly Option<string> _output = CommonOptions.Output("text", "json", "yaml");
     private readonly Dictionary<Option, IImportSource> _owners = [];
     private readonly CliServices _services;
@@ -45,7 +52,7 @@ internal sealed class ImportCommand
     private ImportCommand(CliServices services)
     {
         _services = services;
-        _sources = [new StrimziSource(services)];
+        _sources = [new KafkaSource(services), new StrimziSource(services)];
     }
 
     public static Command Create(CliServices services) => new ImportCommand(services).Build();

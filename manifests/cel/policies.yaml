@@ -347,7 +347,7 @@ spec:
     message: "spec.acls: Required value: specify a resource name, or \"*\" for all names [KU-08]"
   - expression: "(!has(object.spec.acls) || object.spec.acls.all(acl, acl.resource.type != 'cluster' || !has(acl.resource.name) || acl.resource.name == 'kafka-cluster')) || request.operation == 'UPDATE' && !(!has(oldObject.spec.acls) || oldObject.spec.acls.all(acl, acl.resource.type != 'cluster' || !has(acl.resource.name) || acl.resource.name == 'kafka-cluster'))"
     message: "spec.acls: Forbidden: a name is not allowed for resource type cluster; remove it [KU-08]"
-  - expression: "(!has(object.spec.acls) || object.spec.acls.all(acl, acl.resource.type != 'cluster' || acl.resource.patternType != 'prefixed')) || request.operation == 'UPDATE' && !(!has(oldObject.spec.acls) || oldObject.spec.acls.all(acl, acl.resource.type != 'cluster' || acl.resource.patternType != 'prefixed'))"
+  - expression: "(!has(object.spec.acls) || object.spec.acls.all(acl, acl.resource.type != 'cluster' || acl.resource.patternType != 'prefixed' || has(object.spec.clusterRef.kind) && object.spec.clusterRef.kind == 'ExternalKafkaCluster')) || request.operation == 'UPDATE' && !(!has(oldObject.spec.acls) || oldObject.spec.acls.all(acl, acl.resource.type != 'cluster' || acl.resource.patternType != 'prefixed' || has(oldObject.spec.clusterRef.kind) && oldObject.spec.clusterRef.kind == 'ExternalKafkaCluster'))"
     message: "spec.acls: Forbidden: patternType prefixed is not allowed for resource type cluster; remove it [KU-09]"
 ---
 apiVersion: admissionregistration.k8s.io/v1

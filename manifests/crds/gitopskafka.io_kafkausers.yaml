@@ -66,7 +66,7 @@ spec:
                       default: "*"
                       type: string
                       minLength: 1
-                      maxLength: 45
+                      maxLength: 255
                     operations:
                       description: Operations to allow or deny, such as Read. The valid operations depend on the resource type. All matches every operation.
                       type: array
@@ -105,7 +105,7 @@ spec:
                           description: "Resource name or name prefix, or * for all names. Required for every type except cluster."
                           type: string
                           minLength: 1
-                          maxLength: 249
+                          maxLength: 1024
                         patternType:
                           description: "How the name is matched: literal for an exact match, or prefixed for a prefix match."
                           default: literal
@@ -128,7 +128,7 @@ spec:
                   required:
                   - operations
                   - resource
-                maxItems: 256
+                maxItems: 2048
                 x-kubernetes-list-type: atomic
               authentication:
                 description: How the user authenticates. If omitted, the operator manages only ACLs and quotas and issues no credentials.

@@ -19,6 +19,9 @@ public sealed record UserListing(ImmutableSortedDictionary<string, UserView> Use
     /// <summary>Why Kafka rejected the request for the quotas, or null.</summary>
     public KafkaAdminException? QuotasFailure { get; init; }
 
+    /// <summary>The ACLs that <see cref="Users"/> cannot represent. Only a listing of all users has them.</summary>
+    public ImmutableArray<UnknownAcl> UnknownAcls { get; init; } = [];
+
     /// <summary>The failures of all parts. May be empty.</summary>
     public IEnumerable<KafkaAdminException> Failures =>
         new[] { PasswordsFailure, AclsFailure, QuotasFailure }.OfType<KafkaAdminException>();

@@ -7,7 +7,7 @@ namespace GitOpsKafka.Platform.Rules;
 /// <summary>
 /// Determines the severity of a violation for a specific resource. Profiles turn warnings into errors, and exceptions
 /// turn errors into warnings. This applies only to configurations that work but are risky. No exception allows what
-/// Kafka or Kubernetes cannot do. Pure.
+/// Kafka or Kubernetes cannot do. Some errors are also warnings for the objects of an external server. Pure.
 /// </summary>
 internal static class SeverityPolicy
 {
@@ -28,6 +28,29 @@ internal static class SeverityPolicy
         "KT-23",
     ];
 
+    /// <summary>
+    /// The rules that only warn if the parent is external. Such a server may already contain what they reject, and it
+    /// may have another version or vendor than the catalogs describe (decision 0061).
+    /// </summary>
+    private static readonly ImmutableArray<string> ExternalWarnings =
+    [
+        "CT-08",
+        "KT-02",
+        "KT-12",
+        "KT-15",
+        "KT-17",
+        "KT-21",
+        "KT-22",
+        "KT-30",
+        "KU-07",
+        "KU-09",
+        "KU-11",
+        "KU-12",
+        "KU-19",
+        "SR-06",
+        "SR-08",
+    ];
+
     /// <summary>The sorted ids of the rules that an exception can waive.</summary>
     public static ImmutableArray<string> WaivableRules { get; } =
     [.. ProductionErrors.Concat(["KC-034", "KC-037", "KC-063"]).Order(StringComparer.Ordinal)];
@@ -37,7 +60,8 @@ internal static class SeverityPolicy
 
     /// <summary>Returns the severity of the rule in words: <c>warning; error with any profile</c>.</summary>
     public static string Describe(RuleInfo rule) =>
-        rule.Severity == Severity.Deny ? "error"
+        ExternalWarnings.Contains(rule.Id) ? "error; warning on an external server"
+        : rule.Severity == Severity.Deny ? "error"
         : DevelopmentErrors.Contains(rule.Id) ? "warning; error with any profile"
         : MayDeny(rule) ? "warning; error with the production profile"
         : "warning";
@@ -56,6 +80,7 @@ internal static class SeverityPolicy
             .Select(entry => entry.Exception)
             .Where(exception => IsActive(exception, input))
             .Select(exception => exception.Rule)
+            .Concat(HasExternalParent(input.Subject) ? ExternalWarnings : [])
             .ToArray();
         return escalated.IsEmpty && waived.Length == 0
             ? violations
@@ -92,6 +117,11 @@ internal static class SeverityPolicy
     /// </summary>
     private static bool MayPredateExpiry(RuleInput input) =>
         input.Old is null && (input.IsFromGit || input.Subject.Metadata.Labels.ContainsKey(MetadataKeys.Source));
+
+    /// <summary>An external server is the only kind of its category that has no parent itself.</summary>
+    private static bool HasExternalParent(Resource resource) =>
+        resource.TryParentKey() is { } parent
+        && ResourceKinds.Find(parent.Kind) is { Category: KindCategory.ServerObject, Parent: null };
 
     private static ClusterProfile? ProfileOf(RuleInput input) =>
         (ResourceKinds.Of(input.Subject) as IProfiledKind)?.ProfileOf(input.Subject, input.Related);

@@ -2,6 +2,7 @@ using GitOpsKafka.Benchmarks.Admission;
 using GitOpsKafka.Benchmarks.Backups;
 using GitOpsKafka.Benchmarks.Commits;
 using GitOpsKafka.Benchmarks.Consoles;
+using GitOpsKafka.Benchmarks.Imports;
 
 namespace GitOpsKafka.Benchmarks;
 
@@ -18,6 +19,7 @@ internal static class Program
         new AdmissionBenchmark(),
         new BackupBenchmark(),
         new ConsoleBenchmark(),
+        new ImportBenchmark(),
     ];
 
     internal static async Task<int> Main(string[] args)

@@ -25,6 +25,10 @@ internal static class AclsMessage
             static (_, response) => Read(response, users: null).ByUser
         );
 
+    /// <summary>Requests all ACLs, including those that no manifest can specify.</summary>
+    public static BrokerRequest<AclsResponse> All { get; } =
+        new(Operation, Versions, static version => Write(version, user: null), static (_, bytes) => Read(bytes, null));
+
     /// <summary>
     /// Requests all ACLs, because a request has only one filter, and returns those of the given users.
     /// </summary>
@@ -54,9 +58,10 @@ internal static class AclsMessage
             return new AclsResponse(ImmutableDictionary<string, ImmutableHashSet<AclBinding>>.Empty, TotalCount: 0);
         KafkaErrors.ThrowIfError(Operation, error, message);
         var bindings = new List<(string User, AclBinding Acl)>();
+        var unknown = new List<UnknownAcl>();
         var totalCount = 0;
         for (var resources = response.ReadArrayLength(); resources > 0; resources--)
-            totalCount += ReadResource(ref response, users, bindings);
+            totalCount += ReadResource(ref response, users, bindings, unknown);
         var byUser = bindings
             .GroupBy(entry => entry.User, StringComparer.Ordinal)
             .ToImmutableDictionary(
@@ -64,14 +69,15 @@ internal static class AclsMessage
                 user => user.Select(entry => entry.Acl).ToImmutableHashSet(),
                 StringComparer.Ordinal
             );
-        return new AclsResponse(byUser, totalCount);
+        return new AclsResponse(byUser, totalCount) { Unknown = [.. unknown] };
     }
 
     /// <returns>The number of ACLs on the resource, including those of other users.</returns>
     private static int ReadResource(
         ref FlexibleResponse response,
         IReadOnlySet<string>? users,
-        List<(string User, AclBinding Acl)> bindings
+        List<(string User, AclBinding Acl)> bindings,
+        List<UnknownAcl> unknown
     )
     {
         var (type, name, pattern) = (response.ReadByte(), response.ReadString(), response.ReadByte());
@@ -85,6 +91,8 @@ internal static class AclsMessage
                 continue;
             if (AclFields.ToBinding(type, name, pattern, host, operation, permission) is { } acl)
                 bindings.Add((user, acl));
+            else
+                unknown.Add(new UnknownAcl(user, type, name ?? "", pattern, operation));
         }
 
         response.SkipTaggedFields();

@@ -27,11 +27,9 @@ internal static class PasswordsMessage
 
     private static byte[] Write(short version, IReadOnlyCollection<string>? users)
     {
-        var request = new FlexibleRequest(Key, version);
-        if (users is null)
-            request.Null();
-        else
-            request.ArrayLength(users.Count);
+        // An empty list selects all users, as null does. With null, a broker that denies the request fails to create
+        // its error response and sends none.
+        var request = new FlexibleRequest(Key, version).ArrayLength(users?.Count ?? 0);
         foreach (var user in users ?? [])
             request.Text(user).NoTags();
         return request.NoTags().ToArray();

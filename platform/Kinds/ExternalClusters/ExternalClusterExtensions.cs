@@ -9,6 +9,10 @@ namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
 /// <summary>Adds the members of this module to the generic types, and answers what a cluster allows.</summary>
 public static class ExternalClusterExtensions
 {
+    /// <summary>A CEL condition that is true if a topic or user references an external cluster.</summary>
+    internal const string IsReferencedExpression =
+        $"has(self.spec.clusterRef.kind) && self.spec.clusterRef.kind == '{ExternalKafkaCluster.KindName}'";
+
     extension(ResourceKinds)
     {
         /// <summary>The resource type of ExternalKafkaCluster.</summary>

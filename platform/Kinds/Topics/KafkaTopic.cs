@@ -26,13 +26,15 @@ public sealed record KafkaTopic : Resource
 
 public sealed record KafkaTopicSpec
 {
+    public const int MaxPartitions = 10_000;
+
     [Required, Description("The cluster that the topic belongs to. Immutable.")]
     public ClusterRef ClusterRef { get; init; } = new();
 
     [MaxLength(249), Description("Name of the topic in Kafka. Defaults to metadata.name. Immutable.")]
     public string? TopicName { get; init; }
 
-    [Range(1, 10_000)]
+    [Range(1, MaxPartitions)]
     [Description(
         "Number of partitions, from 1 to 10,000. Cannot be decreased. "
             + "If omitted, a new topic gets the cluster's num.partitions, and an existing topic keeps its partitions."

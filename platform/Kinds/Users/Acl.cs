@@ -24,7 +24,7 @@ public sealed record Acl
     [Description("Either allow or deny. A deny ACL takes precedence over an allow ACL.")]
     public AclPermission Permission { get; init; }
 
-    [DefaultValue("*"), MinLength(1), MaxLength(45)]
+    [DefaultValue("*"), MinLength(1), MaxLength(255)]
     [Description("Client IP address that the ACL applies to, or * for all addresses.")]
     public string Host { get; init; } = "*";
 }
@@ -34,7 +34,7 @@ public sealed record AclResource
     [Required, Description("Resource type: topic, group, cluster, transactionalId, delegationToken or user.")]
     public AclResourceType Type { get; init; }
 
-    [MinLength(1), MaxLength(249)]
+    [MinLength(1), MaxLength(1024)]
     [Description("Resource name or name prefix, or * for all names. Required for every type except cluster.")]
     public string? Name { get; init; }
 

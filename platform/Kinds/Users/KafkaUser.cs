@@ -53,7 +53,7 @@ public sealed record KafkaUserSpec
     )]
     public UserAuthentication? Authentication { get; init; }
 
-    [MaxLength(256)]
+    [MaxLength(2048)]
     [Description(
         "ACLs of the user. If the cluster has authorization enabled, operations that no " + "ACL allows are denied."
     )]

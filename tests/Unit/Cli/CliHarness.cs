@@ -4,6 +4,7 @@ using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Ports;
 using LibGit2Sharp;
 using Microsoft.Extensions.Time.Testing;
 
@@ -17,6 +18,9 @@ internal sealed class CliHarness : IDisposable
     public KubernetesFake Kubernetes { get; } = new();
 
     public KafkaFake Kafka { get; } = new();
+
+    /// <summary>The cluster that <c>import</c> reads. By default, no command may do that.</summary>
+    public IKafkaAdmin? UnmanagedKafka { get; set; }
 
     /// <summary>Opens the store of a backup. By default, no command may do that.</summary>
     public Func<StorageLocation, TimeProvider, IObjectStore> ObjectStore { get; set; } =
@@ -95,6 +99,7 @@ internal sealed class CliHarness : IDisposable
             Time = Time,
             Kubernetes = _ => new KubernetesAccess(Kubernetes, () => "streaming"),
             Kafka = (_, _) => Kafka,
+            UnmanagedKafka = (_, _) => UnmanagedKafka ?? throw Unexpected.Call(),
             ObjectStore = ObjectStore,
             AuditLog = _ => new AuditLogSourceFake(AuditLog),
         };

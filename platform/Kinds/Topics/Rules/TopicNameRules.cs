@@ -95,6 +95,9 @@ internal static partial class TopicNameRules
         ),
     ];
 
+    /// <summary>Returns whether no KafkaTopic may manage the topic.</summary>
+    public static bool IsInternal(string name) => InternalTopics.Contains(name);
+
     private static IEnumerable<Finding> CheckNameIsValid(KafkaTopic topic, RuleInput input)
     {
         if (!ValidNameRegex().IsMatch(topic.TopicName))
@@ -126,7 +129,7 @@ internal static partial class TopicNameRules
 
     private static IEnumerable<Finding> CheckNotInternal(KafkaTopic topic, RuleInput input)
     {
-        if (InternalTopics.Contains(topic.TopicName))
+        if (IsInternal(topic.TopicName))
             yield return Finding.Forbidden(NamePath(topic), InternalTopicForbidden);
     }
 

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -54,7 +55,8 @@ internal static class AclRules
             )
             .InPolicy(
                 ForEachAcl(
-                    "type != 'cluster' || acl.resource.patternType != 'prefixed'",
+                    "type != 'cluster' || acl.resource.patternType != 'prefixed' || "
+                        + ExternalClusterExtensions.IsReferencedExpression,
                     FieldErrorType.Forbidden,
                     $"patternType prefixed is {NotForCluster}"
                 )

@@ -124,7 +124,7 @@ internal static class UserNameRules
     private static CelConstraint NotReservedConstraint(string path, string skipCondition) =>
         new(
             path,
-            $"has(self.spec.clusterRef.kind) && self.spec.clusterRef.kind == '{ExternalKafkaCluster.KindName}' || "
+            $"{ExternalClusterExtensions.IsReferencedExpression} || "
                 + $"{skipCondition} || !(self.{path} in ['{Principals.Node}', '{Principals.Operator}'])",
             FieldErrorType.Forbidden,
             $"\"%s\" {NameIsReserved}"

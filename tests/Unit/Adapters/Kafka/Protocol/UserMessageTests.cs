@@ -49,7 +49,7 @@ public sealed class UserMessageTests
     }
 
     [Fact]
-    public void ACL_response_is_grouped_by_user_and_skips_groups_and_unknown_operations()
+    public void ACL_response_is_grouped_by_principal_and_skips_unknown_operations()
     {
         const string Group = "08 47726f75703a61"; // Group:a
         var acls = AclsMessage
@@ -62,8 +62,20 @@ public sealed class UserMessageTests
                 )
             );
 
-        Assert.Equal(["anna"], acls.Keys);
+        Assert.Equal(["(Group:a)", "anna"], acls.Keys.Order(StringComparer.Ordinal));
         Assert.Equal(WriteAcl, Assert.Single(acls["anna"]));
+    }
+
+    [Fact]
+    public void ACL_with_an_unknown_resource_type_is_returned_separately()
+    {
+        var response = AclsMessage.All.Read(
+            3,
+            Bytes($"{ResponseHeader} 0000 00 02 63 {Orders} 04 02 {UserAnna} 02 2a 04 03 00 00 00")
+        );
+
+        Assert.Empty(response.ByUser);
+        Assert.Equal(new UnknownAcl("anna", 99, WriteAcl.Resource.Name!, 4, 4), Assert.Single(response.Unknown));
     }
 
     [Fact]
