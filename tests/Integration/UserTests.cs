@@ -1,5 +1,7 @@
 using System.Text;
+using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Integration.Fixtures;
@@ -62,7 +64,7 @@ public abstract class UserTests(LivePlatform platform, ITestOutputHelper output)
                 "the password to be rotated"
             );
             Assert.NotEqual(password, await ReadPasswordAsync());
-            await AssertNotLeakedAsync(password, await ReadPasswordAsync());
+            await AssertNotLeakedAsync(User, password, await ReadPasswordAsync());
 
             await Platform.PushAsync(Files(("guests/anna.yaml", null)), "Let anna go");
             await Eventually.TrueAsync(
@@ -73,6 +75,61 @@ public abstract class UserTests(LivePlatform platform, ITestOutputHelper output)
             await Eventually.TrueAsync(
                 async () => await Platform.Api.GetAsync(Secret, default) is null,
                 "the user's Secret to be deleted"
+            );
+        });
+
+    /// <summary>The worker checks for the end of a grace period only once a minute.</summary>
+    [SkippableFact]
+    [Trait("Category", "Soak")]
+    public Task Graceful_rotation_revokes_the_previous_password_without_drift() =>
+        RunOnPlatformAsync(async () =>
+        {
+            var manifest = UserManifest
+                .Replace("anna", "bob", StringComparison.Ordinal)
+                .Replace("scram-sha-512", "scram-sha-512, rotation: {gracePeriod: 5s}", StringComparison.Ordinal);
+            await Platform.PushAsync(
+                Files(("guests/cluster.yaml", ClusterManifest), ("guests/bob.yaml", manifest)),
+                "Let bob in"
+            );
+            await WaitForReadyAsync("KafkaUser", "bob");
+
+            await Platform.Kubectl.GetAsync(
+                default,
+                "-n",
+                "streaming",
+                "annotate",
+                "kafkauser",
+                "bob",
+                "gitopskafka.io/rotate=2027-01"
+            );
+            await Eventually.TrueAsync(
+                async () =>
+                    CredentialsStatus.Read(await GetLiveAsync(KeyOf("KafkaUser", "bob")))
+                        is { ActiveUserName: "bob_alt", Previous: null },
+                "the grace period to end",
+                TimeSpan.FromMinutes(3)
+            );
+
+            var users = await Platform.Admin.DescribeUsersAsync(null, default);
+            Assert.Equal(users["bob_alt"] with { Iterations = null }, users["bob"]);
+            Assert.Equal(4096, users["bob_alt"].Iterations);
+            var secret = await GetLiveAsync(KeyOf(ResourceType.Secrets, "bob"));
+            Assert.Equal(
+                ("bob_alt", null),
+                (SecretText.Read(secret, "username"), SecretText.Read(secret, "next-password"))
+            );
+            Assert.Null(secret.Annotation("gitopskafka.io/rotated-at"));
+            await AssertNotLeakedAsync(KeyOf("KafkaUser", "bob"), SecretText.Read(secret, "password")!);
+
+            await Platform.PushAsync(Files(("guests/bob.yaml", null)), "Let bob go");
+            await Eventually.TrueAsync(
+                async () =>
+                    !(await Platform.Admin.DescribeUsersAsync(null, default)).Keys.Intersect(["bob", "bob_alt"]).Any(),
+                "both names to be removed from Kafka"
+            );
+            Assert.DoesNotContain(
+                Platform.Events.All.Select(arrival => arrival.Envelope.Data).OfType<PlatformEvent.DriftDetected>(),
+                drift => drift.Resource.Name == "bob"
             );
         });
 
@@ -113,13 +170,13 @@ public abstract class UserTests(LivePlatform platform, ITestOutputHelper output)
         );
 
     /// <summary>Asserts that no password appears in a log, in an event or in the resource.</summary>
-    private async Task AssertNotLeakedAsync(params string[] passwords)
+    private async Task AssertNotLeakedAsync(ObjectKey user, params string[] passwords)
     {
         var texts = new List<string>
         {
             Platform.Worker.Log,
             Platform.Reconciler.Log,
-            (await GetLiveAsync(User)).Json.GetRawText(),
+            (await GetLiveAsync(user)).Json.GetRawText(),
         };
         texts.AddRange(
             (await Platform.AuditLog.ReadRecordsAsync()).Select(record => Encoding.UTF8.GetString(record.Bytes.Span))
