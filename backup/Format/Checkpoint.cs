@@ -44,8 +44,8 @@ internal sealed record Checkpoint
     public IReadOnlyList<QuotaState> Quotas { get; init; } = [];
 
     /// <summary>
-    /// Which of <see cref="AclsPart"/> and <see cref="QuotasPart"/> are empty because Kafka rejected the request. Null if
-    /// both were read.
+    /// Which of <see cref="AclsPart"/> and <see cref="QuotasPart"/> are empty because Kafka rejected the request.
+    /// Null if both were read.
     /// </summary>
     public IReadOnlyList<string>? Unreadable { get; init; }
 

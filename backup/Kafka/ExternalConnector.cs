@@ -38,7 +38,7 @@ internal sealed class ExternalConnector(ExternalTarget target, TimeProvider time
         }
     }
 
-    /// <summary>The ambient identity is that of this pod, whose ServiceAccount is in the resource's namespace.</summary>
+    /// <summary>The ambient identity is that of this pod, which runs in the namespace of its resource.</summary>
     private static ResolvedConnection Resolve(ExternalTarget target) =>
         new ConnectionSecrets(name => ReadSecret(target.SecretsFolder, name)).Resolve(
             target.Connection,

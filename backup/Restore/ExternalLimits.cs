@@ -1,6 +1,5 @@
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Platform.Backups;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Rules;
 
@@ -16,7 +15,7 @@ internal static class ExternalLimits
         if (target is { IsReadOnly: true })
         {
             throw new BackupException(
-                ExternalReasons.ObserveOnly,
+                BackupReasons.ObserveOnly,
                 $"The restore waits, because the mode of {target.Resource} is Observe. Set its spec.mode to Manage."
             );
         }
@@ -33,7 +32,7 @@ internal static class ExternalLimits
         if (foreign.ToList() is [_, ..] names)
         {
             throw new BackupException(
-                ExternalReasons.NotOwned,
+                BackupReasons.NotOwned,
                 $"The restore would write to {RestoreErrors.List(names)}, which {target.Resource} does not own. "
                     + "Exclude or rename those topics, or add a prefix to spec.ownership.topicPrefixes. "
                     + "To omit a schema topic, set schemas to false."

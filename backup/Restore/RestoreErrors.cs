@@ -3,7 +3,6 @@ using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Platform.Backups;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Backup.Restore;
@@ -30,7 +29,7 @@ internal static class RestoreErrors
         failure.Reason
             is BackupReasons.StorageAccessDenied
                 or BackupReasons.EncryptionKeyInvalid
-                or ExternalReasons.ObserveOnly;
+                or BackupReasons.ObserveOnly;
 
     public static BackupException Canceled(string id) =>
         new(

@@ -12,6 +12,8 @@ public static class BackupReasons
     public const string GroupActive = nameof(GroupActive);
     public const string KafkaRequestFailed = nameof(KafkaRequestFailed);
     public const string LogTruncated = nameof(LogTruncated);
+    public const string NotOwned = nameof(NotOwned);
+    public const string ObserveOnly = nameof(ObserveOnly);
     public const string PartitionUnavailable = nameof(PartitionUnavailable);
     public const string RestoreCanceled = nameof(RestoreCanceled);
     public const string RestoreInvalid = nameof(RestoreInvalid);

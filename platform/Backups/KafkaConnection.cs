@@ -1,6 +1,6 @@
 namespace GitOpsKafka.Platform.Backups;
 
-/// <summary>How a backup or a restore connects to Kafka. Without files or a target, it uses plaintext. Immutable.</summary>
+/// <summary>How a backup or a restore connects to Kafka. The default is plaintext. Immutable.</summary>
 public sealed record KafkaConnection
 {
     /// <summary>Comma-separated <c>host:port</c> addresses.</summary>

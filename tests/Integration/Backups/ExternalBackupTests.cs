@@ -96,14 +96,14 @@ public sealed class ExternalBackupTests : IAsyncLifetime, IDisposable
         await pod.StartAsync(RestoreTo("billing.copy"), observed, secret);
         var waiting = await pod.Process.WaitForAsync(report => report.Fault is not null);
         Assert.Equal(
-            (ExternalReasons.ObserveOnly, RestorePhase.Pending),
+            (BackupReasons.ObserveOnly, RestorePhase.Pending),
             (waiting.Fault!.Reason, waiting.Restore!.Phase)
         );
         var canceled = await WaitForEndAsync(pod, new SyncRequest { Cancel = true });
         Assert.Equal(BackupReasons.RestoreCanceled, canceled.Fault?.Reason);
 
         await pod.StartAsync(RestoreTo("search.copy"), cluster, secret);
-        Assert.Equal(ExternalReasons.NotOwned, (await WaitForEndAsync(pod)).Fault?.Reason);
+        Assert.Equal(BackupReasons.NotOwned, (await WaitForEndAsync(pod)).Fault?.Reason);
 
         var withAcls = RestoreTo("billing.copy");
         await pod.StartAsync(withAcls with { Spec = withAcls.Spec with { Acls = true } }, cluster, secret);

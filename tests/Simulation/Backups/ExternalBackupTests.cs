@@ -3,7 +3,7 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Simulation.Backups;
 
-/// <summary>Tests the backup of an external cluster from Git to its status, with the real reconciler and worker.</summary>
+/// <summary>Tests the backup of an external cluster with the real reconciler and worker.</summary>
 public sealed class ExternalBackupTests
 {
     private const string ClusterYaml = """

@@ -7,7 +7,7 @@ namespace GitOpsKafka.Platform.Kinds.Backups.Rendering;
 /// <summary>Derives from an ExternalKafkaCluster what the pods of a backup or a restore may do on it. Pure.</summary>
 internal static class ExternalTargets
 {
-    /// <summary>The cluster ID is empty until the cluster has a pinned one, and no pod is rendered until then.</summary>
+    /// <summary>The cluster ID is empty until it is pinned, and no pod is rendered until then.</summary>
     public static ExternalTarget Of(ExternalKafkaCluster cluster) =>
         new()
         {
@@ -26,15 +26,15 @@ internal static class ExternalTargets
     public static string? FindDrillProblem(ExternalKafkaCluster cluster) =>
         Of(cluster) switch
         {
-            { IsReadOnly: true } target =>
-                $"no drill runs, because the mode of {target.Resource} is Observe; set it to Manage, or remove spec.drill",
+            { IsReadOnly: true } target => $"no drill runs, because the mode of {target.Resource} is Observe; "
+                + "set it to Manage, or remove spec.drill",
             var target when !target.AllowsDrills() =>
                 $"no drill runs, because {target.Resource} does not own the scratch topics; "
                     + $"add \"{DrillSettings.TopicPrefix}\" to its spec.ownership.topicPrefixes",
             _ => null,
         };
 
-    /// <summary>A prefix that is empty or has an asterisk violates rule EK-01, and must not widen the selection.</summary>
+    /// <summary>A prefix that is empty or has an asterisk (see EK-01) must not widen the selection.</summary>
     private static NameSelection? SelectionOf(IReadOnlyList<string>? prefixes)
     {
         if (prefixes is null)

@@ -84,8 +84,8 @@ internal static class OAuthSettings
 
     /// <summary>
     /// Returns the JAAS entry, which contains no text from the manifest except the listener's name. Its options
-    /// configure TLS for the JWKS endpoint. If the entry has options, the login module requires a subject for a token of
-    /// its own. The broker never sends that token, because nodes do not connect to client listeners.
+    /// configure TLS for the JWKS endpoint. If the entry has options, the login module requires a subject for a token
+    /// of its own. The broker never sends that token, because nodes do not connect to client listeners.
     /// </summary>
     private static string Jaas(ListenerView listener, ListenerOAuth oauth) =>
         oauth.CaSecretRef is null

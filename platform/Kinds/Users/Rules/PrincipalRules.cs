@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Users.Rules;
 
-/// <summary>KU-30, KU-31 and KU-50: validates a KafkaUser that names a principal whose credentials exist elsewhere.</summary>
+/// <summary>KU-30, KU-31 and KU-50: validates a KafkaUser whose credentials exist elsewhere.</summary>
 internal static class PrincipalRules
 {
     public static IEnumerable<Rule> All { get; } =
