@@ -25,7 +25,7 @@ public sealed class MirrorTests(RealPlatform platform, ITestOutputHelper output)
     private const string Mirror = "kafkamirror/legacy";
     private const string SourceVersion = "3.9.2";
 
-    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(7);
 
     /// <summary>The time that the guide allows for the last commit or record to be reported.</summary>
     private static readonly TimeSpan SyncTime = TimeSpan.FromSeconds(30);

@@ -23,6 +23,7 @@ internal static class MirrorManifests
           listeners:
             - {name: login, port: 9093, tls: true, authentication: {type: scram-sha-512}}
             - {name: outside, port: 9094, type: nodeport, tls: true, authentication: {type: scram-sha-512}}
+          internalTls: true
           authorization: {type: simple}
           config: {offsets.topic.replication.factor: 1, offsets.topic.num.partitions: 4}
         ---

@@ -104,13 +104,13 @@ internal sealed partial class LegacyKafka : IAsyncDisposable
         // The password is escaped once for JAAS and once for the properties file.
         var quoted = Password.Replace(@"\", @"\\\\").Replace("\"", @"\\""");
         var logins = string.Join(' ', Users.Select(user => $"user_{user}=\"{quoted}\""));
-        var listeners =
-            $"PLAINTEXT://{Broker.BootstrapServers},CONTROLLER://{Broker.ControllerAddress},SECURE://{SecureAddress}";
+        var listeners = (await File.ReadAllLinesAsync(Broker.SettingsFile))
+            .Where(line => line.Split('=')[0] is "listeners" or "advertised.listeners")
+            .Select(line => $"{line},SECURE://{SecureAddress}");
         await File.AppendAllLinesAsync(
             Broker.SettingsFile,
             [
-                $"listeners={listeners}",
-                $"advertised.listeners={listeners}",
+                .. listeners,
                 "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SECURE:SASL_SSL",
                 "listener.name.secure.sasl.enabled.mechanisms=PLAIN",
                 "listener.name.secure.plain.sasl.jaas.config="
