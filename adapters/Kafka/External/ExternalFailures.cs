@@ -38,13 +38,21 @@ internal static class ExternalFailures
         };
     }
 
-    private static KafkaAdminException Denied(KafkaAdminException failure, string where) =>
-        With(
+    /// <summary>
+    /// Omits the broker's text after the name of the error. It can describe the connection, and a message that differs
+    /// for each request would rewrite the status each time.
+    /// </summary>
+    private static KafkaAdminException Denied(KafkaAdminException failure, string where)
+    {
+        var error = $": {(ErrorCode)failure.Code!.Value}";
+        var operation = failure.Message.Split(error)[0];
+        return With(
             failure,
             isRejection: true,
             ExternalReasons.PermissionDenied,
-            $"{failure.Message.TrimEnd('.')}; grant the principal of GitOpsKafka this operation {where}"
+            $"{operation}{error}; grant the principal of GitOpsKafka this operation {where}"
         );
+    }
 
     private static KafkaAdminException With(
         KafkaAdminException failure,

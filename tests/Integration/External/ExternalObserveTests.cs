@@ -52,7 +52,7 @@ public sealed class ExternalObserveTests(OldServerPlatform platform, ITestOutput
 
             await SetRetentionAsync(tools, 3_600_000);
             await team.WaitForUnblockedAsync(Ledger);
-            await team.PushAsync(null);
+            await team.PruneAsync();
             await team.WaitForDeletionAsync(LegacyCluster);
 
             var added = (await tools.ReadMetadataRecordsAsync()).Skip(before.Count).ToList();
@@ -86,7 +86,8 @@ public sealed class ExternalObserveTests(OldServerPlatform platform, ITestOutput
     private static Task<string> SetRetentionAsync(KafkaTools tools, int milliseconds) =>
         tools.ConfigsAsync("--alter", "--topic", "ledger", "--add-config", $"retention.ms={milliseconds}");
 
-    private Task<ToolRun> PlanAsync(string manifests) => RunCliAsync(manifests, "plan", "-", "--with-kafka");
+    private Task<ToolRun> PlanAsync(string manifests) =>
+        RunCliAsync(manifests, "plan", "-", "--with-kafka", "--source", "platform");
 
     private async Task<ToolRun> RunCliAsync(string? input, params string[] arguments)
     {

@@ -55,7 +55,7 @@ public sealed class ExternalRejectionTests(OldServerPlatform platform, ITestOutp
             await Task.Delay(TimeSpan.FromTicks(Math.Max(0, (Window - watch.Elapsed).Ticks)));
             AssertFewRequests(tools, watch.Elapsed);
             Assert.Matches(@"PartitionCount: 2\s", await tools.TopicsAsync("--describe", "--topic", "app.fine"));
-            Assert.Empty(team.Events.OfType<PlatformEvent.DriftDetected>());
+            await team.WaitForAsync("KafkaUser/reader", "Stalled", "PermissionDenied", TimeSpan.FromSeconds(20));
 
             await tools.AllowAsync(principal, ["All"], "--topic", "*", "--cluster");
             watch.Restart();
@@ -63,8 +63,9 @@ public sealed class ExternalRejectionTests(OldServerPlatform platform, ITestOutp
             await team.WaitForDeletionAsync("KafkaTopic/app.old");
             Output.WriteLine($"recovered {watch.Elapsed.TotalSeconds:0} s after the grant");
 
-            await team.PushAsync(unchanged + team.Topic("app.new") + team.Topic("app.existing") + fine);
+            await team.PushAsync(unchanged + forbidden.Replace("-1", "3600000", StringComparison.Ordinal) + fine);
             await team.WaitForReadyAsync("KafkaTopic/app.new", "KafkaTopic/app.existing");
+            Assert.Empty(team.Events.OfType<PlatformEvent.DriftDetected>());
             Assert.Equal(
                 ["app.existing", "app.fine", "app.new", "hidden", "readonly"],
                 (await tools.TopicsAsync("--list")).Split('\n', StringSplitOptions.RemoveEmptyEntries)
@@ -79,7 +80,7 @@ public sealed class ExternalRejectionTests(OldServerPlatform platform, ITestOutp
             ("KafkaTopic/app.existing", "Blocked", "RefusedByKafka", RetentionPolicy.Message),
             ("KafkaTopic/readonly", "Blocked", "PermissionDenied", "create topic readonly"),
             ("KafkaTopic/hidden", "Blocked", "PermissionDenied", "describe topic hidden"),
-            ("KafkaUser/reader", "Blocked", "PermissionDenied", "on the cluster"),
+            ("KafkaUser/reader", "Blocked", "PermissionDenied", "describe ACLs: ClusterAuthorizationFailed; grant"),
             (LegacyCluster, "UsersReadable", "PermissionDenied", "on the cluster"),
         ];
         foreach (var (resource, condition, reason, text) in expected)

@@ -101,7 +101,7 @@ public sealed class ExternalSharingTests(OldServerPlatform platform, ITestOutput
             await team.WaitForReadyAsync("KafkaUser/app-new");
 
             // The same commit removes the cluster, which must stay until the user has lost its access.
-            await team.PushAsync(null);
+            await team.PruneAsync();
             await team.WaitForDeletionAsync(LegacyCluster);
             Assert.Collection(
                 (await tools.ReadMetadataRecordsAsync()).Skip(before.Count),

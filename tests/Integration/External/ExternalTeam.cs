@@ -82,6 +82,12 @@ internal sealed class ExternalTeam(LivePlatform platform, string @namespace) : I
         );
     }
 
+    /// <summary>Prunes all resources. It adds another cluster, because a commit without manifests deletes nothing.</summary>
+    public Task PruneAsync() =>
+        PushAsync(
+            Cluster(new KafkaConnectionSpec { BootstrapServers = platform.Kafka.BootstrapServers }, name: "spare")
+        );
+
     public Task<string> KubectlAsync(params IEnumerable<string> arguments) =>
         platform.Kubectl.GetAsync(default, ["--namespace", @namespace, .. arguments]);
 

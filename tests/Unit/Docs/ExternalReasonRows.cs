@@ -6,9 +6,29 @@ internal static class ExternalReasonRows
     public static readonly string[][] All =
     [
         [
+            "AmbientIdentityNotAllowed",
+            "The connection has no `secretRef`, and its namespace may not use the AWS identity of GitOpsKafka.",
+            "Set `authentication.secretRef`, or add the namespace to `Kafka:AmbientIdentityNamespaces`.",
+        ],
+        [
+            "AuthenticationFailed",
+            "The server rejected the password, the token or the client certificate.",
+            "Correct the Secret. GitOpsKafka reads it again without a restart.",
+        ],
+        [
             "Authorized",
             "The condition `UsersReadable` is true: ACLs, SCRAM credentials and quotas can be read.",
             "None.",
+        ],
+        [
+            "BrokerUnreachable",
+            "The host name does not resolve, or the broker refuses the connection or does not respond.",
+            "Check the address, the brokers' advertised listeners, firewalls and NetworkPolicies.",
+        ],
+        [
+            "CertificateUntrusted",
+            "The server's certificate has an unknown issuer or another host name, or has expired.",
+            "Correct `tls.caSecretRef`, its Secret or the address.",
         ],
         [
             "ClusterIdMismatch",
@@ -26,6 +46,11 @@ internal static class ExternalReasonRows
             "IgnoredByKafka",
             "Kafka accepted a change of the topic, but did not report it within 20 seconds.",
             "Remove the setting from the manifest, or stop the tool that reverts it.",
+        ],
+        [
+            "InvalidConnection",
+            "A setting, a certificate or a key of the connection is malformed.",
+            "Correct the field or the Secret that the message names.",
         ],
         [
             "NotOwned",
@@ -55,14 +80,29 @@ internal static class ExternalReasonRows
             "Grant the [permission](../guides/external-clusters.md#permissions). The change is retried within 5 minutes.",
         ],
         [
+            "ProtocolMismatch",
+            "The listener uses another security protocol or SASL mechanism.",
+            "Correct `tls` or `authentication.type`.",
+        ],
+        [
             "ReplicationFactorFixed",
             "The topic has another replication factor, and GitOpsKafka moves no replicas on an external cluster.",
             "Reassign the replicas with the cluster's own tools, or change or remove `spec.replicationFactor`.",
         ],
         [
+            "SecretNotFound",
+            "A Secret of the connection, or one of its keys, is missing or cannot be read.",
+            "Create it in the namespace of the resource that has the connection.",
+        ],
+        [
             "SelfLockout",
             "The change could end the access of GitOpsKafka itself.",
             "See [Lockout protection](../guides/external-clusters.md#lockout-protection).",
+        ],
+        [
+            "TokenRequestFailed",
+            "The token endpoint or the source of AWS credentials did not provide a token.",
+            "Check the endpoint, its CA and the credentials in the Secret.",
         ],
         [
             "TopicNotFound",

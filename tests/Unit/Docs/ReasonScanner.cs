@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Unit.Docs;
@@ -125,6 +126,7 @@ internal static partial class ReasonScanner
         // The names of these types are published as the reasons of Kubernetes events.
         reasons.UnionWith(CasesOf("CertificateStep"));
         reasons.UnionWith(CasesOf("Outcome").Select(outcome => $"Change{outcome}"));
+        reasons.UnionWith(Enum.GetNames<ConnectionFailure>());
         reasons.ExceptWith(NotReasons);
         return reasons;
     }
