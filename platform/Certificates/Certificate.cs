@@ -114,8 +114,8 @@ public sealed record Certificate
 
     internal static Certificate From(X509Certificate2 certificate) => new(certificate);
 
-    private static T? FindExtension<T>(X509Certificate2 certificate)
-        where T : X509Extension => certificate.Extensions.OfType<T>().FirstOrDefault();
+    private static TExtension? FindExtension<TExtension>(X509Certificate2 certificate)
+        where TExtension : X509Extension => certificate.Extensions.OfType<TExtension>().FirstOrDefault();
 
     private static ImmutableArray<string> ReadAlternativeNames(X509Certificate2 certificate) =>
         FindExtension<X509SubjectAlternativeNameExtension>(certificate) is { } names

@@ -13,4 +13,7 @@ public sealed record TopicListing(ImmutableSortedDictionary<string, TopicView> T
     /// <summary>The topics that Kafka refused to describe, each with the rejection.</summary>
     public ImmutableDictionary<string, KafkaAdminException> Unreadable { get; init; } =
         ImmutableDictionary<string, KafkaAdminException>.Empty;
+
+    /// <summary>Returns why a topic is unreadable, or null if it is not.</summary>
+    public IRequestFailure? FailureOf(string topic) => Unreadable.GetValueOrDefault(topic);
 }

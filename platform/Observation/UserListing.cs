@@ -26,5 +26,9 @@ public sealed record UserListing(ImmutableSortedDictionary<string, UserView> Use
     public IEnumerable<KafkaAdminException> Failures =>
         new[] { PasswordsFailure, AclsFailure, QuotasFailure }.OfType<KafkaAdminException>();
 
+    /// <summary>Returns the first failure among the ACLs and the other parts that a caller needs, or null.</summary>
+    public IRequestFailure? FindFailure(bool needsPasswords, bool needsQuotas) =>
+        AclsFailure ?? (needsPasswords ? PasswordsFailure : null) ?? (needsQuotas ? QuotasFailure : null);
+
     public UserView ViewOf(string user) => Users.GetValueOrDefault(user, UserView.None);
 }

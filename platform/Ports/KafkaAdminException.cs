@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Ports;
 
@@ -7,7 +8,8 @@ namespace GitOpsKafka.Platform.Ports;
 /// Whether the same request can never succeed, as with an invalid configuration value. Otherwise a retry may succeed.
 /// </param>
 public sealed class KafkaAdminException(bool isRejection, string message, Exception? inner = null)
-    : Exception(message, inner)
+    : Exception(message, inner),
+        IRequestFailure
 {
     public bool IsRejection => isRejection;
 

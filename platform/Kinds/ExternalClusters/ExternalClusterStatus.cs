@@ -4,7 +4,6 @@ using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;
 using GitOpsKafka.Platform.Status;
@@ -32,7 +31,7 @@ public static class ExternalClusterStatus
     {
         var cluster = ResourceJson.Read<ExternalKafkaCluster>(live.Json);
         var health = new Health.Ready(ExternalReasons.Connected, $"connected to Kafka cluster {view.ClusterId}");
-        ImmutableArray<CheckResult>? checks = access is null ? null : [CheckUsers(access.Users)];
+        ImmutableArray<CheckResult>? checks = access is null ? null : [CheckUsers(access.Users.Failures)];
         var status = WithHealth(live, cluster, health, checks, now);
         return status with
         {
@@ -44,7 +43,7 @@ public static class ExternalClusterStatus
     }
 
     /// <summary>Returns the status of a cluster that cannot be used. It keeps the pinned ID.</summary>
-    public static ExternalKafkaClusterStatus Failed(KubeObject live, KafkaAdminException failure, DateTimeOffset now) =>
+    public static ExternalKafkaClusterStatus Failed(KubeObject live, IRequestFailure failure, DateTimeOffset now) =>
         WithHealth(
             live,
             ResourceJson.Read<ExternalKafkaCluster>(live.Json),
@@ -95,12 +94,12 @@ public static class ExternalClusterStatus
         };
     }
 
-    private static CheckResult CheckUsers(UserListing users) =>
-        users.Failures.FirstOrDefault() is { } first
+    private static CheckResult CheckUsers(IEnumerable<IRequestFailure> failures) =>
+        failures.FirstOrDefault() is { } first
             ? CheckResult.Unhealthy(
                 UsersReadable,
                 ExternalReasons.Of(first),
-                string.Join("; ", users.Failures.Select(failure => failure.Message))
+                string.Join("; ", failures.Select(failure => failure.Message))
             )
             : CheckResult.Healthy(
                 UsersReadable,

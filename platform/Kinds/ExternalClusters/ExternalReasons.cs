@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
 
@@ -32,7 +32,7 @@ public static class ExternalReasons
         reason is PermissionDenied or RefusedByKafka or RefusedByRegistry or IgnoredByKafka;
 
     /// <summary>Returns the reason of a request that failed.</summary>
-    public static string Of(KafkaAdminException failure) =>
+    public static string Of(IRequestFailure failure) =>
         failure.Reason
         ?? failure.ConnectionFailure?.ToString()
         ?? (failure.IsRejection ? $"RefusedBy{failure.Server}" : $"{failure.Server}Unreachable");

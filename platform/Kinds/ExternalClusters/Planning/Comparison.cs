@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 
@@ -15,7 +15,7 @@ internal sealed record Comparison(ImmutableArray<Effect> Effects, ImmutableArray
     public BlockReason? Block { get; init; }
 
     /// <summary>The rejection of the request for the current state, or null if the state is known.</summary>
-    public KafkaAdminException? Unreadable { get; init; }
+    public IRequestFailure? Unreadable { get; init; }
 
     /// <summary>
     /// A reason of Stalled that describes the state on the server, such as a missing topic, and not a rejected change.

@@ -3,7 +3,6 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -19,7 +18,7 @@ internal static class ExternalTopicPlanning
             ? new TopicState(
                 cluster,
                 listing.Topics.GetValueOrDefault(topic.TopicName),
-                listing.Unreadable.GetValueOrDefault(topic.TopicName)
+                listing.FailureOf(topic.TopicName)
             )
             : null;
 
@@ -137,5 +136,5 @@ internal static class ExternalTopicPlanning
 
     /// <param name="View">Null if the topic does not exist or is unreadable.</param>
     /// <param name="Failure">Why the topic is unreadable, or null.</param>
-    internal sealed record TopicState(ExternalKafkaCluster Cluster, TopicView? View, KafkaAdminException? Failure);
+    internal sealed record TopicState(ExternalKafkaCluster Cluster, TopicView? View, IRequestFailure? Failure);
 }

@@ -3,7 +3,6 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -56,12 +55,10 @@ internal static class ExternalUserPlanning
             );
 
     /// <summary>Returns the rejected read that the plan needs. A user without a password needs no SCRAM API.</summary>
-    private static KafkaAdminException? FindFailure(ResourceDifference difference, KafkaUser user, UserListing listing)
+    private static IRequestFailure? FindFailure(ResourceDifference difference, KafkaUser user, UserListing listing)
     {
         var hasPassword = user.Spec.Authentication is not null || IsPasswordManaged(difference);
-        return listing.AclsFailure
-            ?? (hasPassword ? listing.PasswordsFailure : null)
-            ?? (user.Spec.Quotas is null ? null : listing.QuotasFailure);
+        return listing.FindFailure(hasPassword, needsQuotas: user.Spec.Quotas is not null);
     }
 
     private static Comparison Compare(
