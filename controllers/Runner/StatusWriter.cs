@@ -76,17 +76,18 @@ internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time)
     /// the remaining status can ignore it.
     /// </summary>
     /// <param name="block">The condition; null to remove it.</param>
-    public Task WriteBlockAsync(KubeObject live, Condition? block, CancellationToken cancellationToken) =>
-        ApplyAsync(
-            live,
-            JsonSerializer.SerializeToElement(
-                block is null ? new object() : new { Conditions = new[] { block } },
-                ResourceJson.Options
-            ),
-            MetadataKeys.BlockManager,
-            resourceVersion: null,
-            cancellationToken
-        );
+    public Task WriteBlockAsync(KubeObject live, Condition? block, CancellationToken cancellationToken)
+    {
+        if (HasAtomicConditions(live))
+        {
+            var whole = WithBlock(StatusWithoutBlock(live)!.Value, block);
+            return ApplyAsync(live, whole, MetadataKeys.StatusManager, live.ResourceVersion, cancellationToken);
+        }
+
+        var status = block is null ? new object() : new { Conditions = new[] { block } };
+        var json = JsonSerializer.SerializeToElement(status, ResourceJson.Options);
+        return ApplyAsync(live, json, MetadataKeys.BlockManager, resourceVersion: null, cancellationToken);
+    }
 
     /// <returns>The updated resource, or the given one if its status was already equal.</returns>
     private async Task<KubeObject> WriteIfChangedAsync<T>(
@@ -100,7 +101,14 @@ internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time)
         if (StatusWithoutBlock(live) is { } liveStatus && JsonElement.DeepEquals(liveStatus, json))
             return live;
         var resourceVersion = isConditional ? live.ResourceVersion : null;
-        return await ApplyAsync(live, json, MetadataKeys.StatusManager, resourceVersion, cancellationToken);
+        var written = await ApplyAsync(live, json, MetadataKeys.StatusManager, resourceVersion, cancellationToken);
+
+        // A cached resource lacks the managed fields of its status, so only the response shows that the block was lost.
+        if (!live.IsConditionTrue(ReportedBlock.ConditionType) || !HasAtomicConditions(written))
+            return written;
+        resourceVersion = isConditional ? written.ResourceVersion : null;
+        var whole = WithBlock(json, BlockOf(live));
+        return await ApplyAsync(written, whole, MetadataKeys.StatusManager, resourceVersion, cancellationToken);
     }
 
     private Task<KubeObject> ApplyAsync(
@@ -125,6 +133,37 @@ internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time)
             new ApplyOptions(manager),
             cancellationToken
         );
+    }
+
+    /// <summary>
+    /// Returns whether an apply replaces all conditions instead of merging them by type. Kubernetes 1.20 does that for a
+    /// kind with an int-or-string field, because it then ignores the schema. Each write must then contain all conditions.
+    /// </summary>
+    private static bool HasAtomicConditions(KubeObject live) =>
+        live.At("status", "conditions")?.GetArrayLength() > 0
+        && live.At("metadata", "managedFields") is { } managers
+        && managers
+            .EnumerateArray()
+            .Any(manager =>
+                manager.TryGetProperty("fieldsV1", out var fields)
+                && fields.TryGetProperty("f:status", out var status)
+                && status.TryGetProperty("f:conditions", out var conditions)
+                && conditions.GetPropertyCount() == 0
+            );
+
+    private static Condition? BlockOf(KubeObject live) =>
+        live.At("status", "conditions")
+            ?.Deserialize<List<Condition>>(ResourceJson.Options)
+            ?.Find(condition => condition.Type == ReportedBlock.ConditionType);
+
+    private static JsonElement WithBlock(JsonElement status, Condition? block)
+    {
+        if (block is null)
+            return status;
+        var json = JsonObject.Create(status)!;
+        json["conditions"] ??= new JsonArray();
+        json["conditions"]!.AsArray().Add(JsonSerializer.SerializeToNode(block, ResourceJson.Options));
+        return JsonSerializer.SerializeToElement(json);
     }
 
     /// <summary>

@@ -41,6 +41,8 @@ public sealed class ExternalClusterTests(OldServerPlatform platform, ITestOutput
 
             await team.PushAsync(team.Cluster(connection, "mode: Observe") + resources);
             Assert.Contains("retention.ms", await team.WaitForAsync(Invoices, "Blocked", "DriftReportOnly"));
+            await team.WaitForAsync("KafkaUser/export", "Blocked", "DriftReportOnly");
+            await team.WaitForAsync("KafkaUser/export", "Ready", "Observed");
             await AssertReconcilerCanReadButNotWriteAsync(team);
             Assert.Equal(config, (await admin.DescribeTopicsAsync(["invoices"], default))["invoices"].Config);
 
