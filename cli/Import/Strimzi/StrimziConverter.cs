@@ -32,11 +32,9 @@ internal static class StrimziConverter
             _ when !resource.IsStrimzi => "it is not a resource of Strimzi",
             StrimziKinds.Bridge => "use a RestProxy, which has a different HTTP API",
             StrimziKinds.Rebalance => "use \"gitopskafka rebalance\"; scaling moves partitions automatically",
-            StrimziKinds.MirrorMaker => "MirrorMaker 1 is not supported",
+            StrimziKinds.MirrorMaker => "MirrorMaker 1 is not supported; use a KafkaMirror",
             StrimziKinds.Access => "the Secret of a KafkaUser contains the address and the client properties",
-            StrimziKinds.MirrorMaker2 => "run MirrorMaker's connectors on a KafkaConnect",
-            StrimziKinds.Connect or StrimziKinds.Connector when options.Target == ConversionTarget.External =>
-                "Strimzi continues to run it",
+            StrimziKinds.MirrorMaker2 when options.Target == ConversionTarget.External => "Strimzi continues to run it",
             _ when !StrimziKinds.Types.Any(type => type.Kind == resource.Kind) =>
                 "the kind is misspelled or has no equivalent",
             _ when !StrimziKinds.HasSupportedVersion(resource) => "only the API versions v1beta2 and v1 are supported",
@@ -87,6 +85,8 @@ internal static class StrimziConverter
         foreach (var user in conversion.All(StrimziKinds.User))
             new UserConverter(conversion, user).Convert();
         ConnectConverter.ConvertAll(conversion);
+        foreach (var mirrorMaker in conversion.All(StrimziKinds.MirrorMaker2))
+            new MirrorMakerConverter(conversion, mirrorMaker).Convert();
     }
 
     private static void Report(IEnumerable<StrimziResource> resources, ImportResult result)

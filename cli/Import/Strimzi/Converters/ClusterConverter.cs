@@ -24,6 +24,8 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
         }
 
         var version = ChooseVersion();
+        var listeners = ConvertListeners();
+        var hasOAuth = listeners.Any(listener => listener?["authentication"]?["oauth"] is not null);
         var spec = Json.Object(
             ("version", version.Text == Spec["version"].Text ? Spec["version"].Copy() : version.Text),
             ("controllers", nodes.ConvertControllers()),
@@ -31,7 +33,9 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
             ("rack", ConvertRack(Spec["rack"])),
             // Strimzi encrypts and authenticates the traffic between nodes by default.
             ("internalTls", true),
-            ("listeners", ConvertListeners()),
+            // Otherwise a token whose subject is the name of an internal user would be a super user.
+            ("isolateInternalPrincipals", hasOAuth ? true : null),
+            ("listeners", listeners),
             ("authorization", ConvertAuthorization(Spec["authorization"])),
             ("config", ConvertConfig(version)),
             ("metrics", PodConverter.ConvertMetrics(Spec["metricsConfig"]))
@@ -54,7 +58,9 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
     }
 
     private JsonArray ConvertListeners() =>
-        Json.List(Spec["listeners"].Items().Select(listener => new ListenerConverter(conversion, listener).Convert()))
+        Json.List(
+            Spec["listeners"].Items().Select(listener => new ListenerConverter(conversion, kafka, listener).Convert())
+        )
         ?? throw new CliException(
             $"{kafka.LocationOf(kafka.Root)}{kafka} has no list in spec.kafka.listeners; add its listeners"
         );
@@ -68,7 +74,7 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
     /// <summary>
     /// Any authorizer becomes Kafka's own, so that the new cluster is never more open than the old one.
     /// </summary>
-    private static JsonObject? ConvertAuthorization(InputField authorization)
+    private JsonObject? ConvertAuthorization(InputField authorization)
     {
         if (!authorization.Exists)
             return null;
@@ -81,15 +87,23 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
     }
 
     /// <summary>Strimzi names a certificate's principal by its subject, and GitOpsKafka by its common name.</summary>
-    private static JsonNode? ConvertSuperUser(InputField user) =>
-        CommonNameOnly().Match(user.Text ?? "") switch
-        {
-            { Success: true } subject => user.As(subject.Groups["name"].Value),
-            _ when user.Text?.Contains('=') == true => user.Drop(
+    private JsonNode? ConvertSuperUser(InputField entry)
+    {
+        var subject = CommonNameOnly().Match(entry.Text ?? "");
+        var name = subject.Success ? subject.Groups["name"].Value : entry.Text;
+        if (name?.Contains('=') == true)
+            return entry.Drop(
                 "GitOpsKafka identifies a certificate only by its common name; add that name if it is unique"
-            ),
-            _ => user.Copy(),
-        };
+            );
+        var namesake = conversion
+            .All(StrimziKinds.User)
+            .FirstOrDefault(user => user.Name == name && ClusterReferences.KafkaOf(conversion, user) == kafka);
+        if (namesake is not null && UserConverter.HasCertificate(namesake) != subject.Success)
+            return entry.Drop(
+                $"it would make {namesake} a super user, although Strimzi gives that user another principal"
+            );
+        return entry.As(name);
+    }
 
     private JsonObject? ConvertConfig(KafkaVersion version)
     {

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Cli.Import.Strimzi.Input;
 using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 
 namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
@@ -21,7 +22,13 @@ internal sealed class ConnectorConverter(Conversion conversion, StrimziResource 
         var config = Spec["config"].Entries().Where(entry => !HasOwnField(entry)).ToList();
         var preserved = secrets is null ? config.FindAll(ConfigConverter.IsSecret) : [];
         var spec = Json.Object(
-            ("connectRef", Json.Object(("name", connector.ClusterLabel.As(conversion.NameOf(connect))))),
+            (
+                "connectRef",
+                Json.Object(
+                    ("kind", conversion.IsExternal ? ExternalKafkaConnect.KindName : null),
+                    ("name", connector.ClusterLabel.As(conversion.NameOf(connect)))
+                )
+            ),
             ("class", Spec["class"].Or(Spec["config"]["connector.class"]).Copy()),
             ("tasksMax", ConvertTasksMax()),
             ("state", ConvertState(Spec)),

@@ -6,7 +6,7 @@ namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 /// <summary>
 /// Converts a listener. If a part of it is not supported, the new listener accepts fewer clients and never more.
 /// </summary>
-internal sealed class ListenerConverter(Conversion conversion, InputField listener)
+internal sealed class ListenerConverter(Conversion conversion, StrimziResource kafka, InputField listener)
 {
     public JsonObject? Convert()
     {
@@ -50,8 +50,10 @@ internal sealed class ListenerConverter(Conversion conversion, InputField listen
         var type = authentication["type"];
         if (type.Text is "tls" or "scram-sha-512")
             return Json.Object(("type", type.Text == "tls" ? type.As("mtls") : type.Copy()));
+        if (new OAuthListenerConverter(conversion, kafka, listener).Convert() is { } oauth)
+            return Json.Object(("type", type.As("oauth")), ("oauth", oauth));
         authentication.Drop(
-            "GitOpsKafka supports mtls and scram-sha-512; the new listener requires "
+            "GitOpsKafka supports mtls, scram-sha-512 and oauth with a JWKS endpoint; the new listener requires "
                 + "scram-sha-512, so that it is not anonymous"
         );
         return Json.Object(("type", "scram-sha-512"));

@@ -37,13 +37,17 @@ internal sealed class UserConverter(Conversion conversion, StrimziResource user)
         return user.Status["secret"].Text ?? prefix + user.Name;
     }
 
+    /// <summary>Returns whether the user's principal in Strimzi is <c>CN=NAME</c> instead of its name.</summary>
+    public static bool HasCertificate(StrimziResource user) =>
+        user.Spec["authentication"]["type"].Text is "tls" or "tls-external";
+
     /// <summary>Names the existing principal, so that GitOpsKafka manages no credential for it.</summary>
     private void AddPrincipal(JsonObject spec)
     {
         var type = Authentication["type"];
         spec["principal"] = type.Text switch
         {
-            "tls" or "tls-external" => type.As($"User:CN={user.Name}"),
+            _ when HasCertificate(user) => type.As($"User:CN={user.Name}"),
             "scram-sha-512" => type.As($"User:{user.Name}"),
             _ => $"User:{user.Name}",
         };

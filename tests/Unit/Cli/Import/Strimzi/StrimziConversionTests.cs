@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Cli.Import;
+using GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Import.Strimzi;
 
@@ -25,6 +26,14 @@ public sealed class StrimziConversionTests
 
         Assert.Equal("kafka-checkout", (string?)user["authentication"]!["password"]!["secretKeyRef"]!["name"]);
         Assert.Equal("checkout-orders-new", (string?)user["secret"]!["name"]);
+    }
+
+    [Fact]
+    public void User_does_not_become_a_super_user_because_another_principal_has_its_name()
+    {
+        var superUsers = SpecOf(Convert("kraft", "new"), "orders-new")["authorization"]!["superUsers"]!.AsArray();
+
+        Assert.Equal(["admin", "operations"], superUsers.Select(user => (string?)user));
     }
 
     [Fact]
@@ -66,6 +75,17 @@ public sealed class StrimziConversionTests
         Assert.Equal("connect-cluster", (string?)connect["groupId"]);
         Assert.NotNull(connect["trustedCertificates"]);
     }
+
+    [Theory]
+    [InlineData(".*", "*")]
+    [InlineData(@"orders\..*|payments", "orders.* payments")]
+    [InlineData("^clicks$, audit-.*-v1", "clicks audit-*-v1")]
+    [InlineData(@"orders\.*", null)]
+    [InlineData("(a|b)-events", null)]
+    [InlineData("orders-[0-9]+", null)]
+    [InlineData("orders{1,2}", null)]
+    public void Mirror_patterns_are_converted_only_if_an_asterisk_can_express_them(string regex, string? patterns) =>
+        Assert.Equal(patterns, MirrorPatterns.Convert(regex) is { } converted ? string.Join(' ', converted) : null);
 
     private static ImportResult Convert(string sample, string target) =>
         StrimziSamples.Convert(StrimziSamples.ReadObjects(sample), target);

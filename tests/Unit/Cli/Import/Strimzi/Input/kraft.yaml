@@ -26,7 +26,7 @@ spec:
           - namespaceSelector: {matchLabels: {team: shop}}
     authorization:
       type: simple
-      superUsers: [CN=admin, operations, "CN=auditor,O=Example"]
+      superUsers: [CN=admin, operations, "CN=auditor,O=Example", CN=billing, search]
     config:
       default.replication.factor: 3
       min.insync.replicas: 2
