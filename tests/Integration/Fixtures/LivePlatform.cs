@@ -39,6 +39,9 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
                 ?? parts.GitHttpsSkipReason
             : null;
 
+    /// <summary>Further arguments for the reconciler and the worker. Set them before the platform starts.</summary>
+    public IReadOnlyList<string> ExtraArguments { get; set; } = [];
+
     public string Kubeconfig => _modernServer?.KubeconfigPath ?? _controlPlane!.KubeconfigPath;
 
     public Kubectl Kubectl => _modernServer?.Kubectl ?? _controlPlane!.Kubectl;
@@ -199,6 +202,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
             .. ClusterNames.SelectMany(name =>
                 new[] { $"--Kafka:Bootstrap:KafkaCluster/streaming/{name}", Kafka.BootstrapServers }
             ),
+            .. ExtraArguments,
         ];
         Collector = isModern ? null : await OtlpReceiver.StartAsync();
         Reconciler = new ProductProcess(

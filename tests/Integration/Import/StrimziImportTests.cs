@@ -1,5 +1,4 @@
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Import;
 
@@ -30,8 +29,6 @@ public sealed class StrimziImportTests : IDisposable
         spec: {replicas: 1}
         """;
 
-    private const string AnyFields = "{type: object, x-kubernetes-preserve-unknown-fields: true}";
-
     private readonly TempFolder _folder = new("strimzi-import");
 
     [SkippableFact]
@@ -43,19 +40,7 @@ public sealed class StrimziImportTests : IDisposable
         var kubeconfig = $"--kubeconfig={server.KubeconfigPath}";
         var withoutStrimzi = await ImportAsync("none", kubeconfig);
 
-        // As in Strimzi 0.49 to 0.51, a Kafka has two versions, and v1 lacks the deprecated fields.
-        string[] definitions =
-        [
-            Definition("Kafka", Version("v1beta2", AnyFields), Version("v1", "{type: object}", isStored: false)),
-            Definition("KafkaTopic", Version("v1", AnyFields)),
-            Definition("KafkaBridge", Version("v1", AnyFields)),
-        ];
-        (await server.Kubectl.ApplyAsync(string.Join("\n---\n", definitions), default)).EnsureSuccess();
-        await server.Kubectl.WaitForCrdsAsync(default);
-        await Eventually.TrueAsync(
-            async () => (await server.Kubectl.ApplyAsync(Resources, default)).ExitCode == 0,
-            "the API server to accept Strimzi's resources"
-        );
+        await StrimziCrds.InstallAsync(server.Kubectl, ["KafkaTopic", "KafkaBridge"], Resources, "Kafka");
         await File.WriteAllTextAsync(_folder.File("strimzi.yaml"), Resources);
         (await server.Kubectl.RunAsync(default, "create", "serviceaccount", "guest", "-n", "default")).EnsureSuccess();
 
@@ -81,21 +66,6 @@ public sealed class StrimziImportTests : IDisposable
     }
 
     public void Dispose() => _folder.Dispose();
-
-    private static string Definition(string kind, params string[] versions) =>
-        $$"""
-            apiVersion: apiextensions.k8s.io/v1
-            kind: CustomResourceDefinition
-            metadata: {name: {{kind.ToLowerInvariant()}}s.kafka.strimzi.io}
-            spec:
-              group: kafka.strimzi.io
-              scope: Namespaced
-              names: {kind: {{kind}}, plural: {{kind.ToLowerInvariant()}}s}
-              versions: [{{string.Join(", ", versions)}}]
-            """;
-
-    private static string Version(string name, string schema, bool isStored = true) =>
-        $"{{name: {name}, served: true, storage: {isStored}, schema: {{openAPIV3Schema: {schema} }} }}";
 
     private List<(string Path, string Text)> FilesIn(string folder) =>
         [
