@@ -251,7 +251,7 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
                 (ApiPaths.Of(key with { Type = served }) + subresource).WithQuery(query)
             )
             {
-                Body = body(served),
+                Body = ApplyBody.Of(body(served)),
                 MediaType = ApiRequest.ApplyPatch,
             },
             response => response.OrThrow().ToObject(key.Type),
