@@ -42,17 +42,18 @@ internal static class HttpConnectionRules
     public static string? FindProblem(HttpConnectionSpec spec) =>
         CheckUrl(spec).Concat(CheckOAuth(spec)).Select(finding => $"{finding.Path}: {finding.Detail}").FirstOrDefault();
 
-    private static Uri? ParseUrl(HttpConnectionSpec spec) =>
-        Uri.TryCreate(spec.Url, UriKind.Absolute, out var url)
+    /// <summary>Returns the URL, or null if a connection cannot have it.</summary>
+    public static Uri? ParseUrl(string text) =>
+        Uri.TryCreate(text, UriKind.Absolute, out var url)
         && url is { Scheme: "http" or "https", UserInfo: "", Query: "", Fragment: "" }
-        && !spec.Url.Any(character => character == ',' || char.IsWhiteSpace(character))
+        && !text.Any(character => character == ',' || char.IsWhiteSpace(character))
             ? url
             : null;
 
     private static IEnumerable<Finding> CheckUrl(HttpConnectionSpec spec)
     {
         // The value is not printed, because it may contain credentials.
-        if (ParseUrl(spec) is not { } url)
+        if (ParseUrl(spec.Url) is not { } url)
         {
             yield return Finding
                 .InvalidWithoutValue(
@@ -98,7 +99,7 @@ internal static class HttpConnectionRules
 
     private static IEnumerable<Finding> CheckCleartext(HttpConnectionSpec spec)
     {
-        if (spec.Authentication is not null && ParseUrl(spec)?.Scheme == Uri.UriSchemeHttp)
+        if (spec.Authentication is not null && ParseUrl(spec.Url)?.Scheme == Uri.UriSchemeHttp)
         {
             yield return Finding.FieldRemark(
                 Connection.Field("url"),

@@ -12,6 +12,8 @@ internal sealed class KafkaSource(CliServices services) : IImportSource
     private const string DefaultTimeout = "1m";
 
     private readonly KafkaImport _kafka = new(services);
+    private readonly ServiceOptions _registry = new("registry", "the schema registry", services);
+    private readonly ServiceOptions _connect = new("connect", "the Connect cluster", services);
 
     private readonly Option<string?> _name = CommonOptions.Text(
         "--name",
@@ -52,6 +54,8 @@ internal sealed class KafkaSource(CliServices services) : IImportSource
     public void AddTo(Command command)
     {
         _kafka.AddTo(command);
+        _registry.AddTo(command);
+        _connect.AddTo(command);
         command.Add(_name);
         command.Add(_mode);
         command.Add(_includes);
@@ -65,8 +69,14 @@ internal sealed class KafkaSource(CliServices services) : IImportSource
         CancellationToken cancellationToken
     )
     {
-        if (!_kafka.IsRequested(parsed))
-            throw new CliException("specify what to import with --bootstrap-servers or --kafka-config");
+        var (registry, connect) = (_registry.Read(parsed), _connect.Read(parsed));
+        if (!_kafka.IsRequested(parsed) && registry is null && connect is null)
+        {
+            throw new CliException(
+                "specify what to import with --bootstrap-servers, --kafka-config, --registry-url or --connect-url"
+            );
+        }
+
         var scope = ReadScope(parsed, @namespace ?? DefaultNamespace);
         var timeout = ReadTimeout(parsed);
 
@@ -74,7 +84,13 @@ internal sealed class KafkaSource(CliServices services) : IImportSource
         result.NextSteps.Add(
             new NextStep("Create the namespace if it does not exist.", $"kubectl create namespace {scope.Namespace}")
         );
-        await _kafka.AddAsync(parsed, scope, timeout, result, cancellationToken);
+        if (_kafka.IsRequested(parsed))
+            await _kafka.AddAsync(parsed, scope, timeout, result, cancellationToken);
+        var serviceImport = new ServiceImport(scope, timeout, services.Time, result);
+        if (registry is not null)
+            await serviceImport.AddRegistryAsync(registry, cancellationToken);
+        if (connect is not null)
+            await serviceImport.AddConnectAsync(connect, cancellationToken);
 
         result.Notes.AddRange(scope.Filter.Unmatched.Select(option => $"{option} matched nothing."));
         result.NextSteps.Add(new NextStep("Review the files, commit them and push the commit."));
