@@ -113,10 +113,18 @@ internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<
         return config;
     }
 
-    /// <summary>librdkafka uses the same code if a connection only closes during the handshake.</summary>
     private static bool IsRejection(Error error) =>
-        error.Code is ErrorCode.Local_Authentication or ErrorCode.Local_Ssl
-        && !error.Reason.Contains(ErrorCode.Local_Transport.GetReason(), StringComparison.Ordinal);
+        error.Code switch
+        {
+            // librdkafka also uses these codes if a connection only closes during the handshake.
+            ErrorCode.Local_Authentication or ErrorCode.Local_Ssl => !error.Reason.Contains(
+                ErrorCode.Local_Transport.GetReason(),
+                StringComparison.Ordinal
+            ),
+            // With TLS 1.3, the alert about a client certificate arrives after the handshake.
+            ErrorCode.Local_Transport => error.Reason.Contains(" alert ", StringComparison.Ordinal),
+            _ => false,
+        };
 
     private void LogError(Error error)
     {
