@@ -16,4 +16,7 @@ public interface IRequestFailure
 
     /// <summary>Why no connection could be used, or null if the server responded.</summary>
     ConnectionFailure? ConnectionFailure { get; }
+
+    /// <summary>A one-word name for the type of server, such as <c>Kafka</c>.</summary>
+    string Server { get; }
 }
