@@ -34,17 +34,23 @@ internal static class KindNames
         throw new CliException($"unknown kind {name}; valid kinds are {string.Join(", ", known)}");
     }
 
-    /// <summary>Returns the kind, or null if the name is unknown or if several kinds end in that word.</summary>
+    /// <summary>Returns the kind, or null if the name is unknown or if unrelated kinds end in that word.</summary>
     public static ResourceKind? Find(string name)
     {
         var comparer = StringComparer.OrdinalIgnoreCase;
         if (ResourceKinds.All.FirstOrDefault(kind => NamesOf(kind).Contains(name, comparer)) is { } exact)
             return exact;
-        var matches = ResourceKinds.All.Where(kind =>
-            comparer.Equals(name, LastWord(kind, kind.Singular))
-            || comparer.Equals(name, LastWord(kind, kind.Type.Plural))
+        var matches = ResourceKinds
+            .All.Where(kind =>
+                comparer.Equals(name, LastWord(kind, kind.Singular))
+                || comparer.Equals(name, LastWord(kind, kind.Type.Plural))
+            )
+            .ToList();
+
+        // A kind keeps its word when a longer name ends in its own, as that of its external variant does.
+        return matches.Find(kind =>
+            matches.TrueForAll(other => other.Type.Kind.EndsWith(kind.Type.Kind, StringComparison.Ordinal))
         );
-        return matches.ToList() is [var only] ? only : null;
     }
 
     private static IEnumerable<string> NamesOf(ResourceKind kind) =>
