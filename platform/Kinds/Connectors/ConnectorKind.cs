@@ -93,7 +93,10 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
         related.WithSameKey((KafkaConnector)resource, ConnectorFieldRules.ByConnectorName);
 
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
-        reason.Code is PreservedConfig.PreservedConfigMissing or ServiceReasons.UndeclaredConfig
+        reason.Code
+            is PreservedConfig.PreservedConfigMissing
+                or PreservedConfig.PreservedConfigMasked
+                or ServiceReasons.UndeclaredConfig
             ? !IsServerObserved(live, observed)
             : ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
 

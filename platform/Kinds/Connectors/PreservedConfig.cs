@@ -12,6 +12,9 @@ public static class PreservedConfig
     /// <summary>The reason of a blocked change for which Kafka Connect does not have the preserved values.</summary>
     public const string PreservedConfigMissing = nameof(PreservedConfigMissing);
 
+    /// <summary>The reason of a blocked change for which Kafka Connect returns a mask instead of a value.</summary>
+    public const string PreservedConfigMasked = nameof(PreservedConfigMasked);
+
     private const string Redacted = "<redacted>";
     private const string Ellipsis = "…";
 
@@ -86,7 +89,7 @@ public static class PreservedConfig
         var isMasked = ValuesOf(connector, view).Any(setting => IsMask(setting.Value));
         return isMasked && !ConnectorConfig.ChangedKeys(connector, view).IsEmpty
             ? new BlockReason(
-                PreservedConfigMissing,
+                PreservedConfigMasked,
                 "Kafka Connect reports a mask instead of a preserved value, and a write would store that mask; "
                     + $"change the connector in Kafka Connect, {Remedy}"
             )

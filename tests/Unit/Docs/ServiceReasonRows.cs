@@ -16,8 +16,13 @@ internal static class ServiceReasonRows
             "Create the connector, or set `spec.mode` to `Manage`.",
         ],
         [
+            "PreservedConfigMasked",
+            "Kafka Connect returns a mask instead of a value that `spec.preservedConfig` must keep.",
+            "Make the change in Kafka Connect, or move the keys to `spec.config` as config provider references.",
+        ],
+        [
             "PreservedConfigMissing",
-            "The connector does not exist, or Kafka Connect masks a value that `spec.preservedConfig` must keep.",
+            "The connector does not exist, so the keys in `spec.preservedConfig` have no values.",
             "Make the change in Kafka Connect, or move the keys to `spec.config` as config provider references.",
         ],
         [
