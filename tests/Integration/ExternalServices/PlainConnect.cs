@@ -1,0 +1,111 @@
+using System.Net.Http.Headers;
+using System.Net.Http.Json;
+using System.Text;
+using GitOpsKafka.TestCluster;
+
+namespace GitOpsKafka.Tests.Integration.ExternalServices;
+
+/// <summary>
+/// A Connect worker that an administrator has configured, with basic authentication and a file provider.
+/// </summary>
+internal sealed class PlainConnect : IAsyncDisposable
+{
+    public const string User = "gitops";
+    public const string Password = "connect-login-815";
+
+    private readonly TempFolder _folder = new("plain-connect");
+    private readonly LoopbackPort _port = LoopbackPort.Reserve();
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
+    private readonly ChildProcess _process;
+
+    public PlainConnect(KafkaBroker broker)
+    {
+        _http.BaseAddress = Url;
+        var login = Convert.ToBase64String(Encoding.UTF8.GetBytes($"{User}:{Password}"));
+        _http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Basic", login);
+        var jaas = Write(
+            "jaas.conf",
+            "KafkaConnect { org.apache.kafka.connect.rest.basic.auth.extension.PropertyFileLoginModule required "
+                + $"file=\"{Write("users", $"{User}={Password}")}\"; }};"
+        );
+        _process = ChildProcess.Start(
+            "plain connect",
+            broker.Distribution.Java,
+            [
+                "-Xmx256m",
+                "-XX:TieredStopAtLevel=1",
+                $"-Djava.security.auth.login.config={jaas}",
+                "-cp",
+                Path.Combine(broker.Distribution.Home, "libs", "*"),
+                "org.apache.kafka.connect.cli.ConnectDistributed",
+                Write("worker.properties", WorkerConfig(broker)),
+            ],
+            _folder.File("connect.log")
+        );
+    }
+
+    public Uri Url => new($"http://{_port.Address}");
+
+    public Task WaitUntilReadyAsync() => _process.WaitUntilAsync(IsReadyAsync, TimeSpan.FromMinutes(4), default);
+
+    /// <summary>Writes a file that the worker can read, and returns its path.</summary>
+    public string Write(string name, string text)
+    {
+        File.WriteAllText(_folder.File(name), text);
+        return _folder.File(name);
+    }
+
+    public async Task PutAsync(string name, IReadOnlyDictionary<string, string> config)
+    {
+        using var response = await _http.PutAsJsonAsync($"connectors/{name}/config", config);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
+    }
+
+    public async Task<Dictionary<string, string>> GetConfigAsync(string name) =>
+        (await _http.GetFromJsonAsync<Dictionary<string, string>>($"connectors/{name}/config"))!;
+
+    public async Task<string[]> ListAsync() =>
+        [.. (await _http.GetFromJsonAsync<string[]>("connectors"))!.Order(StringComparer.Ordinal)];
+
+    public async ValueTask DisposeAsync()
+    {
+        await _process.DisposeAsync();
+        _http.Dispose();
+        _port.Dispose();
+        _folder.Dispose();
+    }
+
+    private string WorkerConfig(KafkaBroker broker) =>
+        $"""
+            bootstrap.servers={broker.BootstrapServers}
+            listeners={Url.GetLeftPart(UriPartial.Authority)}
+            group.id=plain-connect
+            config.storage.topic=plain-connect-configs
+            offset.storage.topic=plain-connect-offsets
+            status.storage.topic=plain-connect-status
+            config.storage.replication.factor=1
+            offset.storage.replication.factor=1
+            status.storage.replication.factor=1
+            offset.storage.partitions=1
+            status.storage.partitions=1
+            key.converter=org.apache.kafka.connect.storage.StringConverter
+            value.converter=org.apache.kafka.connect.storage.StringConverter
+            plugin.discovery=service_load
+            config.providers=file
+            config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider
+            rest.extension.classes=org.apache.kafka.connect.rest.basic.auth.extension.BasicAuthSecurityRestExtension
+            """;
+
+    private async Task<bool> IsReadyAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            using var response = await _http.GetAsync(new Uri("health", UriKind.Relative), cancellationToken);
+            return response.IsSuccessStatusCode;
+        }
+        catch (HttpRequestException)
+        {
+            return false; // The worker is not listening yet.
+        }
+    }
+}

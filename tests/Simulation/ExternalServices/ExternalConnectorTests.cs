@@ -1,0 +1,205 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Connect;
+
+namespace GitOpsKafka.Tests.Simulation.ExternalServices;
+
+public sealed class ExternalConnectorTests : ServiceScenario
+{
+    private const string Password = "opensesame-4711";
+    private const string Preserved = "preservedConfig: [db.login]";
+
+    private static readonly ResourceKey Legacy = ResourceKey.Parse("ExternalKafkaConnect/streaming/legacy");
+    private static readonly ResourceKey Export = ResourceKey.Parse("KafkaConnector/streaming/shop-export");
+    private static readonly ResourceKey Other = ResourceKey.Parse("KafkaConnector/streaming/shop-other");
+
+    private SimulatedConnect Connect => Platform.Environment.Connects.Group(Legacy);
+
+    [Fact]
+    public void Adoption_keeps_a_preserved_value_and_never_reports_it() =>
+        Platform.Run(async () =>
+        {
+            await WriteDirectlyAsync("orders");
+            await CommitAsync(Service(Legacy, "allowDeletion: true"), Connector(Export));
+            Assert.Contains("the manifest omits: \"db.login\"", await ConditionAsync(Export, "Blocked"));
+
+            // A connector that was never adopted is not deleted.
+            await CommitAsync(Service(Legacy, "allowDeletion: true"));
+            await CommitAsync(Service(Legacy), Connector(Export, Preserved));
+            await AssertReasonAsync(Export, "Ready", "ConnectorReady");
+            Assert.DoesNotContain("tasks.max", (await FindAsync(Export))!.Config.Keys);
+
+            await CommitAsync(Service(Legacy), Connector(Export, Preserved, table: "refunds"));
+            await WriteDirectlyAsync("manual", extra: $"{Password}-too");
+            await Platform.WaitAsync(minutes: 2);
+            var config = (await FindAsync(Export))!.Config;
+            Assert.Equal(
+                ("refunds", Password, false),
+                (config["table"], config["db.login"], config.ContainsKey("extra"))
+            );
+            Assert.Equal(2, Assert.Single(EventsOf<PlatformEvent.DriftDetected>(Export)).Deltas.Length);
+
+            Connect.FailTask(Export.Name, $"cannot log in with {Password}; retried with {Password[..8]}…");
+            await Platform.WaitAsync(minutes: 1);
+            Assert.Contains("with <redacted>; retried with <redacted>…", await ConditionAsync(Export, "Stalled"));
+            var reported = string.Join(
+                '\n',
+                Platform
+                    .Events.Select(published =>
+                        JsonSerializer.Serialize(published, published.GetType(), ResourceJson.Options)
+                    )
+                    .Concat(Platform.Environment.Trace.Lines)
+                    .Append($"{(await Platform.FindAsync(Export))!.Json}")
+            );
+            Assert.DoesNotContain(Password[..8], reported);
+        });
+
+    [Fact]
+    public void Missing_or_masked_preserved_value_blocks_the_write() =>
+        Platform.Run(async () =>
+        {
+            await CommitAsync(Service(Legacy), Connector(Export, Preserved));
+            await AssertReasonAsync(Export, "Blocked", "PreservedConfigMissing");
+            Assert.Null(await FindAsync(Export));
+
+            await WriteDirectlyAsync("manual", password: "********");
+            await Platform.WaitAsync(minutes: 1);
+            Assert.Contains("reports a mask", await ConditionAsync(Export, "Blocked"));
+            Assert.Equal("manual", (await FindAsync(Export))!.Config["table"]);
+
+            await WriteDirectlyAsync("manual");
+            await Platform.WaitAsync(minutes: 1);
+            await AssertReasonAsync(Export, "Ready", "ConnectorReady");
+            await AssertReasonAsync(Export, "Blocked", null);
+        });
+
+    [Fact]
+    public void Observe_reports_drift_and_neither_restarts_nor_deletes() =>
+        Platform.Run(async () =>
+        {
+            var observing = Service(Legacy, "mode: Observe, allowDeletion: true");
+            await WriteDirectlyAsync("orders");
+            await CommitAsync(observing, Connector(Export, $"{Preserved}, autoRestart: {{}}"), Connector(Other));
+            await AssertReasonAsync(Legacy, "Ready", "Connected");
+            await AssertReasonAsync(Export, "Ready", "ConnectorReady");
+            await AssertReasonAsync(Other, "Stalled", "ConnectorNotFound");
+
+            Connect.FailTask(Export.Name, "out of disk");
+            var requests = EventsOf<PlatformEvent.ChangeRequested>(Export).Count();
+            await Platform.WaitAsync(minutes: 6);
+            await AssertReasonAsync(Export, "Stalled", "ConnectorFailed");
+            Assert.Equal(requests, EventsOf<PlatformEvent.ChangeRequested>(Export).Count());
+
+            await WriteDirectlyAsync("manual");
+            await Platform.WaitAsync(minutes: 1);
+            Assert.Contains(
+                "differs from the manifest in connect.config[table]",
+                await ConditionAsync(Export, "Blocked")
+            );
+            Assert.Single(EventsOf<PlatformEvent.DriftDetected>(Export));
+
+            await CommitAsync(observing);
+            Assert.Null(await Platform.FindAsync(Export));
+            Assert.Equal("manual", Assert.Single(await Connect.DescribeConnectorsAsync(default)).Value.Config["table"]);
+        });
+
+    [Fact]
+    public void Rejected_connector_is_retried_with_a_backoff_until_it_is_accepted() =>
+        Platform.Run(async () =>
+        {
+            Connect.Rejection = "Failed to find any class that implements Connector";
+            await CommitAsync(Service(Legacy), Connector(Export));
+            await Platform.WaitAsync(minutes: 9);
+
+            await AssertReasonAsync(Export, "Blocked", "RefusedByKafka");
+            Assert.InRange(EventsOf<PlatformEvent.ChangeFailed>(Export).Count(), 3, 7);
+            Assert.Empty(EventsOf<PlatformEvent.DriftDetected>(Export));
+
+            Connect.Rejection = null;
+            await Platform.WaitAsync(minutes: 12);
+            await AssertReasonAsync(Export, "Ready", "ConnectorReady");
+            await AssertReasonAsync(Export, "Blocked", null);
+        });
+
+    [Fact]
+    public void Deletion_is_opt_in_and_precedes_that_of_the_cluster() =>
+        Platform.Run(async () =>
+        {
+            await CommitAsync(Service(Legacy), Connector(Export), Connector(Other));
+            await CommitAsync(Service(Legacy), Connector(Export));
+            Assert.Contains(
+                "keep connector shop-other in Kafka Connect",
+                EventsOf<PlatformEvent.ChangeApplied>(Other).Last().Effects
+            );
+
+            await CommitAsync(Service(Legacy, "allowDeletion: true"), Connector(Export));
+            await CommitAsync();
+
+            Assert.Null(await Platform.FindAsync(Legacy));
+            Assert.Equal([Other.Name], (await Connect.DescribeConnectorsAsync(default)).Keys);
+        });
+
+    [Fact]
+    public void Tenant_manages_only_its_prefix_and_loses_the_deletion_with_its_grant() =>
+        Platform.Run(async () =>
+        {
+            const string Grant =
+                "allowDeletion: true, tenants: "
+                + "[{namespaces: [shop], prefixes: [shop-], referencePrefixes: ['file:/shop/']}]";
+            await CommitAsync(Service(Legacy, Grant));
+
+            var granted = await ApplyAsTenantAsync("shop-feed", "${file:/shop/db:password}");
+            var foreign = await ApplyAsTenantAsync("bank-feed", "orders");
+            var prying = await ApplyAsTenantAsync("shop-spy", "${file:/bank/db:password}");
+
+            Assert.Equal([granted.Name], (await Connect.DescribeConnectorsAsync(default)).Keys);
+            Assert.Equal("${file:/shop/db:password}", (await FindAsync(granted))!.Config["table"]);
+            Assert.Contains("[TN-02]", await ConditionAsync(foreign, "Blocked"));
+            Assert.Contains("[TN-03]", await ConditionAsync(prying, "Blocked"));
+
+            await CommitAsync(Service(Legacy, "allowDeletion: true"));
+            await Platform.Environment.Kubernetes.DeleteAsync(ResourceKinds.ObjectOf(granted), null, default);
+            await Platform.WaitAsync(minutes: 1);
+            Assert.Null(await Platform.FindAsync(granted));
+            Assert.NotNull(await FindAsync(granted));
+        });
+
+    private static string Connector(ResourceKey key, string spec = "", string table = "orders") =>
+        Manifest(
+            key,
+            $"connectRef: {{kind: {Legacy.Kind}, name: legacy}}, class: TableSource, config: {{table: {table}}}, {spec}"
+        );
+
+    private async Task<ConnectorView?> FindAsync(ResourceKey connector) =>
+        (await Connect.DescribeConnectorsAsync(default)).GetValueOrDefault(connector.Name);
+
+    private Task WriteDirectlyAsync(string table, string password = Password, string? extra = null)
+    {
+        var config = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["name"] = Export.Name,
+            ["connector.class"] = "TableSource",
+            ["table"] = table,
+            ["db.login"] = password,
+        };
+        if (extra is not null)
+            config["extra"] = extra;
+        return Connect.ConfigureConnectorAsync(Export.Name, config, default);
+    }
+
+    private async Task<ResourceKey> ApplyAsTenantAsync(string name, string table)
+    {
+        await Platform.ApplyAsync(
+            ResourceKinds.Get(Export.Kind).Type,
+            $$"""
+            {"metadata": {"name": "{{name}}", "namespace": "shop"},
+             "spec": {"connectRef": {"kind": "{{Legacy.Kind}}", "name": "legacy", "namespace": "streaming"},
+               "class": "TableSource", "config": {"table": "{{table}}"} } }
+            """
+        );
+        await Platform.WaitAsync(seconds: 30);
+        return ResourceKey.Of(Export.Kind, "shop", name);
+    }
+}
