@@ -13,8 +13,9 @@ public sealed class MirrorAuthenticationTests
     [InlineData("4.3.1")]
     public async Task Mirror_reads_from_a_source_with_each_kind_of_authentication(string version)
     {
+        var kafka = MirrorEnvironment.RequireKafka(version);
         await using var source = await SecuredKafka.StartAsync(version);
-        await using var target = await KafkaBroker.StartNewAsync(default, source.Broker.Distribution);
+        await using var target = await KafkaBroker.StartNewAsync(default, kafka);
         await using var environment = new MirrorEnvironment(source.Broker, target);
         await environment.StartConnectAsync(
             $"-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls={source.Issuer.TokenEndpoint}"

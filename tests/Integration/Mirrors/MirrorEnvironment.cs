@@ -76,6 +76,19 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IAsyncDisposable
 
     public IConnectApi ConnectApi => _connect;
 
+    /// <summary>Returns a Kafka installation, or skips the test if there is none that includes MirrorMaker.</summary>
+    public static KafkaDistribution RequireKafka(string version)
+    {
+        var skipReason = TestDependencies.Current.KafkaVersionSkipReason(version);
+        Skip.If(skipReason is not null, skipReason);
+        var kafka = TestDependencies.Current.Kafka(version);
+        Skip.IfNot(
+            Directory.EnumerateFiles(Path.Combine(kafka.Home, "libs"), "connect-mirror-*.jar").Any(),
+            $"The installation of Kafka {version} does not include MirrorMaker."
+        );
+        return kafka;
+    }
+
     public IKafkaAdmin For(ResourceKey cluster) => cluster.Kind == KafkaCluster.KindName ? _targetAdmin : _sourceAdmin;
 
     /// <summary>Creates the target cluster and the KafkaConnect, and starts the Connect worker.</summary>

@@ -24,9 +24,7 @@ public sealed class MirrorTests
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
     public async Task Mirror_copies_records_and_group_offsets_and_follows_a_rotated_credential(string version)
     {
-        var skipReason = TestDependencies.Current.KafkaVersionSkipReason(version);
-        Skip.If(skipReason is not null, skipReason);
-        var kafka = TestDependencies.Current.Kafka(version);
+        var kafka = MirrorEnvironment.RequireKafka(version);
         var starting = LegacyKafka.StartAsync(kafka);
         await using var target = await KafkaBroker.StartNewAsync(default, kafka);
         await using var source = await starting;
