@@ -89,7 +89,12 @@ public abstract class DeletionTests(LivePlatform platform, ITestOutputHelper out
                 "the deletion to be reported as drift"
             );
             Output.WriteLine($"{detected.Resource}: {string.Join("; ", detected.Deltas)}");
-            await AssertEventReasonsAsync(name, "DeletingBrokers", "DeletingControllers", "TornDown");
+
+            // In a foreground deletion, the garbage collector can delete the nodes before the worker sees a stage.
+            await AssertEventReasonsAsync(
+                name,
+                cascade == "foreground" ? ["TornDown"] : ["DeletingBrokers", "DeletingControllers", "TornDown"]
+            );
         });
 
     [SkippableFact]
