@@ -76,7 +76,7 @@ public sealed class AuditLogReader(BusOptions options, ILogger<AuditLogReader> l
                 catch (KafkaException failure)
                     when (failure.Error.IsLocalError && _clients.FindRejection(consumer) is { } rejection)
                 {
-                    throw rejection;
+                    throw new KafkaException(rejection, failure);
                 }
             },
             cancellationToken

@@ -61,14 +61,12 @@ internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<
     /// only to the error handler.
     /// </summary>
     /// <param name="consumer">The consumer whose request failed. It must have no assignment.</param>
-    public KafkaException? FindRejection(IConsumer<string, byte[]> consumer)
+    public Error? FindRejection(IConsumer<string, byte[]> consumer)
     {
         _lastRejection = null;
         // A poll passes the queued errors to the handler.
         consumer.Consume(TimeSpan.FromMilliseconds(100));
-        return _lastRejection is { } reason
-            ? new KafkaException(new Error(ErrorCode.Local_Authentication, reason))
-            : null;
+        return _lastRejection is { } reason ? new Error(ErrorCode.Local_Authentication, reason) : null;
     }
 
     public ConsumerConfig ConsumerConfig(string groupId)

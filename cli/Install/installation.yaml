@@ -143,15 +143,19 @@ rules:
   resources:
   - gitsources
   - kafkaclusters
+  - externalkafkaclusters
   - kafkatopics
   - kafkausers
   - schemaregistries
+  - externalschemaregistries
   - schemas
   - kafkaconnects
+  - externalkafkaconnects
   - kafkaconnectors
   - restproxies
   - kafkabackups
   - kafkarestores
+  - kafkamirrors
   verbs:
   - list
   - watch
@@ -198,7 +202,10 @@ rules:
   - gitopskafka.io
   resources:
   - kafkaclusters
+  - externalkafkaclusters
   - schemaregistries
+  - externalschemaregistries
+  - externalkafkaconnects
   verbs:
   - get
 ---
@@ -214,15 +221,19 @@ rules:
   resources:
   - gitsources
   - kafkaclusters
+  - externalkafkaclusters
   - kafkatopics
   - kafkausers
   - schemaregistries
+  - externalschemaregistries
   - schemas
   - kafkaconnects
+  - externalkafkaconnects
   - kafkaconnectors
   - restproxies
   - kafkabackups
   - kafkarestores
+  - kafkamirrors
   verbs:
   - get
   - list
@@ -238,15 +249,19 @@ rules:
   resources:
   - gitsources
   - kafkaclusters
+  - externalkafkaclusters
   - kafkatopics
   - kafkausers
   - schemaregistries
+  - externalschemaregistries
   - schemas
   - kafkaconnects
+  - externalkafkaconnects
   - kafkaconnectors
   - restproxies
   - kafkabackups
   - kafkarestores
+  - kafkamirrors
   verbs:
   - list
   - watch
@@ -292,15 +307,19 @@ rules:
   resources:
   - gitsources
   - kafkaclusters
+  - externalkafkaclusters
   - kafkatopics
   - kafkausers
   - schemaregistries
+  - externalschemaregistries
   - schemas
   - kafkaconnects
+  - externalkafkaconnects
   - kafkaconnectors
   - restproxies
   - kafkabackups
   - kafkarestores
+  - kafkamirrors
   verbs:
   - get
   - list
@@ -312,15 +331,19 @@ rules:
   - gitopskafka.io
   resources:
   - kafkaclusters/status
+  - externalkafkaclusters/status
   - kafkatopics/status
   - kafkausers/status
   - schemaregistries/status
+  - externalschemaregistries/status
   - schemas/status
   - kafkaconnects/status
+  - externalkafkaconnects/status
   - kafkaconnectors/status
   - restproxies/status
   - kafkabackups/status
   - kafkarestores/status
+  - kafkamirrors/status
   verbs:
   - patch
 - apiGroups:
@@ -1125,15 +1148,19 @@ webhooks:
     resources:
     - gitsources
     - kafkaclusters
+    - externalkafkaclusters
     - kafkatopics
     - kafkausers
     - schemaregistries
+    - externalschemaregistries
     - schemas
     - kafkaconnects
+    - externalkafkaconnects
     - kafkaconnectors
     - restproxies
     - kafkabackups
     - kafkarestores
+    - kafkamirrors
     scope: Namespaced
   - apiGroups:
     - gitopskafka.io

@@ -25,7 +25,12 @@ public static class BootstrapAddresses
                 ? Uri.CheckHostName(host) == UriHostNameType.IPv6
                 : host.All(character => char.IsAsciiLetterOrDigit(character) || character is '.' or '-' or '_');
         return isHost
-            && ushort.TryParse(address.AsSpan(separator + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port)
+            && ushort.TryParse(
+                address.AsSpan(separator + 1),
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var port
+            )
             && port > 0;
     }
 }

@@ -67,8 +67,7 @@ public static class PemText
     /// <exception cref="CryptographicException">The certificate has no RSA or ECDSA private key.</exception>
     public static SensitiveText ExportKey(X509Certificate2 certificate)
     {
-        using var key =
-            (AsymmetricAlgorithm?)certificate.GetRSAPrivateKey()
+        using var key = (AsymmetricAlgorithm?)certificate.GetRSAPrivateKey()
             ?? certificate.GetECDsaPrivateKey()
             ?? throw new CryptographicException("The certificate has no RSA or ECDSA private key.");
         return new SensitiveText(key.ExportPkcs8PrivateKeyPem() + "\n");

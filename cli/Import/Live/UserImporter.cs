@@ -131,7 +131,7 @@ internal sealed class UserImporter(ImportScope scope, KafkaProvider provider, Im
                 .Select(entry => ConvertAcl(entry.Key.Resource, entry.Key.Permission, entry.Key.Host, entry)),
         ];
 
-    private static JsonNode ConvertAcl(
+    private static JsonObject ConvertAcl(
         AclResource resource,
         AclPermission permission,
         string host,

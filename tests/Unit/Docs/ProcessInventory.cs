@@ -19,7 +19,10 @@ internal sealed record ProcessInventory(List<(string Program, string Key)> Keys,
         {
             // The listener also sees the meters of tests that run at the same time, which are named after their class.
             var meter = instrument.Meter.Name;
-            if (meter.StartsWith("GitOpsKafka", StringComparison.Ordinal) && !meter.EndsWith("Tests", StringComparison.Ordinal))
+            if (
+                meter.StartsWith("GitOpsKafka", StringComparison.Ordinal)
+                && !meter.EndsWith("Tests", StringComparison.Ordinal)
+            )
                 instruments.TryAdd(instrument.Name, instrument);
         };
         listener.Start();

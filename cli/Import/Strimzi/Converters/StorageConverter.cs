@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Cli.Import.Strimzi.Input;
 
@@ -55,7 +56,7 @@ internal static class StorageConverter
 
     private static bool IsEphemeral(InputField volume) => !volume.Exists || volume["type"].Text == "ephemeral";
 
-    private static IEnumerable<InputField> VolumesOf(InputField storage) =>
+    private static ImmutableArray<InputField> VolumesOf(InputField storage) =>
         IsJbod(storage) ? storage["volumes"].Items() : [storage];
 
     private static int IdOf(InputField volume) => volume["id"].Integer ?? 0;

@@ -64,7 +64,7 @@ internal sealed class StrimziFileReader(CliServices services, string? defaultNam
         var buffer = new byte[64 << 10];
         while (await input.ReadAsync(buffer, cancellationToken) is > 0 and var count)
         {
-            content.Write(buffer, 0, count);
+            await content.WriteAsync(buffer.AsMemory(0, count), cancellationToken);
             if (content.Length > Limits.MaxFileBytes)
                 throw new CliException($"{name}: the input is larger than {Limits.MaxFileBytes >> 20} MiB; split it");
         }

@@ -1,3 +1,4 @@
+using System.Buffers;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -10,7 +11,7 @@ internal static class MirrorFieldRules
     private const string Immutable = "is immutable; create a KafkaMirror with a new name";
 
     /// <summary>Characters of regular expressions. A topic name cannot contain them.</summary>
-    private static readonly char[] RegexCharacters = ['\\', '|', '(', '[', '^', '$', '+', '?', ','];
+    private static readonly SearchValues<char> RegexCharacters = SearchValues.Create(@"\|([^$+?,");
 
     public static IEnumerable<Rule> All { get; } =
     [
@@ -48,7 +49,7 @@ internal static class MirrorFieldRules
         {
             foreach (var (index, pattern) in patterns.Index())
             {
-                if (string.IsNullOrEmpty(pattern) || pattern.IndexOfAny(RegexCharacters) >= 0 || pattern == ".*")
+                if (string.IsNullOrEmpty(pattern) || pattern.ContainsAny(RegexCharacters) || pattern == ".*")
                 {
                     yield return Finding.Invalid(
                         path.Field(field).Index(index),

@@ -209,7 +209,7 @@ public sealed class TenantGuardTests
             """
         );
 
-    private Task ShareAsync(string tenant) =>
+    private Task<KubeObject> ShareAsync(string tenant) =>
         _platform.ApplyAsync(
             OrdersCluster(
                 $$"""

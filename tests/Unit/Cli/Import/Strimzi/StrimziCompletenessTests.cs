@@ -110,7 +110,7 @@ public sealed class StrimziCompletenessTests
 
     private static string ManifestsOf(ImportResult result) => JsonSerializer.Serialize(result.Manifests);
 
-    private static JsonNode ChangedValueOf(JsonValue value) =>
+    private static JsonValue ChangedValueOf(JsonValue value) =>
         value.GetValueKind() switch
         {
             JsonValueKind.String => JsonValue.Create($"{value}x"),
