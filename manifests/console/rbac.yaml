@@ -22,9 +22,9 @@ rules:
     resources: [statefulsets]
     verbs: [list, watch]
   # END generated
-  # The Kafka clients read from the KafkaCluster whether it uses internal TLS.
+  # The Kafka clients read from a cluster resource how to connect to it.
   - apiGroups: [gitopskafka.io]
-    resources: [kafkaclusters]
+    resources: [kafkaclusters, externalkafkaclusters]
     verbs: [get]
   # The API server decides which namespaces each user can see.
   - apiGroups: [authorization.k8s.io]

@@ -130,7 +130,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
   resources: [statefulsets]
   verbs: [list, watch]
 # END generated
-- {apiGroups: [gitopskafka.io], resources: [kafkaclusters], verbs: [get]}
+- {apiGroups: [gitopskafka.io], resources: [kafkaclusters, externalkafkaclusters], verbs: [get]}
 {{- if .Values.namespaceScoped }}
 - {apiGroups: [authorization.k8s.io], resources: [localsubjectaccessreviews], verbs: [create]}
 {{- end }}

@@ -100,6 +100,15 @@ public sealed class ConsoleChartTests : IDisposable
     }
 
     [SkippableFact]
+    public async Task Console_may_read_how_to_connect_to_both_kinds_of_clusters()
+    {
+        var rules = (await RenderAsync(RequiredValues)).Get("ClusterRole", Name)["rules"]!.AsArray();
+
+        var rule = rules.Single(rule => rule!["verbs"]!.AsArray().GetValues<string>().Contains("get"))!;
+        AssertIs("[kafkaclusters, externalkafkaclusters]", rule["resources"]);
+    }
+
+    [SkippableFact]
     public async Task Console_is_absent_by_default_and_reads_no_Secret_for_an_external_topic()
     {
         var defaults = await RenderAsync("{}");
