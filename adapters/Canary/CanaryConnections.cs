@@ -74,7 +74,8 @@ internal sealed class CanaryConnections : IDisposable
             throw new IOException(last.Error.Message, last.Error);
         try
         {
-            return await _security.OpenAsync(broker, _forwarder, cancellationToken);
+            var session = await _security.OpenAsync(broker, _forwarder, cancellationToken);
+            return Endpoint.Pin is { } pin ? await pin.AdmitAsync(broker, session, cancellationToken) : session;
         }
         catch (Exception error) when (error is SocketException or IOException or ConnectionException)
         {

@@ -70,13 +70,13 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     internal KafkaAdmin(KafkaEndpoint endpoint, TimeSpan timeout, ILogger<KafkaAdmin> logger, PortForwarder? forwarder)
     {
         var security = endpoint.CreateSecurity(TimeProvider.System);
-        _pool = new BrokerPool(security, TimeProvider.System, forwarder);
+        _pool = new BrokerPool(OpenAsync, TimeProvider.System);
         _metadata = new KafkaMetadata(endpoint.Bootstrap, BrokerCalls.Pooled(_pool, timeout / 3));
         _client = new LazyAdminClient(() => KafkaClients.CreateAdmin(security, logger, forwarder));
         _topics = new KafkaTopics(_metadata);
         if (endpoint.IsExternal)
         {
-            _topicWrites = new KafkaTopicWrites(GetClientIfReachableAsync, _metadata, timeout);
+            _topicWrites = new KafkaTopicWrites(() => GetCheckedClientAsync(endpoint, timeout), _metadata, timeout);
         }
         else
         {
@@ -98,6 +98,12 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
             new BrokerCalls(security, timeout / 3, forwarder: forwarder),
             new BrokerCalls(security, timeout < MaxHealthTimeout ? timeout : MaxHealthTimeout, forwarder: forwarder)
         );
+
+        async Task<BrokerSession> OpenAsync(BrokerView broker, CancellationToken cancellationToken)
+        {
+            var session = await BrokerSession.OpenAsync(broker, security, forwarder, cancellationToken);
+            return endpoint.Pin is { } pin ? await pin.AdmitAsync(broker, session, cancellationToken) : session;
+        }
     }
 
     public async Task<KafkaView> DescribeClusterAsync(CancellationToken cancellationToken) =>
@@ -306,11 +312,20 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
 
     /// <summary>
     /// Checks the connection with the protocol client, which fails immediately and names the cause. librdkafka would
-    /// repeat a rejected login in the background for as long as it exists, and report only a timeout.
+    /// repeat a rejected login in the background for as long as it exists, and report only a timeout. It then checks
+    /// the cluster ID with librdkafka, which chooses its own bootstrap server.
     /// </summary>
-    private async Task<IAdminClient> GetClientIfReachableAsync()
+    private async Task<IAdminClient> GetCheckedClientAsync(KafkaEndpoint endpoint, TimeSpan timeout)
     {
         await DescribeClusterAsync(CancellationToken.None);
-        return _client.Get();
+        var client = _client.Get();
+        if (endpoint.Pin is { } pin)
+        {
+            var options = new DescribeClusterOptions { RequestTimeout = timeout };
+            var cluster = await client.DescribeClusterAsync(options).WaitAsync(timeout * 2);
+            pin.Check(endpoint.Bootstrap, cluster.ClusterId);
+        }
+
+        return client;
     }
 }

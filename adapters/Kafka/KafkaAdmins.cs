@@ -41,6 +41,8 @@ public sealed class KafkaAdmins(
     private readonly ConcurrentDictionary<ResourceKey, ExternalClusterGuard> _guards = new();
     private readonly RegistryConnectionFactory _registryConnections = new(kubernetes, options.Value, forwarder);
     private readonly ConcurrentDictionary<ResourceKey, RegistryClient> _registries = new();
+    private readonly Lock _gate = new();
+    private ITimer? _cleanup;
 
     public IKafkaAdmin For(ResourceKey cluster)
     {
@@ -59,10 +61,14 @@ public sealed class KafkaAdmins(
 
     public void Dispose()
     {
-        foreach (var admin in _admins.Values.Where(admin => admin.IsValueCreated))
-            admin.Value.Dispose();
-        _admins.Clear();
-        _guards.Clear();
+        lock (_gate)
+        {
+            _cleanup?.Dispose();
+            foreach (var admin in _admins.Values.Where(admin => admin.IsValueCreated))
+                admin.Value.Dispose();
+            _admins.Clear();
+            _guards.Clear();
+        }
     }
 
     private ReconnectingKafkaAdmin Create(ResourceKey cluster) =>
@@ -73,14 +79,23 @@ public sealed class KafkaAdmins(
             time
         );
 
-    /// <summary>
-    /// Creates a client and releases the idle ones, which keeps their number small. This class is not notified when a
-    /// cluster is deleted, and that cluster's client would keep its threads and try to reconnect forever.
-    /// </summary>
     private KafkaAdmin Connect(KafkaEndpoint endpoint)
     {
-        foreach (var admin in _admins.Values.Where(admin => admin.IsValueCreated))
-            admin.Value.ReleaseIfIdle(IdleTimeout);
+        lock (_gate)
+            _cleanup ??= time.CreateTimer(_ => ReleaseIdleClients(), null, IdleTimeout, IdleTimeout / 2);
         return new KafkaAdmin(endpoint, options.Value.Timeout, logger, forwarder);
+    }
+
+    /// <summary>
+    /// This class is not notified when a cluster is deleted, and that cluster's client would keep its threads and try
+    /// to reconnect forever.
+    /// </summary>
+    private void ReleaseIdleClients()
+    {
+        lock (_gate)
+        {
+            foreach (var admin in _admins.Values.Where(admin => admin.IsValueCreated))
+                admin.Value.ReleaseIfIdle(IdleTimeout);
+        }
     }
 }

@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Kafka.Connections;
+using GitOpsKafka.Adapters.Kafka.External;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Credentials;
 
@@ -15,6 +16,9 @@ internal sealed record KafkaEndpoint(string Bootstrap, KafkaCredentials? Credent
     public bool CanChange => IsExternal || Credentials is not null;
 
     public ResolvedConnection Connection => External ?? new ResolvedConnection(Bootstrap, OperatorTls());
+
+    /// <summary>The ID that every broker must report, or null if any cluster is accepted.</summary>
+    public ClusterPin? Pin { get; init; }
 
     private ResolvedConnection? External { get; init; }
 

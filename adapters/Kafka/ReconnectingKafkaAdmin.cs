@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka;
@@ -34,13 +35,7 @@ internal sealed class ReconnectingKafkaAdmin(
     }
 
     /// <summary>Makes the next call resolve the endpoint again.</summary>
-    /// <param name="reconnect">Whether to replace the client even if the endpoint is unchanged.</param>
-    public void Invalidate(bool reconnect)
-    {
-        if (reconnect)
-            _brokenLease = _lease;
-        _hasFailed = true;
-    }
+    public void Invalidate() => _hasFailed = true;
 
     /// <summary>
     /// Releases the client if it has been unused for the given time. The next call creates a new one.
@@ -78,7 +73,12 @@ internal sealed class ReconnectingKafkaAdmin(
         {
             // The client certificate or the CAs may have been rotated, so the next call resolves the endpoint again.
             _hasFailed = true;
-            if (failure.InnerException is TimeoutException or ObjectDisposedException)
+
+            // After a mismatch, Confluent's client would keep reaching the wrong cluster when the address is corrected.
+            if (
+                failure.InnerException is TimeoutException or ObjectDisposedException
+                || failure.Reason == ExternalReasons.ClusterIdMismatch
+            )
                 _brokenLease = lease;
             throw;
         }

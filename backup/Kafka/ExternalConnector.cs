@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Kafka.External;
 using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Platform.Backups;
@@ -9,34 +10,17 @@ namespace GitOpsKafka.Backup.Kafka;
 
 /// <summary>
 /// Opens connections to an external cluster. For each one, it reads the mounted Secrets again, so that a rotation needs
-/// no restart, and it checks the cluster ID, because an address can lead to another cluster at any time. Thread-safe.
+/// no restart, and it checks the cluster ID. Thread-safe.
 /// </summary>
 internal sealed class ExternalConnector(ExternalTarget target, TimeProvider time)
 {
     private readonly ConnectionSecurity _security = new(() => Resolve(target), time);
+    private readonly ClusterPin _pin = new(target.Resource, target.ClusterId);
 
     /// <exception cref="ConnectionException">A Secret is missing or malformed, or the connection failed.</exception>
     /// <exception cref="KafkaAdminException">The broker belongs to another cluster.</exception>
-    public async Task<BrokerSession> OpenAsync(BrokerView broker, CancellationToken cancellationToken)
-    {
-        var session = await _security.OpenAsync(broker, cancellationToken);
-        try
-        {
-            var cluster = await session.SendAsync(TopicIdsMessage.Create([]), cancellationToken);
-            if (cluster.ClusterId == target.ClusterId)
-                return session;
-            throw new KafkaAdminException(
-                isRejection: false,
-                $"{broker.Host}:{broker.Port} belongs to the cluster with the ID {cluster.ClusterId}, but "
-                    + $"{target.Resource} is pinned to {target.ClusterId}; correct its address or its spec.clusterId"
-            );
-        }
-        catch
-        {
-            session.Dispose();
-            throw;
-        }
-    }
+    public async Task<BrokerSession> OpenAsync(BrokerView broker, CancellationToken cancellationToken) =>
+        await _pin.AdmitAsync(broker, await _security.OpenAsync(broker, cancellationToken), cancellationToken);
 
     /// <summary>The ambient identity is that of this pod, which runs in the namespace of its resource.</summary>
     private static ResolvedConnection Resolve(ExternalTarget target) =>

@@ -76,23 +76,12 @@ internal sealed class ExternalClusterGuard : DelegatingKafkaAdmin
     {
         var (cluster, version) = await _resolver.GetAsync(_key, CancellationToken.None);
         if (version != _specVersion)
-            _admin.Invalidate(reconnect: false);
+            _admin.Invalidate();
         _specVersion = version;
 
         var view = await _admin.DescribeClusterAsync(CancellationToken.None);
-        if (cluster.PinnedId() is not { } pinned || pinned == view.ClusterId)
-            return new Verified(cluster, view);
-
-        // The open connections would keep reaching the wrong cluster after the address has been corrected.
-        _admin.Invalidate(reconnect: true);
-        throw new KafkaAdminException(
-            isRejection: false,
-            $"{cluster.Spec.Connection.BootstrapServers} belongs to Kafka cluster {view.ClusterId}, but {_key} is "
-                + $"pinned to {pinned}; correct the address, or set spec.clusterId to use the other cluster"
-        )
-        {
-            Reason = ExternalReasons.ClusterIdMismatch,
-        };
+        ClusterPin.Of(cluster)?.Check(cluster.Spec.Connection.BootstrapServers, view.ClusterId);
+        return new Verified(cluster, view);
     }
 
     /// <summary>The failures are not rejections, because the same request is sent once the resource allows it.</summary>

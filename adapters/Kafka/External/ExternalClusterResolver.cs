@@ -14,12 +14,11 @@ internal sealed class ExternalClusterResolver(IKubernetesApi kubernetes, KafkaAd
     public async Task<KafkaEndpoint> ResolveAsync(ResourceKey key, CancellationToken cancellationToken)
     {
         var (cluster, _) = await GetAsync(key, cancellationToken);
-        return KafkaEndpoint.Of(
-            await _connections.ResolveAsync(key.Namespace, cluster.Spec.Connection, cancellationToken)
-        );
+        var connection = await _connections.ResolveAsync(key.Namespace, cluster.Spec.Connection, cancellationToken);
+        return KafkaEndpoint.Of(connection) with { Pin = ClusterPin.Of(cluster) };
     }
 
-    /// <returns>The cluster, and a value that changes with its spec.</returns>
+    /// <returns>The cluster, and a value that changes with its spec and its pinned ID.</returns>
     /// <exception cref="KafkaAdminException">The resource does not exist or cannot be read.</exception>
     public async Task<(ExternalKafkaCluster Cluster, string Version)> GetAsync(
         ResourceKey key,
@@ -32,7 +31,7 @@ internal sealed class ExternalClusterResolver(IKubernetesApi kubernetes, KafkaAd
                 ?? throw Failure(key, "the resource does not exist");
             var cluster = ResourceJson.TryRead<ExternalKafkaCluster>(live.Json)
                 ?? throw Failure(key, "the live resource does not match the schema of its kind");
-            return (cluster, $"{live.Uid}/{live.Generation}");
+            return (cluster, $"{live.Uid}/{live.Generation}/{cluster.PinnedId()}");
         }
         catch (KubernetesApiException failure)
         {

@@ -1,5 +1,3 @@
-using GitOpsKafka.Adapters.Kafka.Connections;
-using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 
@@ -37,11 +35,6 @@ internal sealed class BrokerPool(Func<BrokerView, CancellationToken, Task<Broker
     private readonly Dictionary<(string Host, int Port), AddressPool> _addresses = [];
     private ITimer? _cleanup;
     private bool _isDisposed;
-
-    /// <summary>Creates a pool whose credentials never change, so new credentials need a new pool.</summary>
-    /// <param name="security">Null for plaintext connections without authentication.</param>
-    public BrokerPool(ClientSecurity? security, TimeProvider time, PortForwarder? forwarder = null)
-        : this((broker, token) => BrokerSession.OpenAsync(broker, security, forwarder, token), time) { }
 
     /// <summary>How long a connection is used. Default <see cref="MaxLifetime"/>.</summary>
     public TimeSpan Lifetime { get; init; } = MaxLifetime;

@@ -19,7 +19,10 @@ public sealed class BrokerPoolTests : IAsyncLifetime, IDisposable
 
     public BrokerPoolTests()
     {
-        _pool = new BrokerPool(security: null, _time);
+        _pool = new BrokerPool(
+            (broker, token) => BrokerSession.OpenAsync(broker, security: null, forwarder: null, token),
+            _time
+        );
         _broker = new ScriptedBroker(1, Respond);
     }
 

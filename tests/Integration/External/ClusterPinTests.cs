@@ -1,0 +1,62 @@
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kafka.External;
+using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.TestCluster;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace GitOpsKafka.Tests.Integration.External;
+
+[Trait("Category", "Soak")]
+public sealed class ClusterPinTests
+{
+    /// <summary>Confluent's client chooses one of the two bootstrap servers at random.</summary>
+    private const int Attempts = 20;
+
+    [SkippableFact]
+    public async Task Nothing_is_written_to_a_bootstrap_server_of_another_cluster()
+    {
+        Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);
+        await using var ours = await KafkaBroker.StartNewAsync(default);
+        await using var other = await KafkaBroker.StartNewAsync(default);
+        using var oursAdmin = Connect(ours.BootstrapServers, pin: null);
+        using var otherAdmin = Connect(other.BootstrapServers, pin: null);
+        var pin = new ClusterPin("legacy", (await oursAdmin.DescribeClusterAsync(default)).ClusterId);
+
+        using (var moved = Connect(other.BootstrapServers, pin))
+        {
+            var quota = new QuotaEntity { User = new QuotaName("anna") };
+            var failure = await Assert.ThrowsAsync<KafkaAdminException>(() =>
+                moved.SetQuotaAsync(quota, new QuotaLimits { ProducerByteRate = 1 }, default)
+            );
+            Assert.Equal(ExternalReasons.ClusterIdMismatch, failure.Reason);
+        }
+
+        var reasons = new HashSet<string?>();
+        foreach (var attempt in Enumerable.Range(0, Attempts))
+        {
+            using var mixed = Connect($"{ours.BootstrapServers},{other.BootstrapServers}", pin);
+            var failure = await Record.ExceptionAsync(() =>
+                mixed.CreateTopicAsync($"orders-{attempt}", 1, 1, new Dictionary<string, string>(), default)
+            );
+            reasons.Add(failure is null ? null : Assert.IsType<KafkaAdminException>(failure).Reason);
+        }
+
+        Assert.Equal([null, ExternalReasons.ClusterIdMismatch], reasons.Order(StringComparer.Ordinal));
+        Assert.Empty((await otherAdmin.ListTopicsAsync(default)).Topics);
+        Assert.Empty(await otherAdmin.DescribeQuotasAsync(default));
+    }
+
+    private static KafkaAdmin Connect(string bootstrap, ClusterPin? pin) =>
+        new(
+            KafkaEndpoint.Of(new ResolvedConnection(bootstrap, Tls: null)) with
+            {
+                Pin = pin,
+            },
+            TimeSpan.FromSeconds(30),
+            NullLogger<KafkaAdmin>.Instance,
+            forwarder: null
+        );
+}
