@@ -44,7 +44,7 @@ internal sealed class MirrorSecretWriter(IKubernetesApi kubernetes, MirrorConnec
             return Failure(failure.Message);
         }
 
-        if (MirrorSecret.FindRevision(secret, endpoints.Settings) is not { } revision)
+        if (MirrorSecret.FindRevision(mirror, secret, endpoints.Settings) is not { } revision)
         {
             // The cached mirror may be outdated, and its teardown may just have cleared the Secret.
             var liveMirror = await kubernetes.GetAsync(ResourceKinds.ObjectOf(mirror.Key), cancellationToken);

@@ -24,8 +24,9 @@ public static class MirrorChecks
     internal static ImmutableArray<CheckResult> Unknown(string cause) =>
         [CheckResult.Unknown(CaughtUp, "LagUnknown", cause), CheckResult.Unknown(OffsetsSynced, "LagUnknown", cause)];
 
-    internal static ImmutableArray<CheckResult> Of(MirrorProgress progress, TimeSpan sinceProgress) =>
-        [CheckRecords(progress, sinceProgress), CheckGroups(progress)];
+    /// <param name="wantsGroups">False if the mirror excludes all groups.</param>
+    internal static ImmutableArray<CheckResult> Of(MirrorProgress progress, TimeSpan sinceProgress, bool wantsGroups) =>
+        [CheckRecords(progress, sinceProgress), CheckGroups(progress, wantsGroups)];
 
     /// <summary>
     /// Returns whether records are certainly waiting. In a source before Kafka 3.1, a transaction marker counts as lag,
@@ -61,8 +62,19 @@ public static class MirrorChecks
             : CheckResult.Unhealthy(CaughtUp, "MirrorBehind", $"the target is behind in {behind}");
     }
 
-    private static CheckResult CheckGroups(MirrorProgress progress)
+    private static CheckResult CheckGroups(MirrorProgress progress, bool wantsGroups)
     {
+        // Kafka hides the groups that a user may not describe, and a moved consumer would then lose its position.
+        if (wantsGroups && progress.Groups.IsEmpty)
+        {
+            return CheckResult.Unhealthy(
+                OffsetsSynced,
+                "NoGroupsSelected",
+                "no group in the source matches spec.groups and has offsets in the copied topics; check the patterns "
+                    + "and the ACLs in the source, or exclude \"*\""
+            );
+        }
+
         ImmutableArray<string> pending = [.. progress.Groups.Where(group => !group.Synced).Select(group => group.Name)];
         return pending.IsEmpty
             ? CheckResult.Healthy(

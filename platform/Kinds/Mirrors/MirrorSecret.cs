@@ -32,15 +32,26 @@ public static class MirrorSecret
     public static bool IsGenerated(KubeObject secret) => secret.Label(ComponentLabel) == Component;
 
     /// <summary>
-    /// Returns the revision of a Secret that has these settings, and otherwise null. Other keys do not count, because a
-    /// write cannot remove a key that another field manager has added.
+    /// Returns the revision of a Secret that has these settings, and otherwise null. Another key counts only if the
+    /// status lists it for that revision, because a write cannot remove a key that another field manager has added.
     /// </summary>
-    public static string? FindRevision(KubeObject? secret, IReadOnlyDictionary<string, string> settings)
+    public static string? FindRevision(
+        KafkaMirror mirror,
+        KubeObject? secret,
+        IReadOnlyDictionary<string, string> settings
+    )
     {
+        if (!settings.All(setting => SecretText.Read(secret, setting.Key) == setting.Value))
+            return null;
         var keys = secret?.At("data")?.EnumerateObject().Select(entry => entry.Name).ToList() ?? [];
-        return settings.All(setting => SecretText.Read(secret, setting.Key) == setting.Value)
-            ? keys.Find(key => key.StartsWith(RevisionPrefix, StringComparison.Ordinal))?[RevisionPrefix.Length..]
-            : null;
+        var revision = keys.Find(key => key.StartsWith(RevisionPrefix, StringComparison.Ordinal))?[
+            RevisionPrefix.Length..
+        ];
+        var hasObsoleteKey =
+            mirror.Status?.Connection is { } reported
+            && reported.Revision == revision
+            && !reported.Settings.All(settings.ContainsKey);
+        return hasObsoleteKey ? null : revision;
     }
 
     /// <summary>Returns a new revision. It is published, so it is not derived from the credentials.</summary>

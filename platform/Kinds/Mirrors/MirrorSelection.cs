@@ -12,6 +12,12 @@ public static class MirrorSelection
     /// <summary>The topics that MirrorMaker never copies. Source: ReplicationPolicy.isInternalTopic in 4.0.</summary>
     private static readonly string[] InternalTopics = ["__*", ".*", "mm2*.internal", "*.checkpoints.internal"];
 
+    /// <summary>
+    /// The topics of other servers, whose records would be merged into those of the same server in the target. They are
+    /// copied only if the include list has exactly this entry.
+    /// </summary>
+    private static readonly string[] ServerTopics = ["_schemas", "_confluent*", "_redpanda*", "gitopskafka.changes"];
+
     private static readonly string[] InternalGroups = ["__*", "console-consumer-*"];
 
     public static NameSelection TopicsOf(KafkaMirror mirror, MirrorConnection connection)
@@ -19,9 +25,11 @@ public static class MirrorSelection
         // A prefixed topic that came from the target would be copied in a circle.
         var target = TargetAliasOf(mirror, connection);
         string[] cycles = mirror.Spec.Naming == MirrorNaming.Prefixed ? [$"{target}.*", $"*.{target}.*"] : [];
-        return mirror.Spec.Topics with
+        var topics = mirror.Spec.Topics;
+        var serverTopics = ServerTopics.Except(topics.Include, StringComparer.Ordinal);
+        return topics with
         {
-            Exclude = [.. mirror.Spec.Topics.Exclude, .. InternalTopics, .. connection.StorageTopics, .. cycles],
+            Exclude = [.. topics.Exclude, .. InternalTopics, .. serverTopics, .. connection.StorageTopics, .. cycles],
         };
     }
 

@@ -88,7 +88,8 @@ public static class MirrorStatus
             waitingSince ??= DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds());
         }
 
-        return status.WithChecks(live, MirrorChecks.Of(progress, now - (waitingSince ?? now)), now) with
+        var wantsGroups = !ResourceJson.Read<KafkaMirror>(live.Json).Spec.Groups.Exclude.Contains("*");
+        return status.WithChecks(live, MirrorChecks.Of(progress, now - (waitingSince ?? now), wantsGroups), now) with
         {
             Lag = progress.Lag,
             Position = progress.Position,

@@ -28,6 +28,11 @@ internal static class MirrorReasonRows
         ["MirrorReady", "Both connectors are in their desired state.", "None."],
         ["MirrorStalled", "Records are waiting, and none has been copied for 5 minutes.", CheckAcls],
         [
+            "NoGroupsSelected",
+            "No group in the source matches `spec.groups` and has offsets in the copied topics.",
+            "Check the patterns and the source's ACLs. If no group needs to move, exclude `*`.",
+        ],
+        [
             "NoTopicsSelected",
             "No topic in the source matches `spec.topics`.",
             "Check the patterns and the source's ACLs.",

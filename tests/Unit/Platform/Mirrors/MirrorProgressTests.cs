@@ -30,6 +30,14 @@ public sealed class MirrorProgressTests
     }
 
     [Fact]
+    public void Offsets_are_not_synced_if_the_source_shows_no_group()
+    {
+        var status = Report(new(), Progress(999, Cluster(0, 1000), Cluster(0, 1000)), Now);
+
+        Assert.Equal("NoGroupsSelected", Reason(status, MirrorChecks.OffsetsSynced));
+    }
+
+    [Fact]
     public void Offset_in_an_empty_partition_needs_no_translation() =>
         Assert.True(Progress(null, Cluster(100, 100, committed: 100), Cluster(0, 0)).Groups[0].Synced);
 

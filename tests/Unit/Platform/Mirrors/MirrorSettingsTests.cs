@@ -84,6 +84,16 @@ public sealed class MirrorSettingsTests
         Assert.Equal(isCopied, MirrorSelection.TopicsOf(mirror, Connection).Matches(topic));
     }
 
+    [Theory]
+    [InlineData("*", false)]
+    [InlineData("_schemas", true)]
+    public void Topic_of_a_schema_registry_is_copied_only_on_request(string pattern, bool isCopied)
+    {
+        var mirror = MirrorCases.Change(spec => spec with { Topics = new NameSelection { Include = [pattern] } });
+
+        Assert.Equal(isCopied, MirrorSelection.TopicsOf(mirror, Connection).Matches("_schemas"));
+    }
+
     [Fact]
     public void Aliases_differ_even_if_the_source_has_the_name_of_the_target()
     {
