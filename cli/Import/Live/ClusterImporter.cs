@@ -45,6 +45,16 @@ internal sealed class ClusterImporter(ImportScope scope, ClientFiles files, Impo
         };
         var json = JsonSerializer.SerializeToNode(spec, ResourceJson.Options)!.AsObject();
         result.Manifests.Add(new ImportedManifest(ExternalKafkaCluster.KindName, scope.Namespace, scope.Name, json));
+        if (provider == KafkaProvider.ConfluentCloud)
+        {
+            result.NextSteps.Add(
+                new NextStep(
+                    "An API key does not reveal its account. Before you set mode: Manage, set spec.principal of the "
+                        + "cluster to that account, such as User:sa-1a2b3c, so that its own ACLs are protected."
+                )
+            );
+        }
+
         if (connection is { Sasl: not null, Tls.CertificatePem: not null })
             Omit("client certificate", "a cluster resource uses either SASL or mTLS; use a listener that requires one");
     }
@@ -98,14 +108,14 @@ internal sealed class ClusterImporter(ImportScope scope, ClientFiles files, Impo
     private KafkaAuthenticationSpec ConvertOAuth(SaslSettings.OAuth client, string secret)
     {
         var endpoint = client.TokenEndpoint.GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped);
-        if (SecretSettings.MayBeSecret("url", endpoint))
+        if (SuspectedSecrets.Contain("url", endpoint))
         {
             endpoint = endpoint.Split('?')[0];
             Omit("query of the token endpoint", "it may contain a secret");
         }
 
         var extensions = client
-            .Extensions.Values.Where(extension => !SecretSettings.MayBeSecret(extension.Key, extension.Value))
+            .Extensions.Values.Where(extension => !SuspectedSecrets.Contain(extension.Key, extension.Value))
             .ToDictionary(StringComparer.Ordinal);
         foreach (var name in client.Extensions.Values.Keys.Where(name => !extensions.ContainsKey(name)))
             Omit($"SASL extension {name}", "it may contain a secret");

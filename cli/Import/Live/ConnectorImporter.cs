@@ -54,7 +54,7 @@ internal sealed class ConnectorImporter(ImportScope scope, ImportResult result)
         var preserved = new List<string>();
         foreach (var (key, value) in view.Config.RemoveRange(["name", ClassKey, TasksKey]))
         {
-            if (SecretSettings.MayBeSecret(key, value))
+            if (SuspectedSecrets.Contain(key, value))
                 preserved.Add(key);
             else
                 config[key] = value;

@@ -88,7 +88,7 @@ internal sealed class TopicImporter(ImportScope scope, bool includesInternal, Im
         if (value.Length == 0 && key != CleanupPolicy.Key)
             return "Kafka does not reveal the value; the topic keeps it";
         var isKnown = SettingTable.Find(SettingScope.Topic, KafkaVersions.Newest, key) is not null;
-        return !isKnown && SecretSettings.MayBeSecret(key, value)
+        return !isKnown && SuspectedSecrets.Contain(key, value)
             ? "the value may be a secret; the topic keeps it"
             : null;
     }

@@ -12,6 +12,10 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
 {
     private InputField Spec => kafka.Spec["kafka"];
 
+    /// <summary>Also true for a listener whose settings were not converted, because the user will add them.</summary>
+    private bool HasOAuth =>
+        Spec["listeners"].Items().Any(listener => listener["authentication"]["type"].Text is "oauth" or "custom");
+
     public void Convert()
     {
         var nodes = new NodeConverter(conversion, kafka);
@@ -25,7 +29,14 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
 
         var version = ChooseVersion();
         var listeners = ConvertListeners();
-        var hasOAuth = listeners.Any(listener => listener?["authentication"]?["oauth"] is not null);
+        if (HasOAuth)
+        {
+            conversion.Note(
+                $"In the new cluster of {kafka}, a certificate and a token with the same name are the same user. Make "
+                    + "sure that the identity provider issues no token with the name of a KafkaUser of the type tls."
+            );
+        }
+
         var spec = Json.Object(
             ("version", version.Text == Spec["version"].Text ? Spec["version"].Copy() : version.Text),
             ("controllers", nodes.ConvertControllers()),
@@ -34,7 +45,7 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
             // Strimzi encrypts and authenticates the traffic between nodes by default.
             ("internalTls", true),
             // Otherwise a token whose subject is the name of an internal user would be a super user.
-            ("isolateInternalPrincipals", hasOAuth ? true : null),
+            ("isolateInternalPrincipals", HasOAuth ? true : null),
             ("listeners", listeners),
             ("authorization", ConvertAuthorization(Spec["authorization"])),
             ("config", ConvertConfig(version)),
@@ -94,6 +105,10 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
         if (name?.Contains('=') == true)
             return entry.Drop(
                 "GitOpsKafka identifies a certificate only by its common name; add that name if it is unique"
+            );
+        if (subject.Success && HasOAuth)
+            return entry.Drop(
+                "a token with this name would also be a super user; reserve the name in the identity provider, and then add it"
             );
         var namesake = conversion
             .All(StrimziKinds.User)

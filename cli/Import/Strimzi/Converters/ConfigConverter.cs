@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Cli.Import.Strimzi.Input;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
@@ -20,7 +19,7 @@ internal static class ConfigConverter
         if (items.IsEmpty || items.Any(item => item.Text is null))
             return entry.Drop("a configuration value must be a string, number or boolean");
         var text = string.Join(',', items.Select(item => item.Text));
-        if (LiteralSecrets.IsLikely(entry.Name, text))
+        if (SuspectedSecrets.Contain(entry.Name, text))
             return entry.Drop(InputField.SecretReason);
         JsonNode joined = text;
         foreach (var item in items)
@@ -30,7 +29,7 @@ internal static class ConfigConverter
 
     /// <summary>Returns whether the entry may contain a secret instead of a reference to one.</summary>
     public static bool IsSecret(InputField entry) =>
-        entry.Text is { } text && LiteralSecrets.IsLikely(entry.Name, text);
+        entry.Text is { } text && SuspectedSecrets.Contain(entry.Name, text);
 
     /// <summary>Returns whether an entry configures or names a class that only Strimzi's images contain.</summary>
     public static bool NeedsStrimziLibrary(InputField entry) =>

@@ -54,6 +54,14 @@ internal sealed class MirrorConverter(Conversion conversion, StrimziResource mir
         var client = new ClientConverter(conversion, mirrorMaker.Namespace, source);
         if (client.UsesConvertedCluster)
             return (client.ToClusterRef(), client.ToUserRef());
+        if (source["authentication"]["type"].Text == "oauth")
+        {
+            conversion.AddStep(
+                $"The source of KafkaMirror {name} uses OAuth. Add the variable JAVA_TOOL_OPTIONS to spec.template.extraEnv "
+                    + "of its KafkaConnect, with the value -Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=TOKEN_ENDPOINT."
+            );
+        }
+
         var external = Json.Object(("connection", client.ToConnection($"{name}-credentials")), ("mode", "Observe"));
         conversion.Add(ExternalKafkaCluster.KindName, mirrorMaker.Namespace, name, external);
         return (Json.Object(("kind", ExternalKafkaCluster.KindName), ("name", name)), null);

@@ -13,8 +13,8 @@ internal sealed partial class OAuthListenerConverter(Conversion conversion, Stri
     private const string DefaultAudience = "kafka";
 
     private const string RestrictionReason =
-        "Kafka's own token validator cannot check further claims or add a prefix to user names, so it would accept "
-        + "more clients; the new listener requires scram-sha-512 until you configure authentication.oauth";
+        "Kafka's own token validator cannot check further claims, add a prefix to user names or read them from a nested "
+        + "claim; the new listener requires scram-sha-512 until you configure authentication.oauth";
 
     private InputField Authentication => listener["authentication"];
 
@@ -33,7 +33,10 @@ internal sealed partial class OAuthListenerConverter(Conversion conversion, Stri
     {
         if (!Authentication["jwksEndpointUri"].Exists || !Authentication["validIssuerUri"].Exists)
             return null;
-        if (Authentication["customClaimCheck"].Or(Authentication["userNamePrefix"]).Exists)
+        if (
+            Authentication["customClaimCheck"].Or(Authentication["userNamePrefix"]).Exists
+            || IsNested(Authentication["userNameClaim"].Text)
+        )
         {
             Authentication.Drop(RestrictionReason);
             return null;
@@ -60,7 +63,7 @@ internal sealed partial class OAuthListenerConverter(Conversion conversion, Stri
             .ToLookup(option => option.Groups["name"].Value, option => option.Groups["value"].Value);
         if (!options.Contains("oauth.jwks.endpoint.uri") || !options.Contains("oauth.valid.issuer.uri"))
             return null;
-        if (options.Contains("oauth.custom.claim.check") || options.Contains("oauth.username.prefix"))
+        if (RestrictingOption().IsMatch(jaas.Text!) || options["oauth.username.claim"].Any(IsNested))
         {
             Authentication.Drop(RestrictionReason);
             return null;
@@ -83,6 +86,9 @@ internal sealed partial class OAuthListenerConverter(Conversion conversion, Stri
         JsonNode? Option(string name) => InputField.Absent.As(options[name].FirstOrDefault());
     }
 
+    /// <summary>Strimzi reads a claim name such as <c>['user'].['id']</c> as a path.</summary>
+    private static bool IsNested(string? claim) => claim?.StartsWith('[') == true;
+
     private JsonNode RequireAudience()
     {
         conversion.AddStep(
@@ -94,4 +100,7 @@ internal sealed partial class OAuthListenerConverter(Conversion conversion, Stri
 
     [GeneratedRegex(@"(?<![\w.])(?<name>oauth\.[a-z.]+)\s*=\s*""(?<value>[^""]*)""", RegexOptions.ExplicitCapture)]
     private static partial Regex JaasOption();
+
+    [GeneratedRegex(@"oauth\.(custom\.claim\.check|username\.prefix)\s*=", RegexOptions.ExplicitCapture)]
+    private static partial Regex RestrictingOption();
 }

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using GitOpsKafka.Cli.Import.Live;
+using GitOpsKafka.Cli.Import;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -143,7 +143,7 @@ public sealed class ServiceImportTests : IAsyncLifetime, IDisposable
     [InlineData("errors.deadletterqueue.context.headers.enable", "true", false)]
     [InlineData("url", "https://example.com/orders?page=1", false)]
     public void Setting_that_may_be_a_secret_is_recognized(string key, string value, bool expected) =>
-        Assert.Equal(expected, SecretSettings.MayBeSecret(key, value));
+        Assert.Equal(expected, SuspectedSecrets.Contain(key, value));
 
     private async Task AssertValidAndWithoutSecretAsync(CliResult import)
     {

@@ -55,6 +55,23 @@ public sealed class StrimziConversionTests
     }
 
     [Theory]
+    [InlineData("azure.servicebus.sas.key", StrimziSamples.Secret)]
+    [InlineData("headers", $"X-Api-Key: {StrimziSamples.Secret}")]
+    [InlineData("http.url", $"https://example.com/hook?sig={StrimziSamples.Secret}")]
+    public void Connector_setting_that_may_be_a_secret_is_not_written(string key, string value)
+    {
+        var objects = StrimziSamples.ReadObjects("connect");
+        objects.First(json => (string?)json["kind"] == "KafkaConnector")["spec"]!["config"]![key] = value;
+
+        var result = StrimziSamples.Convert(objects, "new");
+
+        Assert.All(result.Manifests, manifest =>
+            Assert.DoesNotContain(StrimziSamples.Secret, manifest.Spec.ToJsonString())
+        );
+        Assert.Contains(result.Omissions, omission => omission.Field?.Contains(key, StringComparison.Ordinal) == true);
+    }
+
+    [Theory]
     [InlineData("-new", "kafka-{id}-new.eu1.example.com", null)]
     [InlineData("", "kafka-{id}.eu1.example.com", 32000)]
     public void Hosts_and_node_ports_are_kept_only_without_a_suffix(string suffix, string host, int? nodePort)

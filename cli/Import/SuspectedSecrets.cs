@@ -1,15 +1,15 @@
 using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Cli.Import.Live;
+namespace GitOpsKafka.Cli.Import;
 
 /// <summary>
 /// Selects the settings whose values an import does not write. It selects more than the validation rules reject, because
-/// an omitted value stays in effect, whereas a committed secret must be rotated. Pure.
+/// an omitted value is listed in the report, whereas a committed secret must be rotated. Pure.
 /// </summary>
-internal static partial class SecretSettings
+internal static partial class SuspectedSecrets
 {
-    public static bool MayBeSecret(string key, string value) =>
+    public static bool Contain(string key, string value) =>
         LiteralSecrets.IsLikely(key, value)
         || (SuspiciousKey().IsMatch(key) && LiteralSecrets.HasLiteralPart(value))
         || SuspiciousValue().IsMatch(value);
@@ -17,7 +17,7 @@ internal static partial class SecretSettings
     [GeneratedRegex(
         "pass(word|wd|phrase)|[._]pass$|pwd|secret|token|credential|jaas|license|authoriz|webhook|keyfile|user.?info"
             + "|(api|access|account|auth|client|encryption|private|routing|sas|service|shared|signing|ssl).?key"
-            + "|connection.?string|[._]headers$",
+            + "|connection.?string|(^|[._])headers$",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
     )]
     private static partial Regex SuspiciousKey();
