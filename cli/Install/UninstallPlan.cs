@@ -122,6 +122,11 @@ internal sealed record UninstallPlan(
             throw new CliException(
                 $"{protectedResource.Key} has spec.deletionProtection; set it to false before you delete the resources"
             );
+        if (deleted.Find(AllowsDeletion) is { } externalServer)
+            throw new CliException(
+                $"{externalServer.Key} has spec.allowDeletion, so deleting the resources could delete objects on that "
+                    + "server; set it to false first"
+            );
         if (
             !hasWorker
             && deleted.Exists(live =>
@@ -148,4 +153,7 @@ internal sealed record UninstallPlan(
 
     private static bool IsProtected(KubeObject live) =>
         live.At("spec", "deletionProtection") is { ValueKind: JsonValueKind.True };
+
+    private static bool AllowsDeletion(KubeObject live) =>
+        live.At("spec", "allowDeletion") is { ValueKind: JsonValueKind.True };
 }

@@ -89,6 +89,8 @@ public sealed class UninstallCommandTests : InstallTestBase
         );
         Cluster.PutResource("KafkaCluster", "gitopskafka", "logs");
         await AssertRejectedAsync("uninstall -y --delete-namespace", "would delete KafkaCluster/gitopskafka/logs");
+        Cluster.PutResource("ExternalKafkaCluster", "streaming", "legacy", """{"allowDeletion":true}""");
+        await AssertRejectedAsync(Everything, "ExternalKafkaCluster/streaming/legacy has spec.allowDeletion");
         Cluster.PutResource("KafkaTopic", "streaming", "ledger", """{"deletionProtection":true}""");
         await AssertRejectedAsync(Everything, "KafkaTopic/streaming/ledger has spec.deletionProtection");
     }
