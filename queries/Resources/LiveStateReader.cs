@@ -1,8 +1,11 @@
 using System.Collections.Immutable;
+using System.Net;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Queries.Resources;
 
@@ -30,7 +33,19 @@ public static class LiveStateReader
         CancellationToken cancellationToken
     )
     {
-        var list = await api.ListAsync(scope.Type, scope.Namespace, scope.LabelSelector, cancellationToken);
-        return (scope.Type, list.Items.ToImmutableDictionary(item => item.Key));
+        try
+        {
+            var list = await api.ListAsync(scope.Type, scope.Namespace, scope.LabelSelector, cancellationToken);
+            return (scope.Type, list.Items.ToImmutableDictionary(item => item.Key));
+        }
+        catch (KubernetesApiException missing)
+            when (missing.Status == HttpStatusCode.NotFound && IsAbsentInOlderReleases(scope.Type))
+        {
+            return (scope.Type, ImmutableDictionary<ObjectKey, KubeObject>.Empty);
+        }
     }
+
+    /// <summary>The CLI can be newer than the installation. Every release has the kind KafkaCluster.</summary>
+    private static bool IsAbsentInOlderReleases(ResourceType type) =>
+        type != ResourceKinds.Clusters && ResourceKinds.All.Any(kind => kind.Type == type);
 }
