@@ -45,7 +45,10 @@ internal sealed class ExternalTopicReconciler(
         var effects = change?.Effects.OfType<TopicEffect>().ToList() ?? [];
         if ((change?.Blocked ?? FindIgnoredWrites(run, effects)) is { } blocked)
         {
-            await WriteStatusAsync(run, view, new Health.Stalled(blocked.Code, blocked.Explanation), cancellationToken);
+            // A partition count in the status marks the topic as adopted.
+            var isAdopted = run.Resource.Live?.At("status", "partitions") is not null;
+            var stalled = new Health.Stalled(blocked.Code, blocked.Explanation);
+            await WriteStatusAsync(run, isAdopted ? view : null, stalled, cancellationToken);
             return new StepResult.Failed(blocked);
         }
 
@@ -69,7 +72,7 @@ internal sealed class ExternalTopicReconciler(
         var topic = ResourceJson.Read<KafkaTopic>(run.Live.Json);
         var isRequested = run.Request.Effects.Contains(EffectData.Of(new TopicEffect.DeleteTopic(topic.TopicName)));
         var cluster = await clusters.FindAsync(topic.ClusterKey, cancellationToken);
-        if (!isRequested || cluster?.MayDeleteTopic(topic.TopicName) != true)
+        if (!isRequested || cluster?.MayDeleteTopic(topic) != true)
         {
             run.RecordOnce(new ExternalEffect.KeepTopic(topic.TopicName));
             await objects.DeleteResourceAsync(run, cancellationToken);

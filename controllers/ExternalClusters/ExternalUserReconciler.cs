@@ -64,7 +64,7 @@ internal sealed class ExternalUserReconciler(
             return run.Complete(observed);
         }
 
-        var (credential, missingInput) = await ProvisionAsync(run, user, change, cancellationToken);
+        var (credential, missingInput) = await ProvisionAsync(run, user, change, observed, cancellationToken);
         if (missingInput is not null)
             return missingInput;
 
@@ -89,6 +89,7 @@ internal sealed class ExternalUserReconciler(
         ChangeRun run,
         KafkaUser user,
         Change change,
+        ObservedState observed,
         CancellationToken cancellationToken
     )
     {
@@ -102,7 +103,10 @@ internal sealed class ExternalUserReconciler(
         var isAdopted = change.Effects.OfType<ExternalEffect.AdoptPassword>().Any();
         if (!isAdopted && run.Resource.Live!.At("status", "secret") is null)
             await ClaimPasswordAsync(run, user, cancellationToken);
-        return await credentials.ProvisionAsync(run.Resource.Live!, access, cancellationToken, isAdopted);
+
+        // An iteration count that the manifest omits is left alone, like every other undeclared setting.
+        var iterations = observed.ViewsOf<UserListing>()[user.ClusterKey].ViewOf(user.UserName).Iterations;
+        return await credentials.ProvisionAsync(run.Resource.Live!, access, cancellationToken, isAdopted, iterations);
     }
 
     /// <summary>

@@ -30,6 +30,7 @@ internal sealed class CredentialReconciler(
     /// </summary>
     /// <param name="live">The live KafkaUser.</param>
     /// <param name="keepsKafkaPassword">Whether Kafka already has the password, so that only the Secret is written.</param>
+    /// <param name="defaultIterations">The SCRAM iterations if the manifest specifies none; null for the default.</param>
     /// <returns>
     /// The credential, which is null if GitOpsKafka does not manage one for the user, or the reason to wait for one of
     /// its inputs.
@@ -38,12 +39,15 @@ internal sealed class CredentialReconciler(
         KubeObject live,
         ClientAccess access,
         CancellationToken cancellationToken,
-        bool keepsKafkaPassword = false
+        bool keepsKafkaPassword = false,
+        int? defaultIterations = null
     )
     {
         var user = ResourceJson.Read<KafkaUser>(live.Json);
-        if (user.Spec.Authentication is null)
+        if (user.Spec.Authentication is not { } authentication)
             return new(Value: null);
+        authentication = authentication with { Iterations = authentication.Iterations ?? defaultIterations };
+        user = user with { Spec = user.Spec with { Authentication = authentication } };
         if (user.Status is null)
         {
             try

@@ -60,7 +60,7 @@ public abstract record Effect
 
     /// <summary>Records that a deletion keeps the topic or user in Kafka. See <see cref="KeptObjects"/>.</summary>
     /// <param name="Reason">A phrase that follows "because".</param>
-    public sealed record LeaveInKafka(string Reason) : Effect
+    public sealed record LeaveInKafka(string Reason) : Effect, IRetainEffect
     {
         public override string Describe() => $"leave Kafka unchanged, because {Reason}";
 

@@ -49,7 +49,11 @@ public static class KeptObjects
     public static Change Keep(Change deletion, string reason) =>
         deletion with
         {
-            Effects = [new Effect.LeaveInKafka(reason), .. deletion.Effects.OfType<Effect.DeleteObject>()],
+            Effects =
+            [
+                new Effect.LeaveInKafka(reason),
+                .. deletion.Effects.OfType<Effect.DeleteObject>().Select(effect => effect with { RetainsData = true }),
+            ],
         };
 
     public static bool IsKept(Change deletion) => deletion.Effects.Any(effect => effect is Effect.LeaveInKafka);

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -57,9 +58,12 @@ public static class ExternalClusterExtensions
     public static bool IsOwnUser(this ExternalKafkaCluster cluster, string user) =>
         user == AclBinding.Wildcard || cluster.OwnUsers().Contains(user, StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Returns whether the deletion of a KafkaTopic may delete the topic.</summary>
-    public static bool MayDeleteTopic(this ExternalKafkaCluster cluster, string topic) =>
-        cluster.AllowsDeletion() && cluster.OwnsTopic(topic);
+    /// <summary>
+    /// Returns whether the deletion of a KafkaTopic may delete the topic. A resource that has always been blocked has no
+    /// partition count in its status, and the topic then belongs to someone else.
+    /// </summary>
+    public static bool MayDeleteTopic(this ExternalKafkaCluster cluster, KafkaTopic topic) =>
+        cluster.AllowsDeletion() && topic.Status?.Partitions is not null && cluster.OwnsTopic(topic.TopicName);
 
     /// <summary>
     /// Returns whether the deletion of a KafkaUser may revoke its access. A resource that was never applied to Kafka

@@ -60,7 +60,7 @@ public sealed class ExternalClusterKind : KindDefinition<ExternalKafkaCluster>, 
     /// <summary>Returns true, because the plan of the cluster itself uses no server.</summary>
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) => true;
 
-    /// <summary>Returns whether the change alters what may be written to the cluster or deleted from it.</summary>
+    /// <summary>Returns whether the change alters which cluster is used, or what may be written to it.</summary>
     internal override bool MustPrecedeDependents(Change change, ObservedState observed) =>
         change.Desired?.Value is ExternalKafkaCluster desired
         && observed.FindExternalCluster(change.Key) is { } live
@@ -88,6 +88,18 @@ public sealed class ExternalClusterKind : KindDefinition<ExternalKafkaCluster>, 
 
     protected override string? GuardedNameOf(ExternalKafkaCluster resource) => null;
 
-    private static (ManagementMode, bool, string) PermissionsOf(ExternalKafkaClusterSpec spec) =>
-        (spec.Mode, spec.AllowDeletion, JsonSerializer.Serialize(spec.Ownership, ResourceJson.Options));
+    private static string PermissionsOf(ExternalKafkaClusterSpec spec) =>
+        JsonSerializer.Serialize(
+            new
+            {
+                spec.Mode,
+                spec.AllowDeletion,
+                spec.Ownership,
+                spec.Connection.BootstrapServers,
+                spec.ClusterId,
+                spec.Principal,
+                spec.LockoutCheck,
+            },
+            ResourceJson.Options
+        );
 }

@@ -45,7 +45,7 @@ internal static class ExternalTopicPlanning
     /// </summary>
     public static bool IsKept(KafkaTopic topic, ObservedState observed) =>
         observed.Objects.ContainsKey(ResourceKinds.ExternalClusters)
-        && observed.FindExternalCluster(topic.ClusterKey)?.MayDeleteTopic(topic.TopicName) != true;
+        && observed.FindExternalCluster(topic.ClusterKey)?.MayDeleteTopic(topic) != true;
 
     public static BlockReason? CheckOwnership(ExternalKafkaCluster cluster, KafkaTopic topic) =>
         cluster.OwnsTopic(topic.TopicName)

@@ -56,6 +56,22 @@ public sealed class ExternalTopicReconcilerTests
         });
 
     [Fact]
+    public void Topic_of_a_resource_that_was_always_blocked_is_kept() => Run(AllowDeletion, async worker =>
+        {
+            await _kafka.Topics.CreateTopicAsync("orders", 6, 1, new Dictionary<string, string>(), default);
+            await _platform.ApplyAsync(ExternalWorld.Topic(Size).Manifest);
+            Assert.Equal(
+                "PartitionsCannotDecrease",
+                Assert.IsType<Outcome.Failed>(await ApplyAsync(worker, Size)).Reason
+            );
+
+            await DeleteAsync(worker, isAnnounced: true);
+
+            Assert.Empty(_kafka.Writes);
+            Assert.Null(await GetTopicAsync());
+        });
+
+    [Fact]
     public void Rejected_deletion_keeps_the_resource_and_appears_in_its_status() => Run(AllowDeletion, async worker =>
         {
             await ApplyAsync(worker, Size);

@@ -151,7 +151,7 @@ public sealed class ExternalTopicTests
     public void Pruning_deletes_the_topic_only_if_the_cluster_allows_it(string cluster, bool isDeleted)
     {
         var world = new ExternalWorld(cluster).HasTopic();
-        world.World.Has(Topic(Retention));
+        world.World.Has(Topic(Retention), json => json["status"]!["partitions"] = 6);
 
         Assert.StartsWith(isDeleted ? "delete topic orders" : "keep topic orders", world.Effects()[0]);
         Assert.Equal(isDeleted ? RiskClass.DataLoss : RiskClass.Safe, world.Change().Risk);
