@@ -92,6 +92,16 @@ public sealed class TestDependencies
     /// <summary>The path of a Python interpreter that has Karapace, a schema registry and REST proxy.</summary>
     public string? PythonWithKarapace => GetExistingPath("PYTHON_WITH_KARAPACE");
 
+    /// <summary>The path of <c>quarkus-run.jar</c> in a distribution of Apicurio Registry 3.</summary>
+    public string? ApicurioJar => GetExistingPath("APICURIO_JAR");
+
+    /// <summary>The path of java, version 21 or later.</summary>
+    public string? ApicurioJava => GetExistingPath("APICURIO_JAVA");
+
+    /// <summary>Why Apicurio Registry cannot run, or null if it can.</summary>
+    public string? ApicurioSkipReason =>
+        DescribeMissing("Apicurio Registry", "APICURIO_JAR and APICURIO_JAVA", ApicurioJar, ApicurioJava);
+
     /// <summary>The path of git.</summary>
     public string? Git => GetExistingPath("GIT");
 

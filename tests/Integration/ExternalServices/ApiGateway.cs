@@ -92,7 +92,7 @@ internal sealed class ApiGateway : IAsyncDisposable
     {
         using var forwarded = new HttpRequestMessage(
             HttpMethod.Parse(request.Method),
-            new Uri(Backend!, request.Target)
+            new Uri(Backend!, request.Target.TrimStart('/'))
         );
         if (context.Request.ContentType is { } type)
         {
