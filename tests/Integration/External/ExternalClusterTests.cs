@@ -79,6 +79,7 @@ public sealed class ExternalClusterTests(OldServerPlatform platform, ITestOutput
                 "-n",
                 team.Namespace,
                 "apply",
+                "--server-side",
                 "-f",
                 "-"
             )

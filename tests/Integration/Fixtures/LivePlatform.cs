@@ -256,7 +256,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
     }
 
     private static string[] ClusterNames { get; } =
-    ["orders", "payments", "inventory", "ledger", "loans", "depot", "guests", "cards", "refunds", "ratings", "market"];
+    ["orders", "payments", "inventory", "ledger", "loans", "depot", "guests", "cards", "refunds", "ratings", "bazaar"];
 
     private string HookSecretFile => Path.Combine(_folder.Path, "hook-secret");
 
