@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
@@ -48,7 +47,7 @@ internal static class ManifestRenderer
         var value = errors.Count == 0 ? ResourceJson.Read(kind, json) : null;
         if (PolicyGate.CheckManifestSize(json) is { } tooLarge)
             errors.Add($"{tooLarge} [{SchemaRules.ManifestTooLarge}]");
-        return new Document(manifest, json, value, errors);
+        return new Document(manifest, YamlText.Write(json), value, errors);
     }
 
     private static ImportFile Format(Document document, string path, RelatedResourceSet related)
@@ -72,7 +71,7 @@ internal static class ManifestRenderer
         return new ImportFile(
             document.Manifest,
             errors.IsEmpty ? path : path + RejectedSuffix,
-            string.Concat(comments.Select(FormatComment)) + YamlText.Write(document.Json),
+            string.Concat(comments.Select(FormatComment)) + document.Yaml,
             errors,
             violations.Count(violation => violation.Severity == Severity.Warn)
         );
@@ -91,5 +90,5 @@ internal static class ManifestRenderer
     }
 
     /// <param name="Value">Null if the manifest violates its schema.</param>
-    private sealed record Document(ImportedManifest Manifest, JsonElement Json, Resource? Value, List<string> Errors);
+    private sealed record Document(ImportedManifest Manifest, string Yaml, Resource? Value, List<string> Errors);
 }
