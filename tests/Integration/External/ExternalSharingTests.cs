@@ -112,6 +112,30 @@ public sealed class ExternalSharingTests(OldServerPlatform platform, ITestOutput
         });
 
     [SkippableFact]
+    public Task Change_of_an_adopted_user_keeps_its_iteration_count() =>
+        RunOnPlatformAsync(async () =>
+        {
+            await using var kafka = await SecuredKafka.StartAsync();
+            var tools = new KafkaTools(kafka.Broker);
+            await using var team = await CreateAsync(Platform, "hardened");
+            var secret = kafka.SecretData(Listener, SecuredKafka.Admin);
+            await team.SetSecretAsync(secret);
+            string[] entity = ["--entity-type", "users", "--entity-name", "app"];
+            var scram = $"SCRAM-SHA-512=[iterations=8192,password={secret["password"]}]";
+            await tools.ConfigsAsync(["--alter", "--add-config", scram, .. entity]);
+            var cluster = team.Cluster(kafka.Spec(Listener, Legacy));
+            var login =
+                $"authentication: {{type: scram-sha-512, password: {{secretKeyRef: {{name: {Legacy}, key: password}}}}}}";
+            await team.PushAsync(cluster + team.User("app", login));
+            await team.WaitForReadyAsync("KafkaUser/app");
+
+            await team.PushAsync(cluster + team.User("app", $"{login}, {Acl("orders", "Read")}"));
+
+            await Eventually.TrueAsync(async () => (await tools.AclsAsync("--list")).Contains("User:app"), "the ACL");
+            Assert.Contains("iterations=8192", await tools.ConfigsAsync(["--describe", .. entity]));
+        });
+
+    [SkippableFact]
     public Task First_acl_on_a_topic_waits_for_an_own_acl_if_the_broker_allows_everyone() =>
         RunOnPlatformAsync(async () =>
         {

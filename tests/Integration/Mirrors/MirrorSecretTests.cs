@@ -44,6 +44,20 @@ public sealed class MirrorSecretTests
     }
 
     [Fact]
+    public async Task Removed_setting_leaves_the_Secret_in_a_new_revision()
+    {
+        await CreateResourcesAsync();
+        await ApplySecretAsync("streaming", "reader", "login.properties", Properties);
+        var first = Assert.IsType<Observed<MirrorConnection>.Known>(await WriteAsync()).Value;
+
+        await ApplySecretAsync("streaming", "reader", "login.properties", "bootstrap.servers=old:9093\n");
+        var second = Assert.IsType<Observed<MirrorConnection>.Known>(await WriteAsync(reported: first)).Value;
+
+        Assert.NotEqual(first.Revision, second.Revision);
+        Assert.Null(SecretText.Read(await GetSecretAsync(), "source.cluster.sasl.jaas.config"));
+    }
+
+    [Fact]
     public async Task Credential_in_another_namespace_is_not_used()
     {
         await CreateResourcesAsync();
@@ -103,12 +117,15 @@ public sealed class MirrorSecretTests
     private async Task<string> WriteErrorAsync() =>
         Assert.IsType<Observed<MirrorConnection>.Unknown>(await WriteAsync()).Reason;
 
-    private async Task<Observed<MirrorConnection>> WriteAsync()
+    private async Task<Observed<MirrorConnection>> WriteAsync(MirrorConnection? reported = null)
     {
         var live = await _api.GetAsync(new ObjectKey(MirrorKind.Instance.Type, "streaming", "legacy"), default);
         var connections = new MirrorConnectionReader(_api, Options.Create(new KafkaAdminOptions()));
         return await new MirrorSecretWriter(_api, connections).WriteAsync(
-            ResourceJson.Read<KafkaMirror>(live!.Json),
+            ResourceJson.Read<KafkaMirror>(live!.Json) with
+            {
+                Status = new KafkaMirrorStatus { Connection = reported },
+            },
             default
         );
     }

@@ -157,10 +157,13 @@ public sealed class ExternalTopicTests
         Assert.Equal(isDeleted ? RiskClass.DataLoss : RiskClass.Safe, world.Change().Risk);
     }
 
-    [Fact]
-    public void Deletion_waits_for_a_change_of_the_cluster_in_the_same_commit()
+    [Theory]
+    [InlineData("")]
+    [InlineData(""", "allowDeletion":true, "clusterId":"c2" """)]
+    [InlineData(""", "allowDeletion":true, "principal":"User:other" """)]
+    public void Deletion_waits_for_a_change_of_the_cluster_in_the_same_commit(string next)
     {
-        var world = new ExternalWorld(""", "allowDeletion":true """).HasTopic().HasInGit(Cluster(""));
+        var world = new ExternalWorld(""", "allowDeletion":true """).HasTopic().HasInGit(Cluster(next));
         world.World.Has(Topic(Retention));
 
         Assert.Equal([null, "ParentChangePending"], world.Plan().Changes.Select(change => change.Blocked?.Code));

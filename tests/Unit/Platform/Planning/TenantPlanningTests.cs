@@ -142,6 +142,7 @@ public sealed class TenantPlanningTests
 
         Assert.Null(change.Blocked);
         Assert.False(DeletesTopic(change));
+        Assert.Equal(RiskClass.Safe, change.Risk);
     }
 
     [Fact]
