@@ -16,6 +16,7 @@ internal sealed class PlainConnect : IAsyncDisposable
     private readonly TempFolder _folder = new("plain-connect");
     private readonly LoopbackPort _port = LoopbackPort.Reserve();
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
+    private readonly string _group = $"plain-connect-{Guid.NewGuid():N}";
     private readonly ChildProcess _process;
 
     public PlainConnect(KafkaBroker broker)
@@ -79,10 +80,10 @@ internal sealed class PlainConnect : IAsyncDisposable
         $"""
             bootstrap.servers={broker.BootstrapServers}
             listeners={Url.GetLeftPart(UriPartial.Authority)}
-            group.id=plain-connect
-            config.storage.topic=plain-connect-configs
-            offset.storage.topic=plain-connect-offsets
-            status.storage.topic=plain-connect-status
+            group.id={_group}
+            config.storage.topic={_group}-configs
+            offset.storage.topic={_group}-offsets
+            status.storage.topic={_group}-status
             config.storage.replication.factor=1
             offset.storage.replication.factor=1
             status.storage.replication.factor=1

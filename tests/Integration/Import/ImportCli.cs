@@ -43,12 +43,15 @@ internal static class ImportCli
                 string? (path) => File.ReadAllText(path)
             );
 
-    /// <summary>A server that the plan could not read would cause a warning.</summary>
+    /// <summary>
+    /// A server that the plan could not read would cause a warning. The servers of other tests may be unreachable.
+    /// </summary>
+    /// <param name="directory">A directory that is named after the namespace of its manifests.</param>
     public static async Task AssertPlanIsEmptyAsync(string directory, string kubeconfig)
     {
         var plan = await RunAsync("plan", directory, "--with-kafka", "--prune=false", "--kubeconfig", kubeconfig);
         Assert.True(plan.ExitCode == 0, plan.Output + plan.Error);
-        Assert.DoesNotContain("is unknown", plan.Error);
+        Assert.DoesNotMatch($@"/{Path.GetFileName(directory)}/\S+ is unknown", plan.Error);
     }
 
     /// <summary>Returns the subjects that a JSON report lists as not imported.</summary>

@@ -72,7 +72,7 @@ public sealed class ServiceAdoptionTests(OldServerPlatform platform, ITestOutput
             {
                 Subject = "events",
                 Type = SchemaType.Json,
-                Schema = """{"type": "object"}""",
+                Schema = """{"$schema": "http://json-schema.org/draft-07/schema#", "type": "object"}""",
             },
             new()
             {
