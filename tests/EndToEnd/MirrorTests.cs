@@ -134,7 +134,15 @@ public sealed class MirrorTests(RealPlatform platform, ITestOutputHelper output)
                 // Each request starts kubectl, which takes a CPU away from the pods.
                 await Task.Delay(TimeSpan.FromSeconds(3));
                 var url = "http://127.0.0.1:8083/connectors/legacy.mirror-checkpoint/config";
-                var config = await platform.Pods.ExecAsync("mover-connect-0", null, "wget", "-qO-", url);
+
+                // Connect can respond with an error while it applies the new configuration.
+                var config = await platform.Pods.ExecAsync(
+                    "mover-connect-0",
+                    null,
+                    "sh",
+                    "-c",
+                    $"wget -qO- {url} || true"
+                );
                 return config.Contains(revision, StringComparison.Ordinal);
             },
             "the connectors use the rotated credential"
