@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka;
@@ -35,7 +34,13 @@ internal sealed class ReconnectingKafkaAdmin(
     }
 
     /// <summary>Makes the next call resolve the endpoint again.</summary>
-    public void Invalidate() => _hasFailed = true;
+    /// <param name="reconnect">Whether to replace the client even if the endpoint is unchanged.</param>
+    public void Invalidate(bool reconnect)
+    {
+        if (reconnect)
+            _brokenLease = _lease;
+        _hasFailed = true;
+    }
 
     /// <summary>
     /// Releases the client if it has been unused for the given time. The next call creates a new one.
@@ -73,12 +78,7 @@ internal sealed class ReconnectingKafkaAdmin(
         {
             // The client certificate or the CAs may have been rotated, so the next call resolves the endpoint again.
             _hasFailed = true;
-
-            // After a mismatch, Confluent's client would keep reaching the wrong cluster when the address is corrected.
-            if (
-                failure.InnerException is TimeoutException or ObjectDisposedException
-                || failure.Reason == ExternalReasons.ClusterIdMismatch
-            )
+            if (failure.InnerException is TimeoutException or ObjectDisposedException)
                 _brokenLease = lease;
             throw;
         }

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Net;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -45,7 +45,7 @@ public static class LiveStateReader
         }
     }
 
-    /// <summary>The CLI can be newer than the installation. Every release has the kind KafkaCluster.</summary>
+    /// <summary>The CLI can be newer than the installation. Every release has the kind of the sources.</summary>
     private static bool IsAbsentInOlderReleases(ResourceType type) =>
-        type != ResourceKinds.Clusters && ResourceKinds.All.Any(kind => kind.Type == type);
+        ResourceKinds.All.Any(kind => kind.Type == type && kind.Category != KindCategory.Source);
 }

@@ -65,10 +65,19 @@ internal sealed class ExternalClusterGuard : DelegatingKafkaAdmin
     ) =>
         ExternalFailures.ClassifyAsync(async () =>
         {
-            var verified = await _verify(cancellationToken);
-            if (call.IsWrite)
-                ThrowIfNotWritable(verified.Cluster, call);
-            return await invoke(_admin);
+            try
+            {
+                var verified = await _verify(cancellationToken);
+                if (call.IsWrite)
+                    ThrowIfNotWritable(verified.Cluster, call);
+                return await invoke(_admin);
+            }
+            catch (KafkaAdminException failure) when (failure.Reason == ExternalReasons.ClusterIdMismatch)
+            {
+                // Confluent's client would keep reaching the wrong cluster after the address has been corrected.
+                _admin.Invalidate(reconnect: true);
+                throw;
+            }
         });
 
     /// <summary>Runs on behalf of several callers, so no caller can cancel it. Each request has a timeout.</summary>
@@ -76,7 +85,7 @@ internal sealed class ExternalClusterGuard : DelegatingKafkaAdmin
     {
         var (cluster, version) = await _resolver.GetAsync(_key, CancellationToken.None);
         if (version != _specVersion)
-            _admin.Invalidate();
+            _admin.Invalidate(reconnect: false);
         _specVersion = version;
 
         var view = await _admin.DescribeClusterAsync(CancellationToken.None);

@@ -20,7 +20,7 @@ public sealed class LiveStateReaderTests
     [Fact]
     public Task Server_without_an_installation_is_an_error() =>
         Assert.ThrowsAsync<KubernetesApiException>(() =>
-            LiveStateReader.ObserveAsync(new ServerWithout("KafkaCluster"), default)
+            LiveStateReader.ObserveAsync(new ServerWithout("GitSource"), default)
         );
 
     private sealed class ServerWithout(string kind)
