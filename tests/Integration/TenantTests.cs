@@ -13,7 +13,7 @@ namespace GitOpsKafka.Tests.Integration;
 /// <summary>Tests a team that applies topics and users with kubectl, to a cluster in another namespace.</summary>
 public abstract class TenantTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
-    private const string Cluster = "bazaar";
+    private const string Cluster = "emporium";
     private const string Team = "bakery";
 
     /// <summary>Bypasses the webhook, and sets the finalizer that no worker would add without a grant.</summary>
@@ -25,8 +25,8 @@ public abstract class TenantTests(LivePlatform platform, ITestOutputHelper outpu
         RunOnPlatformAsync(async () =>
         {
             await ApplyAsync($"apiVersion: v1\nkind: Namespace\nmetadata: {{name: {Team}}}\n");
-            await ApplyAsync(ClusterManifest(Team) + Topic("bazaar.prices", "streaming"));
-            await WaitForReadyAsync("KafkaTopic", "bazaar.prices");
+            await ApplyAsync(ClusterManifest(Team) + Topic("emporium.prices", "streaming"));
+            await WaitForReadyAsync("KafkaTopic", "emporium.prices");
 
             await ApplyAsync(
                 Topic("bakery.orders")
@@ -37,15 +37,15 @@ public abstract class TenantTests(LivePlatform platform, ITestOutputHelper outpu
             await AssertCredentialsAsync();
             await WaitForAsync("KafkaTopic", "bakery.orders", IsReady);
             await WaitForAsync("KafkaTopic", "bakery.recipes", IsReady);
-            await AssertDeniedAsync(Topic("bazaar.rates"), "[TN-02]");
+            await AssertDeniedAsync(Topic("emporium.rates"), "[TN-02]");
             await AssertDeniedAsync(Topic("bakery.large", partitions: 3), "[TN-03]");
             await AssertDeniedAsync(Topic("bakery.orders", "default"), "[TN-01]");
 
-            await ApplyAsync(Topic("bazaar.prices", partitions: 2, metadata: Bypass));
-            await WaitForAsync("KafkaTopic", "bazaar.prices", live => ReportedBlock.Of(live) is not null);
-            await DeleteAsync("kafkatopic/bazaar.prices");
+            await ApplyAsync(Topic("emporium.prices", partitions: 2, metadata: Bypass));
+            await WaitForAsync("KafkaTopic", "emporium.prices", live => ReportedBlock.Of(live) is not null);
+            await DeleteAsync("kafkatopic/emporium.prices");
             Assert.Single(
-                (await Platform.Admin.DescribeTopicsAsync(["bazaar.prices"], default))["bazaar.prices"].Partitions
+                (await Platform.Admin.DescribeTopicsAsync(["emporium.prices"], default))["emporium.prices"].Partitions
             );
 
             await DeleteAsync("kafkatopic/bakery.orders");
@@ -69,7 +69,7 @@ public abstract class TenantTests(LivePlatform platform, ITestOutputHelper outpu
                     "-n",
                     "streaming",
                     "delete",
-                    "kafkatopic/bazaar.prices",
+                    "kafkatopic/emporium.prices",
                     "--timeout=90s"
                 )
             ).EnsureSuccess();

@@ -256,7 +256,19 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
     }
 
     private static string[] ClusterNames { get; } =
-    ["orders", "payments", "inventory", "ledger", "loans", "depot", "guests", "cards", "refunds", "ratings", "bazaar"];
+    [
+        "orders",
+        "payments",
+        "inventory",
+        "ledger",
+        "loans",
+        "depot",
+        "guests",
+        "cards",
+        "refunds",
+        "ratings",
+        "emporium",
+    ];
 
     private string HookSecretFile => Path.Combine(_folder.Path, "hook-secret");
 

@@ -55,7 +55,6 @@ public abstract class AdoptionTests(LivePlatform platform, ITestOutputHelper out
             Assert.Empty(client.Errors);
             await AssertChangeIsAppliedAsync(admin, files);
             Assert.True(MetadataLogBytes(kafka.Broker) > logBytes);
-            await Platform.PushAsync(files.ToDictionary(file => file.Key, string? (_) => null), "Remove the cluster");
         });
 
     private static long MetadataLogBytes(KafkaBroker broker) =>
@@ -150,9 +149,10 @@ public abstract class AdoptionTests(LivePlatform platform, ITestOutputHelper out
     }
 }
 
-[Collection(OldServerCollection.Name)]
+/// <summary>Has its own platform, because one commit may not prune as many resources as it creates.</summary>
 public sealed class SmallAdoptionTests(OldServerPlatform platform, ITestOutputHelper output)
-    : AdoptionTests(platform, output, topics: 25, principals: 14);
+    : AdoptionTests(platform, output, topics: 25, principals: 14),
+        IClassFixture<OldServerPlatform>;
 
 [Trait("Category", "Soak")]
 public sealed class LargeAdoptionTests(ModernServerPlatform platform, ITestOutputHelper output)
