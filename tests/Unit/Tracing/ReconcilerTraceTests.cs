@@ -5,7 +5,7 @@ using GitOpsKafka.Tests.Unit.Reconciler.Sources;
 
 namespace GitOpsKafka.Tests.Unit.Tracing;
 
-[Collection(TracingCollection.Name)]
+[Collection(ProcessTelemetryCollection.Name)]
 public sealed class ReconcilerTraceTests : TracingTestBase
 {
     [Fact]

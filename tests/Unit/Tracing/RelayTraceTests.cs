@@ -2,7 +2,7 @@ using GitOpsKafka.Tests.Unit.Reconciler.Loop;
 
 namespace GitOpsKafka.Tests.Unit.Tracing;
 
-[Collection(TracingCollection.Name)]
+[Collection(ProcessTelemetryCollection.Name)]
 public sealed class RelayTraceTests : TracingTestBase
 {
     [Fact]

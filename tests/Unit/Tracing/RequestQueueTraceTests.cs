@@ -11,7 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Tests.Unit.Tracing;
 
-[Collection(TracingCollection.Name)]
+[Collection(ProcessTelemetryCollection.Name)]
 public sealed class RequestQueueTraceTests : TracingTestBase
 {
     [Fact]

@@ -3,7 +3,7 @@ using GitOpsKafka.Controllers.Runner;
 
 namespace GitOpsKafka.Tests.Unit.Tracing;
 
-[Collection(TracingCollection.Name)]
+[Collection(ProcessTelemetryCollection.Name)]
 public sealed class StepTraceTests : TracingTestBase
 {
     private static readonly StepResult Waiting = new StepResult.Requeue("ClusterNotReady", "s3cret");

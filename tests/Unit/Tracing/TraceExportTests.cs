@@ -3,7 +3,7 @@ using GitOpsKafka.Adapters.Tracing;
 
 namespace GitOpsKafka.Tests.Unit.Tracing;
 
-[Collection(TracingCollection.Name)]
+[Collection(ProcessTelemetryCollection.Name)]
 public sealed class TraceExportTests : TracingTestBase
 {
     [Theory]

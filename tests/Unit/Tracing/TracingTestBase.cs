@@ -4,13 +4,6 @@ using Microsoft.Extensions.Configuration;
 
 namespace GitOpsKafka.Tests.Unit.Tracing;
 
-/// <summary>An exporter receives the spans of the whole process, so these tests run alone.</summary>
-[CollectionDefinition(Name, DisableParallelization = true)]
-public sealed class TracingCollection
-{
-    public const string Name = "Tracing";
-}
-
 /// <summary>Provides the product's exporter and a collector on loopback.</summary>
 public abstract class TracingTestBase : IAsyncLifetime
 {

@@ -12,6 +12,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace GitOpsKafka.Tests.Unit.Webhook;
 
+[Collection(ProcessTelemetryCollection.Name)]
 public sealed class ServingTests
 {
     [Fact]

@@ -10,6 +10,7 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Tests.Unit.Adapters.Hosting;
 
 /// <summary>Tests <c>/metrics</c> with a gauge source and one counter of the OpenTelemetry SDK.</summary>
+[Collection(ProcessTelemetryCollection.Name)]
 public sealed class GaugeExpositionTests : IAsyncLifetime, IGaugeSource
 {
     /// <summary>The first choice of Prometheus 3, which permits dots in names.</summary>

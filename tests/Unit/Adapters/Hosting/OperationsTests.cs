@@ -8,6 +8,7 @@ using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Hosting;
 
+[Collection(ProcessTelemetryCollection.Name)]
 public sealed class OperationsTests
 {
     /// <summary>The conditions alone produce a dozen series for each cluster.</summary>

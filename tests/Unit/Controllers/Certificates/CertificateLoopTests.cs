@@ -133,10 +133,11 @@ public sealed class CertificateLoopTests : IAsyncLifetime
     public async Task Expiry_metric_reports_the_remaining_seconds()
     {
         var measured = new Dictionary<string, double>();
+        var meters = _worker.GetRequiredService<IMeterFactory>();
         using var listener = new MeterListener();
         listener.InstrumentPublished = (instrument, meterListener) =>
         {
-            if (instrument is { Name: "gitopskafka.certificate.expiry", Unit: "s" })
+            if (instrument is { Name: "gitopskafka.certificate.expiry", Unit: "s" } && instrument.Meter.Scope == meters)
                 meterListener.EnableMeasurementEvents(instrument);
         };
         listener.SetMeasurementEventCallback<double>(
