@@ -8,6 +8,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.Backups;

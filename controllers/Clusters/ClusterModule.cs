@@ -37,7 +37,7 @@ internal static class ClusterModule
             .AddSingleton<VolumeExpansionStep>()
             .AddSingleton<DynamicSettingsStep>()
             .AddSingleton<BrokerDrainStep>()
-            .AddSingleton<LostBrokerDrainStep>()
+            .AddSingleton<UrgentMoveStep>()
             .AddSingleton<RollingRestartStep>()
             .AddSingleton<LeaderElectionStep>()
             .AddSingleton<RebalanceStep>()

@@ -24,10 +24,10 @@ internal sealed class ClusterStatusLoop(
     HealthResultCache health,
     SlaEvaluator sla,
     StatusWriter status,
-    PodCreationLoop podCreation,
+    PodProblemLoop podProblems,
     TimeProvider time,
     ILogger<ClusterStatusLoop> logger
-) : StatusLoop(caches, workTracker, assignment, status, podCreation, time, logger)
+) : StatusLoop(caches, workTracker, assignment, status, podProblems, time, logger)
 {
     private readonly MessageDeduplicator _unreadable = new(time);
 

@@ -17,7 +17,7 @@ internal sealed class ClusterSteps(
     VolumeExpansionStep expandVolumes,
     DynamicSettingsStep applyDynamicSettings,
     BrokerDrainStep drainBrokers,
-    LostBrokerDrainStep drainLostBrokers,
+    UrgentMoveStep moveUrgently,
     RollingRestartStep restartNodes,
     LeaderElectionStep electLeaders,
     RebalanceStep rebalance,
@@ -43,7 +43,7 @@ internal sealed class ClusterSteps(
         // Brokers that leave are drained first, so that they are not restarted only to be removed.
         drainBrokers,
         // The restarts wait for every node, so the repair of a lost one comes first.
-        drainLostBrokers,
+        moveUrgently,
         restartNodes,
         // Restarts move the partition leaders.
         electLeaders,

@@ -19,10 +19,10 @@ internal sealed class KarapaceStatusLoop(
     WorkTracker workTracker,
     WorkerAssignment assignment,
     StatusWriter status,
-    PodCreationLoop podCreation,
+    PodProblemLoop podProblems,
     TimeProvider time,
     ILogger<KarapaceStatusLoop> logger
-) : StatusLoop(caches, workTracker, assignment, status, podCreation, time, logger)
+) : StatusLoop(caches, workTracker, assignment, status, podProblems, time, logger)
 {
     protected override IReadOnlyList<ResourceType> Types { get; } = [ResourceKinds.Registries, ResourceKinds.Proxies];
 

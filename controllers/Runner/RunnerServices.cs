@@ -47,7 +47,7 @@ internal static class RunnerServices
             .AddSingleton<KindControllers>()
             .AddSingleton<ChangeRunner>()
             .AddSingleton<ChangeHandler>()
-            .AddLoop<PodCreationLoop>()
+            .AddLoop<PodProblemLoop>()
             .AddLoop<MissingParentLoop>();
     }
 

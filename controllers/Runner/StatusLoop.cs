@@ -17,7 +17,7 @@ internal abstract class StatusLoop(
     WorkTracker workTracker,
     WorkerAssignment assignment,
     StatusWriter status,
-    PodCreationLoop podCreation,
+    PodProblemLoop podProblems,
     TimeProvider time,
     ILogger logger
 ) : ILoop
@@ -45,7 +45,7 @@ internal abstract class StatusLoop(
         caches.ObjectChanged += OnObjectChanged;
         workTracker.Changed += OnWorkChanged;
         assignment.Changed += RequestPass;
-        podCreation.Changed += RequestPass;
+        podProblems.Changed += RequestPass;
         try
         {
             await caches.WaitForSyncAsync(cancellationToken);
@@ -68,7 +68,7 @@ internal abstract class StatusLoop(
             caches.ObjectChanged -= OnObjectChanged;
             workTracker.Changed -= OnWorkChanged;
             assignment.Changed -= RequestPass;
-            podCreation.Changed -= RequestPass;
+            podProblems.Changed -= RequestPass;
         }
     }
 

@@ -10,8 +10,8 @@ using GitOpsKafka.Platform.Status;
 namespace GitOpsKafka.Controllers.Runner;
 
 /// <summary>Writes the status of a resource if it differs from the live status.</summary>
-/// <param name="podCreation">Explains a missing pod in the conditions of every kind. Null omits that.</param>
-internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time, PodCreationLoop? podCreation = null)
+/// <param name="podProblems">Explains failing pods in the conditions of every kind. Null omits that.</param>
+internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time, PodProblemLoop? podProblems = null)
 {
     private const int MaxAttempts = 5;
 
@@ -113,9 +113,9 @@ internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time,
         CancellationToken cancellationToken
     )
     {
-        var json = FailedCreates.AddTo(
+        var json = PodCauses.AddTo(
             JsonSerializer.SerializeToElement(status, ResourceJson.Options),
-            podCreation?.FailureOf(live.Key)
+            podProblems?.ProblemsOf(live.Key) ?? []
         );
         if (StatusWithoutBlock(live) is { } liveStatus && JsonElement.DeepEquals(liveStatus, json))
             return live;

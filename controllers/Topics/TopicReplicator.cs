@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -20,6 +21,7 @@ namespace GitOpsKafka.Controllers.Topics;
 internal sealed class TopicReplicator(
     IKafkaAdminProvider admins,
     UncachedObserver observer,
+    WatchCaches caches,
     MoveReporter reporter,
     TimeProvider time
 )
@@ -47,7 +49,7 @@ internal sealed class TopicReplicator(
             return new StepResult.Requeue("ClusterNotFound", $"{topic.ClusterKey} does not exist or cannot be parsed");
         var kafka = admins.For(topic.ClusterKey);
         var placement = await kafka.DescribePlacementAsync(cancellationToken);
-        switch (ReplicationStep.Next(topic, cluster, view, placement))
+        switch (ReplicationStep.Next(topic, cluster, view, placement, FindLostBrokers(cluster)))
         {
             case ReplicationStep.Move move:
                 var limit = MoveThrottle.RateLimit(cluster.Spec.Rebalance);
@@ -73,6 +75,12 @@ internal sealed class TopicReplicator(
                 return null;
         }
     }
+
+    /// <summary>Without synced caches no broker counts as lost, so the change waits for all of them.</summary>
+    private ImmutableSortedSet<int> FindLostBrokers(KafkaCluster cluster) =>
+        caches.IsSynced
+            ? ClusterNodes.Of(cluster, ObservedState.Unknown with { Objects = caches.Observe() }).LostBrokers
+            : [];
 
     private async Task<KafkaCluster?> FindClusterAsync(KafkaTopic topic, CancellationToken cancellationToken) =>
         await observer.GetLiveAsync(topic.ClusterKey, cancellationToken) is { } live

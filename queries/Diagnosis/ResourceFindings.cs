@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Queries.Diagnosis;
@@ -12,6 +13,7 @@ public static class ResourceFindings
 {
     private const string Ready = "Ready";
     private const string Stalled = "Stalled";
+    private const string MissedDeadline = "DeadlineExceeded";
 
     private const string CheckProcesses =
         "If this persists, check that the reconciler and the worker are running (docs/troubleshooting.md).";
@@ -113,6 +115,12 @@ public static class ResourceFindings
             ResourceKinds.Get(key.Kind).Category == KindCategory.Source
                 ? Describe(key, cause, level, Remedies.Sources, Remedies.Blocks)
                 : Describe(key, cause, level, Remedies.Failures, Remedies.Blocks, Remedies.ExternalClusters);
+        // Waiting does not repair a failing pod.
+        if (
+            (finding.Remedy is null || finding.Reason == MissedDeadline)
+            && PodCauses.SplitNextStep(finding.Message) is var (message, nextStep)
+        )
+            return finding with { Level = StatusLevel.Error, Message = message, Remedy = nextStep };
         var fallback = level == StatusLevel.Warning ? "Wait. The change is in progress." : "Follow the message.";
         return finding with { Remedy = finding.Remedy ?? fallback };
     }

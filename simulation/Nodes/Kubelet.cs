@@ -74,7 +74,7 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
         lock (_lock)
             _podsOnFailedNodes.Add(pod.Uid);
         if (isDetected)
-            ReportStatus(pod, isReady: false, restarts: 0);
+            MarkNotReady(pod);
     }
 
     /// <summary>Simulates the recovery of the pod's node, which restarts the containers.</summary>
@@ -86,6 +86,31 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
             _podsOnFailedNodes.Remove(pod.Uid);
         Restart(key);
     }
+
+    /// <summary>Returns whether a pod on a failed node uses the PVC, so that it cannot grow.</summary>
+    public bool IsUsedOnFailedNode(KubeObject pvc) =>
+        api
+            .Store.List(ResourceType.Pods, null)
+            .Items.Any(pod =>
+                IsOnFailedNode(pod)
+                && pod.Key.Namespace == pvc.Key.Namespace
+                && pvc.Key.Name.EndsWith($"-{pod.Key.Name}", StringComparison.Ordinal)
+            );
+
+    /// <summary>Changes only the Ready condition, as the node controller does.</summary>
+    private void MarkNotReady(KubeObject pod) =>
+        ConcurrentDeletion.Ignore(() =>
+            api.Verbs.Update(pod.Key, new WriteRequest("node-controller", "status", SimulatedUser.Controllers), json =>
+            {
+                foreach (var condition in json.GetOrAddObject("status").ObjectsIn("conditions"))
+                {
+                    if (condition.Text("type") != "Ready" || condition.Text("status") != "True")
+                        continue;
+                    condition["status"] = "False";
+                    condition["lastTransitionTime"] = Timestamps.Format(clock.GetUtcNow());
+                }
+            })
+        );
 
     private bool IsOnFailedNode(KubeObject pod)
     {

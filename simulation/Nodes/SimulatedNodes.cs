@@ -22,7 +22,7 @@ public sealed class SimulatedNodes
         (_api, _clock) = (api, clock);
         _kubelet = new Kubelet(api, clock, timing ?? NodeTiming.Default, random);
         _controller = new StatefulSetController(api);
-        _volumes = new VolumeController(api, clock, timing ?? NodeTiming.Default);
+        _volumes = new VolumeController(api, _kubelet, clock, timing ?? NodeTiming.Default);
         _volumes.CreateDefaultStorageClass();
     }
 

@@ -10,7 +10,7 @@ namespace GitOpsKafka.Simulation.Nodes;
 /// Binds PVCs immediately and expands their volumes after a delay, like a storage driver with online expansion. Not
 /// thread-safe.
 /// </summary>
-internal sealed class VolumeController(SimulatedKubernetes api, TimeProvider clock, NodeTiming timing)
+internal sealed class VolumeController(SimulatedKubernetes api, Kubelet kubelet, TimeProvider clock, NodeTiming timing)
 {
     /// <summary>The default StorageClass of every simulated cluster. It allows volume expansion.</summary>
     public const string StandardClass = "standard";
@@ -52,6 +52,8 @@ internal sealed class VolumeController(SimulatedKubernetes api, TimeProvider clo
         {
             if (pvc.At("status", "phase")?.GetString() == "Pending")
                 Bind(pvc, isResizing: false);
+            else if (kubelet.IsUsedOnFailedNode(pvc))
+                _expansionDueAt.Remove(pvc.Uid);
             else if (!_expansionDueAt.TryGetValue(pvc.Uid, out var due))
                 StartExpansion(pvc);
             else if (due <= clock.GetUtcNow() && _expansionDueAt.Remove(pvc.Uid))

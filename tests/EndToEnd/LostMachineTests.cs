@@ -31,7 +31,7 @@ public sealed class LostMachineTests(RealPlatform platform, ITestOutputHelper ou
             await MeasureAsync("the status to name the machine", async () =>
                 (
                     await KubectlAsync("get", ExpressCluster.Resource, "-o", "jsonpath={.status.conditions[*].message}")
-                ).Contains($"express-brokers-1 (its machine {machine} is not ready", StringComparison.Ordinal)
+                ).Contains($"machine {machine} of pod express-brokers-1 is not ready", StringComparison.Ordinal)
             );
 
             await express.PushAsync(Version, brokers: 4);
@@ -54,6 +54,9 @@ public sealed class LostMachineTests(RealPlatform platform, ITestOutputHelper ou
                 type: "PartitionsHealthy"
             );
 
+            await ChangeWithoutTheMachineAsync(express, client);
+            await ReplaceLostNodesAsync(express, machine);
+
             var report = await express.Load.StopAsync();
             output.WriteLine($"{report}");
             report.AssertRecordsIntact();
@@ -62,6 +65,68 @@ public sealed class LostMachineTests(RealPlatform platform, ITestOutputHelper ou
         {
             await platform.Cluster.PowerOnNodeAsync(number, default);
         }
+    }
+
+    /// <summary>One commit expands the brokers' volumes, restarts the brokers and changes a topic.</summary>
+    private async Task ChangeWithoutTheMachineAsync(ExpressCluster express, IAdminClient client)
+    {
+        var before = await express.Pods.GetUidsAsync();
+        var manifests = ExpressManifests.All(Version, controllers: 3, brokers: 4).Split("  brokers:");
+        var brokersAndTopic = manifests[1]
+            .Replace("size: 1Gi", "size: 2Gi", StringComparison.Ordinal)
+            .Replace("cpu: 50m", "cpu: 60m", StringComparison.Ordinal)
+            .Replace("partitions: 3", "partitions: 4", StringComparison.Ordinal);
+        await platform.PushAsync("express.yaml", $"{manifests[0]}  brokers:{brokersAndTopic}");
+
+        await MeasureAsync("the topic to grow", () =>
+            Task.FromResult(client.GetMetadata("parcels", TimeSpan.FromSeconds(60)).Topics[0].Partitions.Count == 4)
+        );
+        await MeasureAsync("a volume to grow", async () =>
+            await KubectlAsync("get", "pvc/data-0-express-brokers-3", "-o", "jsonpath={.status.capacity.storage}")
+            == "2Gi"
+        );
+        await MeasureAsync("the other brokers to restart", async () =>
+            (await express.Pods.ListRecreatedAsync(before))
+                .Intersect(await express.Pods.ListReadyAsync())
+                .Order(StringComparer.Ordinal)
+                .SequenceEqual(["express-brokers-0", "express-brokers-2", "express-brokers-3"])
+        );
+    }
+
+    /// <summary>Follows the steps for volumes that were lost with the machine.</summary>
+    private async Task ReplaceLostNodesAsync(ExpressCluster express, string machine)
+    {
+        var lost = await KubectlAsync("get", "pods", $"--field-selector=spec.nodeName={machine}", "-o", "name");
+        foreach (
+            var pod in lost.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(name => name["pod/".Length..])
+        )
+        {
+            await KubectlAsync("delete", "pvc", $"data-0-{pod}", "--wait=false");
+            await KubectlAsync("delete", "pod", pod, "--force", "--grace-period=0", "--wait=false");
+            await Eventually.TrueAsync(
+                async () =>
+                    await KubectlAsync(
+                        "get",
+                        $"pvc/data-0-{pod}",
+                        "--ignore-not-found",
+                        "-o",
+                        "jsonpath={.metadata.deletionTimestamp}"
+                    ) == "",
+                "the PVC to be deleted"
+            );
+            if (await KubectlAsync("get", $"pvc/data-0-{pod}", "--ignore-not-found", "-o", "name") == "")
+                await KubectlAsync("delete", "pod", pod, "--ignore-not-found", "--wait=false");
+        }
+
+        await MeasureAsync("the cluster to be ready", async () =>
+            await KubectlAsync(
+                "get",
+                ExpressCluster.Resource,
+                "-o",
+                """jsonpath={.status.conditions[?(@.type=="Ready")].status} {.status.conditions[?(@.type=="QuorumHealthy")].status}"""
+            ) == "True True"
+        );
+        Assert.Equal([1000, 1001, 1002], (await express.GetVotersAsync()).Keys);
     }
 
     private static bool IsReplicated(IAdminClient client) =>

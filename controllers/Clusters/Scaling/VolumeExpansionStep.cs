@@ -21,7 +21,12 @@ internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, OutcomeRepo
     )
     {
         if (snapshot.FindEffect<ClusterEffect.ExpandVolumes>() is { } expansion)
-            return await ExpandAsync(run, expansion, snapshot.Observed, cancellationToken);
+        {
+            var result = await ExpandAsync(run, expansion, snapshot.Observed, cancellationToken);
+            if (result is not ClusterStepResult.Wait || !AwaitsOnlyFailingNodes(expansion, snapshot.Nodes))
+                return result;
+        }
+
         var replacements = snapshot.Change?.Effects.OfType<Effect.ReplaceObject>().ToList() ?? [];
         if (replacements.Find(effect => snapshot.Observed.Find(effect.Desired.Key)!.IsTerminating) is { } terminating)
             return new ClusterStepResult.Wait($"{terminating.Desired.Key} to orphan its pods");
@@ -29,6 +34,18 @@ internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, OutcomeRepo
             ? new ClusterStepResult.Continue(snapshot)
             : await ReplaceAsync(run, replacements[0], cancellationToken);
     }
+
+    /// <summary>
+    /// Returns whether all remaining PVCs belong to failing nodes. A file system grows only while a running machine has
+    /// it mounted, so the later steps, which may repair those nodes, must not wait for it.
+    /// </summary>
+    private static bool AwaitsOnlyFailingNodes(ClusterEffect.ExpandVolumes expansion, ClusterNodes nodes) =>
+        expansion.Pvcs.All(pvc =>
+            pvc.IsExpanded
+            || nodes.Nodes.Any(node =>
+                node.Pod.IsFailing && pvc.Pvc.Name.EndsWith($"-{node.Pod.Name}", StringComparison.Ordinal)
+            )
+        );
 
     private async Task<ClusterStepResult> ExpandAsync(
         ClusterRun run,

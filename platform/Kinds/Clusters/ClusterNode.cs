@@ -18,9 +18,8 @@ public sealed record ClusterNode(PodView Pod, int NodeId, bool IsBroker)
     /// <summary>Returns the pod name and, if the node is down, the reason.</summary>
     public string Describe()
     {
-        if (!Pod.IsMachineNotReady)
-            return Pod.FailureReason is { } reason ? $"{Pod.Name} ({reason})" : Pod.Name;
-        var remedy = IsBroker ? $"; if it is lost, move its replicas with 'rebalance apply --drain {NodeId}'" : "";
-        return $"{Pod.Name} (its machine {Pod.NodeName} is not ready{remedy})";
+        if (Pod.IsMachineNotReady)
+            return $"{Pod.Name} (its machine {Pod.NodeName} is not ready)";
+        return Pod.FailureReason is { } reason ? $"{Pod.Name} ({reason})" : Pod.Name;
     }
 }

@@ -13,6 +13,15 @@ public sealed record ClusterNodes(ImmutableArray<ClusterNode> Nodes, ImmutableAr
     /// <summary>Whether every desired node exists, is ready and was created from the newest template.</summary>
     public bool IsSettled => Roles.All(role => role.IsSettled);
 
+    /// <summary>The ids of the brokers whose machines are lost.</summary>
+    public ImmutableSortedSet<int> LostBrokers =>
+        [.. Nodes.Where(node => node is { IsBroker: true, Pod.IsMachineLost: true }).Select(node => node.NodeId)];
+
+    /// <summary>Whether the machine of a desired node is lost, and all nodes on other machines are ready.</summary>
+    public bool AwaitsOnlyLostMachines =>
+        Roles.SelectMany(role => role.Unready).ToList() is { Count: > 0 } unready
+        && unready.TrueForAll(name => Nodes.Any(node => node.Pod.Name == name && node.Pod.IsMachineLost));
+
     public static ClusterNodes Of(KafkaCluster cluster, ObservedState observed)
     {
         var nodes = ImmutableArray.CreateBuilder<ClusterNode>();

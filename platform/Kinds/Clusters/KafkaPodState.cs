@@ -95,15 +95,6 @@ public static class KafkaPodState
         && At(kafka, "started").ValueKind == JsonValueKind.False;
 
     /// <summary>
-    /// Returns whether the pod's machine has stopped reporting. The node controller then marks the pod as not ready,
-    /// and leaves the kubelet's last report about its containers. Source: MarkPodsNotReady in Kubernetes.
-    /// </summary>
-    public static bool IsMachineNotReady(KubeObject pod) =>
-        pod.IsCondition("Ready", "False")
-        && pod.IsConditionTrue("ContainersReady")
-        && pod.At("spec", "readinessGates") is null;
-
-    /// <summary>
     /// Returns whether Kafka waits for its first start. The wait is usually brief, but it never ends if a volume refers
     /// to a Secret that is never created. Kubernetes distinguishes these cases only in events.
     /// </summary>

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
 
@@ -53,8 +54,20 @@ public sealed record PodView(
     /// <inheritdoc cref="KafkaPodState.IsStarting"/>
     public bool IsStarting { get; private init; }
 
-    /// <inheritdoc cref="KafkaPodState.IsMachineNotReady"/>
-    public bool IsMachineNotReady { get; private init; }
+    /// <inheritdoc cref="PodProblems.IsMachineNotReady"/>
+    public bool IsMachineNotReady { get; init; }
+
+    /// <inheritdoc cref="PodProblems.IsVolumeStranded"/>
+    public bool IsVolumeStranded { get; private init; }
+
+    /// <summary>
+    /// Whether the node is down because of its machine, which may never return. No restart or change of the spec can
+    /// repair that, so other work must not wait for the node unless it needs its data or its vote.
+    /// </summary>
+    public bool IsMachineLost => IsMachineNotReady || IsVolumeStranded;
+
+    /// <summary>Whether the node is down for a cause that does not end by itself.</summary>
+    public bool IsFailing => IsMachineNotReady || FailureReason is not null;
 
     /// <inheritdoc cref="KafkaPodState.HasNeverRun"/>
     public bool HasNeverRun { get; init; }
@@ -170,7 +183,8 @@ public sealed record PodView(
             RestartFor = pod.Annotation(NodeAnnotations.RestartReason),
             FailureReason = KafkaPodState.FailureReasonOf(pod),
             IsStarting = KafkaPodState.IsStarting(pod),
-            IsMachineNotReady = KafkaPodState.IsMachineNotReady(pod),
+            IsMachineNotReady = PodProblems.IsMachineNotReady(pod),
+            IsVolumeStranded = PodProblems.IsVolumeStranded(pod),
             HasNeverRun = KafkaPodState.HasNeverRun(pod),
             ReadyTransitionTime = pod.ConditionSince("Ready"),
         };

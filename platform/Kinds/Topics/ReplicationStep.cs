@@ -18,11 +18,13 @@ public abstract record ReplicationStep
     /// <param name="cluster">The live cluster.</param>
     /// <param name="view">The topic as Kafka reports it.</param>
     /// <param name="placement">The placement of all replicas in the cluster.</param>
+    /// <param name="lostBrokers">The brokers whose machines are lost.</param>
     public static ReplicationStep Next(
         KafkaTopic topic,
         KafkaCluster cluster,
         TopicView view,
-        KafkaPlacementView placement
+        KafkaPlacementView placement,
+        ImmutableSortedSet<int> lostBrokers
     )
     {
         ImmutableArray<ReassignmentView> reassignments =
@@ -42,7 +44,7 @@ public abstract record ReplicationStep
             return !reassignments.IsEmpty ? new OtherMovesInProgress()
                 : TopicReplicas.AreMoving(view) ? new RemoveThrottle()
                 : new Done();
-        return reassignments.IsEmpty && CheckPreconditions(plan, cluster, view, placement) is { } wait
+        return reassignments.IsEmpty && CheckPreconditions(plan, cluster, view, placement, lostBrokers) is { } wait
             ? wait
             : new Move(plan, reassignments);
     }
@@ -51,19 +53,23 @@ public abstract record ReplicationStep
     /// Returns why no move can start now, or null. No move starts while a remaining broker is unavailable or a
     /// partition has no replica to copy from, because starting changes <c>min.insync.replicas</c>, which is unsafe then
     /// (<see cref="MoveThrottle"/>). No replica is removed while another replica of its partition is out of sync.
+    /// A broker on a lost machine counts only if a moved partition would have a replica on it.
     /// </summary>
     private static Wait? CheckPreconditions(
         MovePlan plan,
         KafkaCluster cluster,
         TopicView view,
-        KafkaPlacementView placement
+        KafkaPlacementView placement,
+        ImmutableSortedSet<int> lostBrokers
     )
     {
+        var unneeded = plan.Blocked.IsEmpty ? lostBrokers.Except(plan.Moves.SelectMany(move => move.To)) : [];
         ImmutableArray<int> unavailable =
         [
             .. Enumerable
                 .Range(0, cluster.Spec.Brokers.Replicas)
-                .Except(placement.Cluster.Brokers.Select(broker => broker.Id)),
+                .Except(placement.Cluster.Brokers.Select(broker => broker.Id))
+                .Except(unneeded),
         ];
         if (!unavailable.IsEmpty)
             return new Wait(
@@ -78,7 +84,7 @@ public abstract record ReplicationStep
                 $"waiting for a replica of {view.Name}-{offline.Id} to be in sync before replicas are moved"
             );
         var underReplicated = view
-            .Partitions.Where(partition => partition.InSyncReplicas.Length < partition.Replicas.Length)
+            .Partitions.Where(partition => partition.Replicas.Except(unneeded).Except(partition.InSyncReplicas).Any())
             .Select(partition => partition.Id)
             .ToHashSet();
         return

@@ -82,6 +82,22 @@ public sealed class StatusCommandTests : IDisposable
         Assert.EndsWith(message, finding, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("Unknown", "NodesNotReady")]
+    [InlineData("Unknown", "Progressing")]
+    [InlineData("False", "DeadlineExceeded")]
+    public async Task Remedy_for_a_failing_pod_is_its_next_step(string status, string reason)
+    {
+        const string Cause = "2 of 3 nodes are ready; cause: pod main-brokers-1 ran out of memory";
+        Add("KafkaCluster/streaming/main", Condition("Ready", status, reason, $"{Cause}; next step: raise the limit"));
+
+        var result = await _cli.RunAsync("status", "kafkacluster", "main");
+
+        Assert.Equal(1, result.Code);
+        Assert.Contains($"  message: {Cause}\n", result.Output, StringComparison.Ordinal);
+        Assert.Contains("  remedy:  Raise the limit.\n", result.Output, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Causes_in_the_resource_its_parent_and_its_source_are_explained()
     {

@@ -37,6 +37,7 @@ internal static partial class ReasonScanner
         "CaughtUp",
         "CertificatesHealthy",
         "ConfigMap",
+        "ContainerCreating",
         "ContainersReady",
         "CrashLoopBackOff",
         "CreateContainerConfigError",

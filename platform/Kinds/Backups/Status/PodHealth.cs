@@ -34,9 +34,12 @@ internal static class PodHealth
 
         var problem = Enumerable
             .Range(0, identity.Replicas)
-            .Select(shard => PodProblems.Find(observed.Find(BackupRenderer.PodKeyOf(identity.Key, shard)), now))
-            .FirstOrDefault(health => health is not null);
-        if ((problem ?? CheckRollout(identity, observed)) is { } notRunning)
+            .Select(shard => observed.Find(BackupRenderer.PodKeyOf(identity.Key, shard)))
+            .Select(pod => PodProblems.Find(pod, observed, now))
+            .FirstOrDefault(found => found is not null);
+        if (problem is not null)
+            return new Health.Stalled(problem.Reason, $"{problem.Cause}; {problem.NextStep}");
+        if (CheckRollout(identity, observed) is { } notRunning)
             return notRunning;
         if (pods.Report?.Fault is { } fault)
             return new Health.Stalled(fault.Reason, fault.Message);

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
@@ -29,8 +30,9 @@ internal sealed record ClusterObjects(
             [
                 .. desired
                     .Select(child => EvictionHold.KeepHold(child, observed))
+                    .Select(child => VolumeExpansion.KeepTemplatesWhileFailing(child, observed))
                     .Select(child => ChildDifference.Of(child, observed, cluster.Spec.DriftDetection))
-                    .Where(child => child.MustApply),
+                    .Where(child => child.MustApply && !LacksOnlyVolumeReport(child)),
             ],
             [
                 .. FindObsolete(cluster, uid, desired.Select(child => child.Key).ToHashSet(), observed),
@@ -44,6 +46,17 @@ internal sealed record ClusterObjects(
 
     /// <summary>Whether a volume is smaller than desired.</summary>
     public bool NeedVolumeExpansion => Pvcs.Any(pvc => !pvc.IsExpanded);
+
+    /// <summary>
+    /// Returns whether a ConfigMap differs only by the start script of an earlier release. That script stays until the
+    /// ConfigMap changes anyway, so that an upgrade changes no cluster.
+    /// </summary>
+    private static bool LacksOnlyVolumeReport(ChildDifference child) =>
+        child.Deltas.Length == 1
+        && child.Desired.At("data", ConfigFiles.StartFile)?.GetString() is { } desired
+        && child.Live?.At("data", ConfigFiles.StartFile)?.GetString() is { } live
+        && live != desired
+        && live == StartScript.WithoutVolumeReport(desired);
 
     /// <summary>
     /// Returns the objects that the cluster owns and no longer needs. StatefulSets are excluded, because removing nodes

@@ -34,10 +34,10 @@ internal static class RebalancePlanning
         var requestHash = Planner.Hash(["rebalance", difference.Desired.Key.ToString(), live.Uid, annotation])[
             ..IdPartLength
         ];
-        // Another change that only waits for its nodes performs a drain too, because one of them may never return.
+        // Another change that only waits for its nodes performs the moves too, because a node may never return.
+        var nodes = ClusterNodes.Of(cluster, observed);
         var isRepair =
-            moves is { Request.Drain.IsEmpty: false, CannotDrain: false }
-            && !ClusterNodes.Of(cluster, observed).IsSettled;
+            !moves.CannotDrain && (nodes.AwaitsOnlyLostMachines || (!moves.Request.Drain.IsEmpty && !nodes.IsSettled));
         if (difference.ChangeId?.StartsWith(requestHash, StringComparison.Ordinal) == false && !isRepair)
             return null;
         return new Change(

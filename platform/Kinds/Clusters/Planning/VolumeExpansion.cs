@@ -59,6 +59,42 @@ internal static class VolumeExpansion
         && Quantity.TryParse(delta.After?.ToString(), out var after)
         && before < after;
 
+    /// <summary>
+    /// Keeps the smaller sizes in the volume claim templates of a StatefulSet while one of its nodes is failing, so
+    /// that its other fields can be updated in place. The expansion of that node's PVC may never finish, and a
+    /// recreated StatefulSet cannot adopt a pod that is stuck terminating, which stops it from creating any later pod.
+    /// </summary>
+    public static KubeObject KeepTemplatesWhileFailing(KubeObject rendered, ObservedState observed)
+    {
+        if (
+            rendered.Key.Type != ResourceType.StatefulSets
+            || observed.Find(rendered.Key) is not { IsTerminating: false } live
+            || live.At("spec", "volumeClaimTemplates") is not { ValueKind: JsonValueKind.Array } liveTemplates
+            || rendered.At("spec", "volumeClaimTemplates") is not { ValueKind: JsonValueKind.Array } templates
+        )
+            return rendered;
+        var kept = (
+            from desired in templates.EnumerateArray().Index()
+            join current in liveTemplates.EnumerateArray() on NameOf(desired.Item) equals NameOf(current)
+            where RequestOf(current) < RequestOf(desired.Item)
+            select (desired.Index, Size: RequestOf(current))
+        ).ToList();
+        if (kept.Count == 0 || !PodView.Of(live, observed).Any(pod => pod.IsFailing))
+            return rendered;
+        var json = rendered.ToNode();
+        foreach (var (index, size) in kept)
+            json["spec"]!["volumeClaimTemplates"]![index]!["spec"]!["resources"]!["requests"]!["storage"] = $"{size}";
+        return KubeObject.Of(rendered.Key.Type, json);
+    }
+
+    private static string NameOf(JsonElement template) =>
+        template.GetProperty("metadata").GetProperty("name").ToString();
+
+    private static Quantity RequestOf(JsonElement pvc) =>
+        Quantity.Parse(
+            pvc.GetProperty("spec").GetProperty("resources").GetProperty("requests").GetProperty("storage").ToString()
+        );
+
     private static ImmutableArray<PvcExpansion> OfVolume(NodeRoleView role, Volume volume, ObservedState observed)
     {
         var pvcs = Enumerable
@@ -83,26 +119,18 @@ internal static class VolumeExpansion
         && templates
             .EnumerateArray()
             .Any(template =>
-                template.GetProperty("metadata").GetProperty("name").ValueEquals(NodeRoleView.PvcTemplateName(volume))
-                && ReadSize(template, "spec", "resources", "requests") < volume.Size
+                NameOf(template) == NodeRoleView.PvcTemplateName(volume) && RequestOf(template) < volume.Size
             );
 
     private static PvcExpansion Of(KubeObject pvc, Quantity desiredSize) =>
         new(
             pvc.Key,
             pvc.At("spec", "storageClassName")?.GetString() is { Length: > 0 } storageClass ? storageClass : null,
-            ReadSize(pvc.Json, "spec", "resources", "requests"),
+            RequestOf(pvc.Json),
             pvc.At("status", "capacity", "storage") is { } capacity ? Quantity.Parse(capacity.ToString()) : null,
             desiredSize,
             ResizeStateOf(pvc)
         );
-
-    private static Quantity ReadSize(JsonElement pvc, params ReadOnlySpan<string> path)
-    {
-        foreach (var name in path)
-            pvc = pvc.GetProperty(name);
-        return Quantity.Parse(pvc.GetProperty("storage").ToString());
-    }
 
     private static string? ResizeStateOf(KubeObject pvc) =>
         pvc.At("status", "conditions") is { ValueKind: JsonValueKind.Array } conditions

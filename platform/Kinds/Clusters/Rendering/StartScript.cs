@@ -31,17 +31,21 @@ internal static class StartScript
     /// (KIP-975), which halve the CPU time of a start. Java ignores an archive that another JVM
     /// created.</para></remarks>
     public static string Render(NodeRoleView role) =>
-        Compose(role, role.Identity.UsesZooKeeper ? "" : RejoinQuorum(role.Identity));
+        Compose(role, ReportFullVolume + (role.Identity.UsesZooKeeper ? "" : RejoinQuorum(role.Identity)));
 
     /// <summary>
-    /// Returns the script for the configuration hash. It omits the line that only matters after a volume is lost, so
-    /// that no node restarts for it.
+    /// Returns the script for the configuration hash. It omits the lines that only matter if a volume is full or lost,
+    /// so that no node restarts for them.
     /// </summary>
     public static string ForConfigHash(NodeRoleView role) => Compose(role, "");
 
-    private static string Compose(NodeRoleView role, string rejoin) =>
+    /// <summary>Returns a rendered script as the releases that did not report full volumes rendered it.</summary>
+    public static string WithoutVolumeReport(string script) =>
+        script.Replace(ReportFullVolume, "", StringComparison.Ordinal);
+
+    private static string Compose(NodeRoleView role, string recovery) =>
         Setup
-        + rejoin
+        + recovery
         + (role.Identity.UsesZooKeeper ? "" : FormatVolumes)
         + AwaitAnnotations
         + JvmOptions
@@ -61,6 +65,18 @@ internal static class StartScript
         settings=/run/kafka/server.properties
         archive() { if [ -f "/opt/kafka/$1.jsa" ]; then echo " -XX:SharedArchiveFile=/opt/kafka/$1.jsa"; fi; }
         fill() { sed -e "s|@NODE_ID@|$node|g" -e "s|@POD@|$POD_NAME|g" "$@" /etc/kafka-config/server.properties > $settings; }
+
+        """;
+
+    /// <summary>
+    /// Leaves a termination message if a volume has less than 16 MiB free. Kafka exits with the same code for any
+    /// error, so the status of the pod would not show that cause. The node starts anyway, because it may free space.
+    /// </summary>
+    private const string ReportFullVolume = $$"""
+        for volume in {{NodeRoleView.DataPath}}/*; do
+          free=$(df -Pk "$volume" | { read -r _; read -r _ _ _ available _; echo "$available"; })
+          if [ "$free" -lt 16384 ]; then echo "volume ${volume##*/} is full" > /dev/termination-log; fi
+        done 2> /dev/null || true
 
         """;
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Scaling;
@@ -31,7 +32,7 @@ public static class RollingRestartDecision
         if (outdated.FirstOrDefault(node => node.Pod.IsDownOrNeverStarted) is { } down)
             return new RollingRestartAction.Restart([down.Pod]);
         if (state.UnreadyWaitReason is { } unready)
-            return new RollingRestartAction.Wait(unready);
+            return NextWithoutLostMachines(state) ?? new RollingRestartAction.Wait(unready);
         if (outdated.IsEmpty)
             return new RollingRestartAction.Done();
         if (state.IsOutsideWindow)
@@ -49,6 +50,37 @@ public static class RollingRestartDecision
             _ => throw new System.Diagnostics.UnreachableException(),
         };
     }
+
+    /// <summary>
+    /// Lets brokers restart while machines are lost, if the cluster no longer depends on those machines: their brokers
+    /// have no replicas, and the quorum has a majority without them. Members of the quorum keep waiting.
+    /// </summary>
+    /// <returns>Null if the restart must wait for the unready nodes.</returns>
+    private static RollingRestartAction? NextWithoutLostMachines(RollingRestartState state)
+    {
+        var lost = state.Nodes.Where(node => node.Pod.IsMachineLost).ToList();
+        var rest = state with
+        {
+            Nodes = state.Nodes.RemoveRange(lost),
+            Order = state.Order.RemoveRange(lost.Select(node => node.Pod.Name), StringComparer.Ordinal),
+        };
+        if (
+            rest.UnreadyWaitReason is not null
+            || rest.Outdated.IsEmpty
+            || rest.Outdated.Any(IsQuorumMember)
+            || rest.Nodes.Count(IsQuorumMember) <= lost.Count(IsQuorumMember)
+        )
+            return null;
+        if (state.Health is null)
+            return new RollingRestartAction.QueryHealth();
+        var lostBrokers = lost.Where(node => node.IsBroker).Select(node => node.NodeId).ToHashSet();
+        var areDrained =
+            state.Health is Observed<KafkaHealthView>.Known known
+            && !known.Value.WithoutCanary().Partitions.Any(health => lostBrokers.Overlaps(health.Partition.Replicas));
+        return areDrained ? Next(rest) : null;
+    }
+
+    private static bool IsQuorumMember(ClusterNode node) => node.IsVoter || !node.IsBroker;
 
     private static RollingRestartAction.Wait IntentionalWait(string reason, ImmutableArray<ClusterNode> nodes) =>
         new($"{reason}: {string.Join(", ", nodes.Select(node => node.Pod.Name))} must restart")

@@ -49,7 +49,8 @@ internal static class PartitionMovePlanning
             .. Enumerable
                 .Range(0, cluster.Spec.Brokers.Replicas)
                 .Except(request.Drain)
-                .Except(placement?.Brokers.Select(broker => broker.Id) ?? []),
+                .Except(placement?.Brokers.Select(broker => broker.Id) ?? [])
+                .Except(FindDrainedLostBrokers(cluster, view, observed).Except(request.Fill)),
         ];
         var effect = new ClusterEffect.MovePartitions(request, null)
         {
@@ -106,6 +107,13 @@ internal static class PartitionMovePlanning
                 + "or lower the replication factor of these topics"
         );
     }
+
+    /// <summary>Returns the brokers whose machines are lost and that have no replicas. No move needs them.</summary>
+    private static IEnumerable<int> FindDrainedLostBrokers(
+        KafkaCluster cluster,
+        KafkaPlacementView? view,
+        ObservedState observed
+    ) => view is null ? [] : ClusterNodes.Of(cluster, observed).LostBrokers.Where(id => !HasReplicasOn(view, [id]));
 
     private static bool HasReplicasOn(KafkaPlacementView view, ImmutableSortedSet<int> brokers) =>
         view.Partitions.Any(partition => partition.Replicas.Any(brokers.Contains))

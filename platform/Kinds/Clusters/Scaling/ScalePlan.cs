@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -76,7 +77,10 @@ internal sealed record ScalePlan(
         }.Brokers;
         if (scaling.Existing <= scaling.Desired)
             yield break;
-        var rendered = StatefulSetRenderer.Render(brokers.Identity, brokers);
+        var rendered = VolumeExpansion.KeepTemplatesWhileFailing(
+            StatefulSetRenderer.Render(brokers.Identity, brokers),
+            observed
+        );
         yield return new ClusterEffect.EndBrokers(
             [.. Enumerable.Range(scaling.Desired, scaling.Existing - scaling.Desired)],
             ChildDifference.Of(rendered, observed, cluster.Spec.DriftDetection).Desired

@@ -31,6 +31,9 @@ internal sealed class ScalingFixture
     /// <summary>The progress messages that were reported for the status, in order.</summary>
     public List<string> ReportedSteps { get; } = [];
 
+    /// <summary>The size of the brokers' volumes in the next change.</summary>
+    public string VolumeSize { get; set; } = "1Gi";
+
     /// <summary>Called before each write to Kubernetes or Kafka.</summary>
     public Action<string>? BeforeWrite { get; set; }
 
@@ -65,7 +68,7 @@ internal sealed class ScalingFixture
         var desired = World.Desired(
             $$"""
             {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster", "metadata": {"name": "orders", "namespace": "streaming"},
-             "spec": {"version": "4.2.1", "image": "{{image}}", "controllers": {"replicas": 1}, "brokers": {"replicas": {{brokers}}, "storage": {"reclaimPolicy": "Delete", "volumes": [{"id": 0, "size": "1Gi"}]} }, "rebalance": {{rebalance}} } }
+             "spec": {"version": "4.2.1", "image": "{{image}}", "controllers": {"replicas": 1}, "brokers": {"replicas": {{brokers}}, "storage": {"reclaimPolicy": "Delete", "volumes": [{"id": 0, "size": "{{VolumeSize}}"}]} }, "rebalance": {{rebalance}} } }
             """
         );
         await using var worker = TestWorkerServices

@@ -221,6 +221,52 @@ public sealed class ScalingTests
         });
 
     [Fact]
+    public void Expansion_that_waits_for_a_lost_machine_delays_neither_the_scale_out_nor_the_drain() =>
+        _cluster.Run(3, async () =>
+        {
+            var lost = new ObjectKey(ResourceType.Pods, "streaming", "orders-brokers-1");
+            _cluster.Platform.Nodes.FailNode(lost);
+            _cluster.VolumeSize = "2Gi";
+            var change = _cluster.ScaleAsync(4);
+            await _cluster.Platform.WaitAsync(30);
+            await RequestDrainOfBrokerOneAsync();
+
+            await _cluster.Platform.WaitAsync(270);
+
+            Assert.All((await _cluster.DescribeTopicsAsync()).SelectMany(topic => topic.Partitions), partition =>
+                Assert.Equal([0, 2, 3], partition.InSyncReplicas.Order())
+            );
+            Assert.Equal(["2Gi", "1Gi", "2Gi", "2Gi"], await ListCapacitiesAsync());
+            _cluster.Platform.Nodes.RestoreNode(lost);
+            Assert.Contains(Assert.IsType<Outcome.Applied>(await change).Effects, effect =>
+                effect.StartsWith("replace StatefulSet", StringComparison.Ordinal)
+            );
+            Assert.Equal(["2Gi", "2Gi", "2Gi", "2Gi"], await ListCapacitiesAsync());
+
+            async Task<IEnumerable<string?>> ListCapacitiesAsync() =>
+                (
+                    await _cluster.Platform.Api.ListAsync(ResourceType.PersistentVolumeClaims, null, null, default)
+                ).Items.Select(pvc => pvc.At("status", "capacity", "storage")?.GetString());
+        });
+
+    [Fact]
+    public void Scale_out_fills_the_new_broker_after_the_lost_one_was_drained() => _cluster.Run(4, async () =>
+        {
+            var lost = new ObjectKey(ResourceType.Pods, "streaming", "orders-brokers-1");
+            await RequestDrainOfBrokerOneAsync();
+            Assert.IsType<Outcome.Applied>(await _cluster.ScaleAsync(4, image: "updated"));
+            _cluster.Platform.Nodes.FailNode(lost);
+
+            var change = _cluster.ScaleAsync(5, image: "updated");
+            await _cluster.Platform.WaitAsync(270);
+
+            var partitions = (await _cluster.DescribeTopicsAsync()).SelectMany(topic => topic.Partitions);
+            Assert.Equal([0, 2, 3, 4], partitions.SelectMany(partition => partition.Replicas).Distinct().Order());
+            _cluster.Platform.Nodes.RestoreNode(lost);
+            Assert.IsType<Outcome.Applied>(await change);
+        });
+
+    [Fact]
     public void Drain_does_not_delay_the_restart_that_repairs_the_only_replica() => _cluster.Run(4, async () =>
         {
             await _cluster.Platform.Orders.CreateTopicAsync("late", 4, 1, new Dictionary<string, string>(), default);

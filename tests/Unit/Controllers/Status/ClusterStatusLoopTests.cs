@@ -193,6 +193,33 @@ public sealed class ClusterStatusLoopTests
     }
 
     [Fact]
+    public void Lost_machine_is_named_with_the_next_step_until_it_returns() =>
+        Run(
+            async (platform, worker) =>
+            {
+                var cluster = RollingRestartFixture.Cluster("good");
+                var pod = new ObjectKey(ResourceType.Pods, "streaming", "orders-brokers-1");
+                await worker.GetRequiredService<ChangeHandler>().HandleAsync(Request(cluster), 1, default, default);
+
+                platform.Nodes.FailNode(pod);
+                await platform.WaitAsync(20);
+                Assert.EndsWith(
+                    "; cause: machine node-1 of pod orders-brokers-1 is not ready; next step: restore the machine or, "
+                        + "if it is lost, follow docs/guides/node-maintenance.md#a-machine-is-lost",
+                    (await GetReadyAsync(platform, cluster.Manifest.Key)).GetProperty("message").ToString(),
+                    StringComparison.Ordinal
+                );
+
+                platform.Nodes.RestoreNode(pod);
+                await platform.WaitAsync(60);
+                Assert.Equal(
+                    "3 nodes are ready",
+                    (await GetReadyAsync(platform, cluster.Manifest.Key)).GetProperty("message").ToString()
+                );
+            }
+        );
+
+    [Fact]
     public void Pod_that_cannot_be_created_is_explained_until_it_exists()
     {
         const string Denial = "pods \"orders-brokers-2\" is forbidden: unable to validate against any constraint";
@@ -210,7 +237,7 @@ public sealed class ClusterStatusLoopTests
                 await RecordFailedCreateAsync(platform, "another-uid", "10:00:02", "the cause of another StatefulSet");
 
                 await platform.WaitAsync(30);
-                Assert.EndsWith($"cannot be created: {Denial}", await GetMessageAsync(), StringComparison.Ordinal);
+                Assert.Contains($"cannot be created: {Denial};", await GetMessageAsync(), StringComparison.Ordinal);
                 await change;
                 await platform.WaitAsync(30);
                 Assert.Equal("DeadlineExceeded", await GetReadyReasonAsync(platform, cluster.Manifest.Key));
@@ -295,7 +322,7 @@ public sealed class ClusterStatusLoopTests
             {
                 worker.GetServices<WatchCaches>().Single().RunAsync(stop.Token),
                 worker.GetRequiredService<ClusterStatusLoop>().RunAsync(stop.Token),
-                worker.GetRequiredService<PodCreationLoop>().RunAsync(stop.Token),
+                worker.GetRequiredService<PodProblemLoop>().RunAsync(stop.Token),
             };
             await test(platform, worker);
             stop.Cancel();

@@ -30,6 +30,23 @@ public sealed class StartScriptTests
     }
 
     [Theory]
+    [InlineData("echo header; echo /dev/sdb 1048576 1048000 576 100% /data", "volume data-0 is full\n")]
+    [InlineData("echo header; echo /dev/sdb 1048576 48576 1000000 5% /data", "")]
+    [InlineData("exit 1", "")]
+    public async Task Full_volume_is_named_in_the_termination_message_and_the_node_starts(string df, string message)
+    {
+        using var node = new StubContainer("orders-controllers-2", Config("orders-controllers"));
+        node.Write("/var/lib/kafka/data-0/lost+found");
+        node.Write("/dev/termination-log");
+        node.WriteProgram("df", df);
+
+        Assert.Equal(0, await node.RunAsync());
+
+        Assert.Equal(message, node.Read("/dev/termination-log"));
+        Assert.Equal(StartCall, node.Calls[^1]);
+    }
+
+    [Theory]
     [InlineData("orders-controllers-0", true)]
     [InlineData("orders-controllers-2", true)]
     [InlineData("orders-controllers-3", false)]

@@ -15,7 +15,7 @@ internal sealed class StubContainer : IDisposable
     public StubContainer(string name, IDictionary<string, string> config, string formatCommands = "")
     {
         Name = name;
-        foreach (var folder in (string[])["etc/kafka-config", "run/kafka", "opt/kafka/bin"])
+        foreach (var folder in (string[])["etc/kafka-config", "run/kafka", "opt/kafka/bin", "dev"])
             _root.CreateSubdirectory(folder);
         foreach (var (file, text) in config)
             File.WriteAllText(Resolve($"etc/kafka-config/{file}"), RebasePaths(text));
@@ -139,6 +139,7 @@ internal sealed class StubContainer : IDisposable
     private string RebasePaths(string text) =>
         new[]
         {
+            "/dev/termination-log",
             "/etc/kafka-config",
             "/etc/kafka-certs",
             "/etc/kafka-facts",

@@ -68,6 +68,24 @@ public sealed class ReplicationStepTests
     }
 
     [Fact]
+    public void Broker_on_a_lost_machine_delays_only_the_moves_that_need_it()
+    {
+        var growth = Assert.IsType<ReplicationStep.Move>(Next(2, [0], liveBrokers: 2, lost: [2]));
+        var removal = Assert.IsType<ReplicationStep.Move>(Next(2, [0, 1, 2], liveBrokers: 2, inSync: 2, lost: [2]));
+
+        Assert.Equal<int>([0, 1], Assert.Single(growth.Plan.Moves).To);
+        Assert.Equal<int>([0, 1], Assert.Single(removal.Plan.Moves).To);
+        Assert.Equal(
+            "waiting for broker 2 to be up before replicas are moved",
+            Assert.IsType<ReplicationStep.Wait>(Next(3, [0], liveBrokers: 2, lost: [2])).Explanation
+        );
+        Assert.Equal(
+            "ReplicasBehind",
+            Assert.IsType<ReplicationStep.Wait>(Next(2, [0, 1, 2], liveBrokers: 2, inSync: 1, lost: [2])).Reason
+        );
+    }
+
+    [Fact]
     public void No_move_starts_while_a_partition_has_no_in_sync_replica() =>
         Assert.Equal(
             "waiting for a replica of orders.v1-0 to be in sync before replicas are moved",
@@ -98,7 +116,8 @@ public sealed class ReplicationStepTests
         ReassignmentView[]? moving = null,
         int liveBrokers = 3,
         bool isThrottled = true,
-        int? inSync = null
+        int? inSync = null,
+        int[]? lost = null
     )
     {
         var config = isThrottled
@@ -117,7 +136,8 @@ public sealed class ReplicationStepTests
             (KafkaTopic)World.Topic(partitions: 1, replicas: factor).Value,
             (KafkaCluster)World.Cluster().Value,
             view,
-            placement
+            placement,
+            [.. lost ?? []]
         );
     }
 }

@@ -6,11 +6,7 @@ namespace GitOpsKafka.Tests.Unit.Platform.Planning.Clusters;
 public sealed class LostMachineTests
 {
     [Theory]
-    [InlineData(
-        "True",
-        "orders-brokers-1 (its machine node-2 is not ready; "
-            + "if it is lost, move its replicas with 'rebalance apply --drain 1')"
-    )]
+    [InlineData("True", "orders-brokers-1 (its machine node-2 is not ready)")]
     [InlineData("False", "orders-brokers-1")]
     public void Unready_pod_names_its_machine_if_the_kubelet_has_stopped_reporting(string containersReady, string text)
     {

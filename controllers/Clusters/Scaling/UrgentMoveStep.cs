@@ -3,10 +3,10 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 namespace GitOpsKafka.Controllers.Clusters.Scaling;
 
 /// <summary>
-/// Performs a requested drain of a broker that is down. Other requested moves wait until all nodes are ready, which
-/// never happens if the machine of that broker is lost.
+/// Performs the partition moves that must not wait until all nodes are ready, because that may never happen: the drain
+/// of a broker that is down, and any move that needs none of the nodes on a lost machine.
 /// </summary>
-internal sealed class LostBrokerDrainStep(RebalanceStep rebalance) : IClusterStep
+internal sealed class UrgentMoveStep(RebalanceStep rebalance) : IClusterStep
 {
     public Task<ClusterStepResult> ExecuteAsync(
         ClusterRun run,
@@ -16,16 +16,19 @@ internal sealed class LostBrokerDrainStep(RebalanceStep rebalance) : IClusterSte
     {
         // If a broker that must receive replicas is down too, a later step may have to restart it first.
         var isDue =
-            snapshot.FindEffect<ClusterEffect.MovePartitions>()
-                is { Scaling: null, UnavailableBrokers.IsEmpty: true } moves
-            && moves.Request.Drain.Any(id =>
-                !snapshot.Nodes.Nodes.Any(node => node.IsBroker && node.NodeId == id && node.Pod.IsReady)
-            )
+            snapshot.FindEffect<ClusterEffect.MovePartitions>() is { UnavailableBrokers.IsEmpty: true } moves
+            && (snapshot.Nodes.AwaitsOnlyLostMachines || DrainsUnreadyBroker(moves, snapshot.Nodes))
             && !AwaitsRepair(snapshot);
         return isDue
             ? rebalance.ExecuteAsync(run, snapshot, cancellationToken)
             : Task.FromResult<ClusterStepResult>(new ClusterStepResult.Continue(snapshot));
     }
+
+    private static bool DrainsUnreadyBroker(ClusterEffect.MovePartitions moves, ClusterNodes nodes) =>
+        moves.Scaling is null
+        && moves.Request.Drain.Any(id =>
+            !nodes.Nodes.Any(node => node.IsBroker && node.NodeId == id && node.Pod.IsReady)
+        );
 
     /// <summary>
     /// Returns whether a restart may bring a node back. The drain must not delay it, because that node may have the

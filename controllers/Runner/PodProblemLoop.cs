@@ -11,28 +11,30 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Controllers.Runner;
 
 /// <summary>
-/// Finds out why the StatefulSet of a resource lacks a pod, so that the status can report it. The loop lists the events
-/// of a namespace only while a pod stays missing, because a watch would deliver all events of the cluster. Thread-safe.
+/// Finds out why pods of a resource are missing or do not run, so that the status can report it. The loop lists the
+/// events of a namespace only while a pod stays missing, because a watch would deliver all events of the cluster.
+/// Thread-safe.
 /// </summary>
-internal sealed class PodCreationLoop(
+internal sealed class PodProblemLoop(
     WatchCaches caches,
     WorkerAssignment assignment,
     IKubernetesApi kubernetes,
     TimeProvider time,
-    ILogger<PodCreationLoop> logger
+    ILogger<PodProblemLoop> logger
 ) : ILoop
 {
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
 
     private readonly MessageDeduplicator _listFailures = new(time);
 
-    private volatile ImmutableDictionary<ResourceKey, string> _failures = [];
+    private volatile List<OwnedProblem> _problems = [];
 
-    /// <summary>Raised when the failure of a resource has appeared, changed or ended.</summary>
+    /// <summary>Raised when a problem has appeared, changed or ended.</summary>
     public event Action? Changed;
 
-    /// <summary>Returns why Kubernetes does not create a pod of the resource, or null if no cause is known.</summary>
-    public string? FailureOf(ObjectKey resource) => _failures.GetValueOrDefault(ResourceKinds.ResourceOf(resource));
+    /// <summary>Returns why pods of the resource do not run. Empty if all of them run, or no cause is known.</summary>
+    public IReadOnlyList<PodProblem> ProblemsOf(ObjectKey resource) =>
+        [.. _problems.Where(found => found.Owner == ResourceKinds.ResourceOf(resource)).Select(found => found.Problem)];
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -41,20 +43,22 @@ internal sealed class PodCreationLoop(
         while (!cancellationToken.IsCancellationRequested)
         {
             var observed = ObservedState.Unknown with { Objects = caches.Observe() };
-            var incomplete = observed
+            var statefulSets = observed
                 .OfType(ResourceType.StatefulSets)
-                .Values.Where(live => OwnerOf(live) is { } owner && assignment.Owns(owner) && LacksPod(live, observed))
+                .Values.Where(live => !live.IsTerminating && OwnerOf(live) is { } owner && assignment.Owns(owner))
                 .OrderBy(live => live.Key)
                 .ToList();
+            var incomplete = statefulSets.FindAll(live => PodsOf(live, observed).Any(pod => pod is null));
             // Every restart removes a pod for a moment, so a pod must be missing in two consecutive polls.
-            var failures = await FindFailuresAsync(
+            var problems = await FindDeniedPodsAsync(
                 incomplete.FindAll(live => previous.Contains(live.Key)),
                 cancellationToken
             );
             previous = [.. incomplete.Select(live => live.Key)];
-            if (failures.Count != _failures.Count || !failures.All(_failures.Contains))
+            problems.AddRange(statefulSets.SelectMany(live => FindFailingPods(live, observed)));
+            if (!problems.SequenceEqual(_problems))
             {
-                _failures = failures;
+                _problems = problems;
                 Changed?.Invoke();
             }
 
@@ -70,33 +74,36 @@ internal sealed class PodCreationLoop(
         return ResourceKey.TryOf(kind, statefulSet.Key.Namespace, owners[0].GetProperty("name").ToString());
     }
 
-    private static bool LacksPod(KubeObject statefulSet, ObservedState observed)
-    {
-        var key = statefulSet.Key;
-        return !statefulSet.IsTerminating
-            && Enumerable
-                .Range(0, statefulSet.At("spec", "replicas")?.GetInt32() ?? 1)
-                .Select(ordinal => new ObjectKey(ResourceType.Pods, key.Namespace, $"{key.Name}-{ordinal}"))
-                .Any(pod => observed.Find(pod) is null);
-    }
+    /// <summary>Returns the desired pods in the order of their ordinals, with null for each missing pod.</summary>
+    private static IEnumerable<KubeObject?> PodsOf(KubeObject statefulSet, ObservedState observed) =>
+        Enumerable
+            .Range(0, statefulSet.At("spec", "replicas")?.GetInt32() ?? 1)
+            .Select(ordinal => $"{statefulSet.Key.Name}-{ordinal}")
+            .Select(name => observed.Find(new ObjectKey(ResourceType.Pods, statefulSet.Key.Namespace, name)));
 
-    private async Task<ImmutableDictionary<ResourceKey, string>> FindFailuresAsync(
+    private IEnumerable<OwnedProblem> FindFailingPods(KubeObject statefulSet, ObservedState observed) =>
+        PodsOf(statefulSet, observed)
+            .Select(pod => PodProblems.Find(pod, observed, time.GetUtcNow()))
+            .OfType<PodProblem>()
+            .Select(problem => OwnedProblem.Of(statefulSet, problem));
+
+    private async Task<List<OwnedProblem>> FindDeniedPodsAsync(
         List<KubeObject> statefulSets,
         CancellationToken cancellationToken
     )
     {
-        var failures = ImmutableDictionary.CreateBuilder<ResourceKey, string>();
+        var problems = new List<OwnedProblem>();
         foreach (var group in statefulSets.GroupBy(live => live.Key.Namespace, StringComparer.Ordinal))
         {
             var events = await ListEventsAsync(group.First(), cancellationToken);
             foreach (var statefulSet in group)
             {
-                if (OwnerOf(statefulSet) is { } owner && FailedCreates.FindMessage(statefulSet, events) is { } message)
-                    failures.TryAdd(owner, message);
+                if (FailedCreates.FindMessage(statefulSet, events) is { } message)
+                    problems.Add(OwnedProblem.Of(statefulSet, PodProblems.Denied(message)));
             }
         }
 
-        return failures.ToImmutable();
+        return problems;
     }
 
     /// <summary>Lists the events in the namespace of a StatefulSet. If that fails, the status names no cause.</summary>
@@ -122,5 +129,11 @@ internal sealed class PodCreationLoop(
                 logger.PodEventsUnreadable(failure, statefulSet.ToString());
             return [];
         }
+    }
+
+    private sealed record OwnedProblem(ResourceKey Owner, PodProblem Problem)
+    {
+        public static OwnedProblem Of(KubeObject statefulSet, PodProblem problem) =>
+            new(OwnerOf(statefulSet)!, problem);
     }
 }

@@ -1,0 +1,220 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Status;
+
+/// <summary>Finds the reason why a pod of any kind does not run, in the status of the pod and its PVCs. Pure.</summary>
+public static partial class PodProblems
+{
+    private const string PodFailing = nameof(PodFailing);
+
+    private const string PodUnschedulable = nameof(PodUnschedulable);
+
+    private const string RepairMachine =
+        "restore the machine or, if it is lost, follow docs/guides/node-maintenance.md#a-machine-is-lost";
+
+    /// <summary>The scheduler lists a reason for each group of machines, and a runtime can quote a command.</summary>
+    private const int MaxMessageLength = 400;
+
+    /// <summary>
+    /// A new pod is unschedulable for a while if its volume or its machine is being provisioned. Within this time, a
+    /// running kubelet also reports that a pod has terminated, and most programs that cannot start have failed again.
+    /// </summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromMinutes(1);
+
+    /// <summary>The time within which a volume is normally attached and an image is pulled.</summary>
+    private static readonly TimeSpan CreationGrace = TimeSpan.FromMinutes(5);
+
+    /// <summary>Returns whether the pod's program has been started at least once.</summary>
+    public static bool HasStarted(KubeObject? pod) =>
+        Items(pod?.At("status", "containerStatuses"))
+            .Any(container =>
+                Text(container, "name") == ReservedPodNames.Container
+                && (At(container, "state", "waiting") is null || At(container, "lastState", "terminated") is not null)
+            );
+
+    /// <summary>
+    /// Returns whether the pod's machine has stopped reporting. The node controller then marks the pod as not ready,
+    /// and leaves the kubelet's last report about its containers. Source: MarkPodsNotReady in Kubernetes.
+    /// </summary>
+    public static bool IsMachineNotReady(KubeObject pod) =>
+        pod.IsCondition("Ready", "False")
+        && pod.IsConditionTrue("ContainersReady")
+        && pod.At("spec", "readinessGates") is null;
+
+    /// <summary>
+    /// Returns whether the pod cannot be scheduled because no available machine can reach its volume. That follows the
+    /// removal of a machine with local disks. The scheduler reports the same conflict for the other machines if the
+    /// right one lacks CPU or memory, which does not count. Source: ErrReasonNodeConflict in Kubernetes, whose text
+    /// differs between releases.
+    /// </summary>
+    public static bool IsVolumeStranded(KubeObject pod) =>
+        SchedulerMessageOf(pod) is { } message
+        && VolumeAffinityConflict().IsMatch(message)
+        && !message.Contains("Insufficient", StringComparison.Ordinal);
+
+    /// <summary>Describes a pod that Kubernetes does not create. See <see cref="FailedCreates"/>.</summary>
+    public static PodProblem Denied(string message) =>
+        new(PodFailing, $"a pod cannot be created: {message}", "raise the quota, or correct the pod template");
+
+    /// <returns>Null if the pod runs, is starting, is terminating on time or does not exist.</returns>
+    public static PodProblem? Find(KubeObject? pod, ObservedState observed, DateTimeOffset now)
+    {
+        if (pod is null)
+            return null;
+        var (name, machine) = (pod.Key.Name, Text(pod.Json, "spec", "nodeName"));
+        if (IsMachineNotReady(pod))
+            return new PodProblem(PodFailing, $"machine {machine} of pod {name} is not ready", RepairMachine);
+        if (pod.IsTerminating)
+        {
+            // The timestamp is the end of the grace period.
+            return machine is not null && now - TimeAt(pod.Json, "metadata", "deletionTimestamp") > Grace
+                ? new PodProblem(PodFailing, $"machine {machine} has not stopped pod {name}", RepairMachine)
+                : null;
+        }
+
+        if (pod.IsConditionTrue("Ready"))
+            return null;
+        if (machine is null && FindSchedulingProblem(pod, observed, now) is { } unscheduled)
+            return unscheduled;
+        return Items(pod.At("status", "initContainerStatuses"))
+            .Concat(Items(pod.At("status", "containerStatuses")))
+            .Select(container => FindContainerProblem(pod, container, now))
+            .FirstOrDefault(problem => problem is not null);
+    }
+
+    private static PodProblem? FindSchedulingProblem(KubeObject pod, ObservedState observed, DateTimeOffset now)
+    {
+        var since = pod.ConditionSince("PodScheduled") ?? TimeAt(pod.Json, "metadata", "creationTimestamp");
+        if (!(now - since > Grace))
+            return null;
+        var (name, message) = (pod.Key.Name, SchedulerMessageOf(pod));
+        // A PVC that waits for its first consumer is also unbound if the pod is unschedulable for another reason.
+        var isVolumeAwaited = message?.Contains("volume", StringComparison.OrdinalIgnoreCase) != false;
+        if (isVolumeAwaited && FindUnboundPvc(pod, observed) is { } pvc)
+            return new PodProblem(
+                PodUnschedulable,
+                $"PVC {pvc} of pod {name} is not bound",
+                $"check its StorageClass and its events with kubectl describe pvc --namespace {pod.Key.Namespace} {pvc}"
+            );
+        if (message is null)
+            return null;
+        return new PodProblem(
+            PodUnschedulable,
+            $"pod {name} cannot be scheduled: {ToLine(message)}",
+            IsVolumeStranded(pod) ? RepairMachine : "add a machine that fits the pod, or change its requirements"
+        );
+    }
+
+    private static string? FindUnboundPvc(KubeObject pod, ObservedState observed) =>
+        Items(pod.At("spec", "volumes"))
+            .Select(volume => Text(volume, "persistentVolumeClaim", "claimName"))
+            .OfType<string>()
+            .FirstOrDefault(claim =>
+                observed.Find(new ObjectKey(ResourceType.PersistentVolumeClaims, pod.Key.Namespace, claim)) is { } pvc
+                && Text(pvc.Json, "status", "phase") == "Pending"
+            );
+
+    private static PodProblem? FindContainerProblem(KubeObject pod, JsonElement container, DateTimeOffset now)
+    {
+        var name = pod.Key.Name;
+        var describe = $"see kubectl describe pod --namespace {pod.Key.Namespace} {name}";
+        return Text(container, "state", "waiting", "reason") switch
+        {
+            "ErrImagePull" or "ImagePullBackOff" or "ErrImageNeverPull" or "InvalidImageName" => new PodProblem(
+                "ImagePullFailed",
+                $"pod {name} cannot pull {Text(container, "image")}",
+                $"check spec.image, and create the image pull Secret in namespace {pod.Key.Namespace}"
+            ),
+            "CreateContainerConfigError" or "CreateContainerError" => new PodProblem(
+                PodFailing,
+                $"pod {name} cannot start: {ToLine(Text(container, "state", "waiting", "message") ?? "")}",
+                describe
+            ),
+            // Only an event says which volume cannot be attached or mounted.
+            "ContainerCreating" when now - pod.ConditionSince("PodScheduled") > CreationGrace => new PodProblem(
+                PodFailing,
+                $"pod {name} still waits for a volume, its image or its network",
+                describe
+            ),
+            _ => IsCrashing(container, now) ? DescribeCrash(pod, container) : null,
+        };
+    }
+
+    /// <summary>A container that keeps failing alternates between three states, and all of them count.</summary>
+    private static bool IsCrashing(JsonElement container, DateTimeOffset now) =>
+        Text(container, "state", "waiting", "reason") == "CrashLoopBackOff"
+        || (
+            At(container, "restartCount")?.GetInt32() >= 2
+            && At(container, "ready")?.GetBoolean() != true
+            && (
+                At(container, "state", "terminated") is not null
+                || now - TimeAt(container, "state", "running", "startedAt") < Grace
+            )
+        );
+
+    private static PodProblem DescribeCrash(KubeObject pod, JsonElement container)
+    {
+        var name = pod.Key.Name;
+        var exit = At(container, "state", "terminated") ?? At(container, "lastState", "terminated") ?? default;
+        if (Text(exit, "reason") == "OOMKilled")
+            return new PodProblem(
+                PodFailing,
+                $"pod {name} ran out of memory",
+                "raise resources.limits.memory in the spec"
+            );
+        if (FullVolumeMessage().Match(Text(exit, "message") ?? "") is { Success: true } full)
+            return new PodProblem(
+                PodFailing,
+                $"pod {name} keeps failing, and its volume {full.Groups["volume"].Value} is full",
+                "commit a larger size for the volume (docs/guides/storage.md#expand-volumes)"
+            );
+        return new PodProblem(
+            PodFailing,
+            $"pod {name} keeps failing",
+            $"see kubectl logs --previous --namespace {pod.Key.Namespace} {name} --container {Text(container, "name")}"
+        );
+    }
+
+    /// <returns>Null unless the scheduler has found no machine for the pod.</returns>
+    private static string? SchedulerMessageOf(KubeObject pod) =>
+        Items(pod.At("status", "conditions"))
+            .Where(condition => Text(condition, "type") == "PodScheduled" && Text(condition, "status") == "False")
+            .Select(condition => Text(condition, "message") ?? "")
+            .FirstOrDefault();
+
+    private static string ToLine(string message)
+    {
+        var line = message.ReplaceLineEndings(" ").Trim().TrimEnd('.');
+        return line.Length <= MaxMessageLength ? line : line[..(MaxMessageLength - 1)] + "…";
+    }
+
+    private static JsonElement.ArrayEnumerator Items(JsonElement? list) =>
+        list is { ValueKind: JsonValueKind.Array } items ? items.EnumerateArray() : default;
+
+    private static string? Text(JsonElement owner, params ReadOnlySpan<string> path) => At(owner, path)?.ToString();
+
+    private static DateTimeOffset? TimeAt(JsonElement owner, params ReadOnlySpan<string> path) =>
+        At(owner, path) is { ValueKind: JsonValueKind.String } time ? time.GetDateTimeOffset() : null;
+
+    private static JsonElement? At(JsonElement value, params ReadOnlySpan<string> path)
+    {
+        foreach (var name in path)
+        {
+            if (value.ValueKind != JsonValueKind.Object || !value.TryGetProperty(name, out value))
+                return null;
+        }
+
+        return value;
+    }
+
+    [GeneratedRegex("volume node affinity conflict|PersistentVolume's node affinity", RegexOptions.ExplicitCapture)]
+    private static partial Regex VolumeAffinityConflict();
+
+    /// <summary>The termination message that the start script of a Kafka node writes.</summary>
+    [GeneratedRegex("^volume (?<volume>[a-z0-9-]{1,63}) is full", RegexOptions.ExplicitCapture)]
+    private static partial Regex FullVolumeMessage();
+}
