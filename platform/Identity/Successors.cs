@@ -40,10 +40,10 @@ internal sealed class Successors(Revision revision, ObservedState observed)
             .ToLookup(other => CompareServers(old, other));
     }
 
-    /// <summary>Returns a source without an active revision that could declare the object, or null.</summary>
+    /// <summary>Returns a source with an unknown head that could declare the object, or null.</summary>
     public ResourceKey? FindUnreadSource(Resource old)
     {
-        if (observed.Others.UnreadSources.IsEmpty || old.TryParentKey() is not { } parent)
+        if (!observed.Others.UncertainSources.Any() || old.TryParentKey() is not { } parent)
             return null;
         var namespaces = Declarations
             .FindOtherParents(old, _live, (own, other) => own.IsSameAs(other))
@@ -51,7 +51,7 @@ internal sealed class Successors(Revision revision, ObservedState observed)
             .SelectMany(key => FindEntitledNamespaces(old, key))
             .Append(observed.Others.ReconcilerNamespace)
             .ToHashSet(StringComparer.Ordinal);
-        return observed.Others.UnreadSources.FirstOrDefault(source => namespaces.Contains(source.Namespace));
+        return observed.Others.UncertainSources.FirstOrDefault(source => namespaces.Contains(source.Namespace));
     }
 
     private IEnumerable<string> FindEntitledNamespaces(Resource old, ResourceKey parent)

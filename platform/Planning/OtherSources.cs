@@ -16,6 +16,12 @@ public sealed record OtherSources(ImmutableArray<Revision> Revisions, ImmutableA
     /// <summary>The namespace of the reconciler.</summary>
     public string ReconcilerNamespace { get; init; } = "gitopskafka";
 
+    /// <summary>The sources whose active revision stands in for a newer commit that has errors. Sorted.</summary>
+    public ImmutableArray<ResourceKey> RejectedSources { get; init; } = [];
+
+    /// <summary>The sources to which a manifest may have moved without showing in <see cref="Revisions"/>.</summary>
+    public IEnumerable<ResourceKey> UncertainSources => UnreadSources.Concat(RejectedSources);
+
     public bool IsEmpty => Revisions.IsEmpty && UnreadSources.IsEmpty;
 
     /// <summary>Returns whether one of the revisions contains the resource.</summary>
@@ -32,9 +38,9 @@ public sealed record OtherSources(ImmutableArray<Revision> Revisions, ImmutableA
         return false;
     }
 
-    /// <summary>Returns an unread source that may contain the resource, or null if there is none.</summary>
+    /// <summary>Returns an uncertain source that may contain the resource, or null if there is none.</summary>
     public ResourceKey? FindUnreadSourceFor(ResourceKey key) =>
-        UnreadSources.FirstOrDefault(source => IsInScope(key, source, ReconcilerNamespace));
+        UncertainSources.FirstOrDefault(source => IsInScope(key, source, ReconcilerNamespace));
 
     /// <summary>
     /// Returns whether the source may manage the resource. A source in the reconciler's namespace may manage all
@@ -44,9 +50,10 @@ public sealed record OtherSources(ImmutableArray<Revision> Revisions, ImmutableA
     public static bool IsInScope(ResourceKey resource, ResourceKey source, string reconcilerNamespace) =>
         source.Namespace == reconcilerNamespace || source.Namespace == resource.Namespace;
 
-    /// <summary>Returns whether both have the same revision instances and the same unread sources.</summary>
+    /// <summary>Returns whether both have the same revision instances and the same uncertain sources.</summary>
     public bool IsSame(OtherSources other) =>
         Revisions.Length == other.Revisions.Length
         && Revisions.Zip(other.Revisions).All(pair => ReferenceEquals(pair.First, pair.Second))
-        && UnreadSources.SequenceEqual(other.UnreadSources);
+        && UnreadSources.SequenceEqual(other.UnreadSources)
+        && RejectedSources.SequenceEqual(other.RejectedSources);
 }

@@ -19,6 +19,12 @@ internal static class Pruning
         "the resource is deleted after its dependents have been handed over"
     );
 
+    /// <summary>The rejected commit may contain the resource again, and its content is unknown.</summary>
+    private static readonly BlockReason AwaitValidHead = new(
+        "RevisionRejected",
+        "nothing is deleted while the newest commit of the source has errors; push a valid commit"
+    );
+
     public static IEnumerable<Change> Plan(
         LiveInventory inventory,
         Revision revision,
@@ -55,6 +61,7 @@ internal static class Pruning
             var blocked = ignored.GetValueOrDefault(change.Key)
                 ?? (change.Blocked is { } own && !OrderingBlocks.Contain(own) ? own : null)
                 ?? Suspension.CheckResource(change, observed)
+                ?? (observed.IsHeadRejected ? AwaitValidHead : null)
                 ?? (isHandover ? null : limitBlock ?? CheckUnreadSources(change.Key, observed.Others))
                 ?? CheckInUse(change.Key, observed, deleting)
                 ?? change.Blocked
@@ -160,7 +167,8 @@ internal static class Pruning
     public static BlockReason UnreadSource(ResourceKey source) =>
         new(
             "SourceUnread",
-            $"{source} may now contain this resource, but it has no active revision; fix or delete that source"
+            $"{source} may now contain this resource, but its newest commit is unread or has errors; "
+                + "fix or delete that source"
         );
 
     /// <summary>

@@ -31,8 +31,8 @@ public sealed record Revision(
     public ImmutableArray<PastCommit> History { get; init; } = [];
 
     /// <summary>
-    /// For a revision with errors, the newest valid commit before it, which is active in its place. Null if there is no
-    /// valid commit since the last active one, in which case no revision is active.
+    /// For a revision with errors, the last valid head of the branch, which stays active in its place. Null if that
+    /// head is unknown or no longer valid, in which case no revision is active.
     /// </summary>
     public Revision? LastValid { get; init; }
 }

@@ -33,7 +33,7 @@ internal sealed class CommitReader<TFile>(
     private const int MaxPersonLength = 256;
 
     /// <summary>
-    /// The maximum number of commits that are searched for a valid revision when the newest commit has errors.
+    /// The maximum number of commits that are searched for the active commit when the newest one has errors.
     /// </summary>
     private const int MaxFallbackCommits = 100;
 
@@ -74,7 +74,7 @@ internal sealed class CommitReader<TFile>(
         var isRetry = _isRetryable;
         _isRetryable = false;
         var revision = ReadCommit(repository, commit, branch);
-        _lastUsable = revision.IsValid ? revision : FindLastUsable(repository, commit, branch) ?? _lastUsable;
+        _lastUsable = revision.IsValid ? revision : _lastUsable ?? ReadLastActive(repository, commit, branch);
         _lastUsedSha = _lastUsable?.Commit.Sha ?? _lastUsedSha;
         _files.EvictUnusedRenders();
         if (!revision.IsValid)
@@ -92,10 +92,12 @@ internal sealed class CommitReader<TFile>(
         && ReferenceEquals(previous.LastValid, revision.LastValid);
 
     /// <summary>
-    /// Returns the newest valid revision among the first-parent ancestors of a commit. The search stops at the last
-    /// commit that was used, because an older revision would prune the resources that were added after it.
+    /// Reads the commit that was active before a restart or a change of the signers. No other ancestor may take its
+    /// place: a later one may be the middle of a push, which was never the head of the branch, and an earlier one would
+    /// revert the changes since.
     /// </summary>
-    private Revision? FindLastUsable(Repository repository, Commit commit, string branch)
+    /// <returns>Null if that commit is unknown, is no first-parent ancestor or is no longer valid.</returns>
+    private Revision? ReadLastActive(Repository repository, Commit commit, string branch)
     {
         var history = repository
             .Commits.QueryBy(
@@ -109,17 +111,14 @@ internal sealed class CommitReader<TFile>(
             .Take(MaxFallbackCommits)
             .ToList();
         var lastUsedSha = _lastUsedSha ?? sequence.LastUsedSha;
-        var oldestIndex = lastUsedSha is null
-            ? history.Count - 1
-            : history.FindIndex(ancestor => ancestor.Sha == lastUsedSha);
-        // After a retryable failure it is unknown which commit is the newest valid one, so the search stops.
-        return history
-            .Take(1..(oldestIndex + 1))
-            .TakeWhile(_ => !_isRetryable)
-            .Select(ancestor =>
-                ancestor.Sha == _lastUsable?.Commit.Sha ? _lastUsable : TryRead(repository, ancestor, branch)
-            )
-            .FirstOrDefault(ancestor => ancestor is { IsValid: true });
+        if (lastUsedSha is not null && !history.Exists(ancestor => ancestor.Sha == lastUsedSha))
+            return null;
+        // The live resources do not record a commit that only deleted some, and the status can be outdated.
+        var reportedSha = _lastUsedSha is null ? sequence.LastReportedSha : null;
+        var active = history.Find(ancestor => ancestor.Sha == lastUsedSha || ancestor.Sha == reportedSha);
+        if (active is null || active.Sha == commit.Sha)
+            return null;
+        return TryRead(repository, active, branch) is { IsValid: true } revision ? revision : null;
     }
 
     /// <summary>Reads a commit. Returns null if the commit predates the source's folder.</summary>

@@ -25,6 +25,12 @@ public sealed class RevisionSequence
     }
 
     /// <summary>
+    /// The commit that the status of the source reported as active when this process started; null if unknown. It is
+    /// set before the first read.
+    /// </summary>
+    public string? LastReportedSha { get; set; }
+
+    /// <summary>
     /// Keeps the numbers at or above the last number that was used before this process started, which the live
     /// resources record in an annotation (<see cref="GitOpsKafka.Platform.Resources.MetadataKeys.Sequence"/>). A floor
     /// below the current one is ignored.

@@ -52,23 +52,25 @@ internal sealed class PassLoop(
         while (!cancellationToken.IsCancellationRequested)
         {
             seenVersion = await tracker.Changed.WaitAsync(seenVersion, cancellationToken);
-            if (tracker.Current is { IsValid: false } rejected)
-                await PassAsync(rejected, cancellationToken);
-            if (tracker.Active is { } revision)
-                await PassAsync(revision, cancellationToken);
+            var head = tracker.Current;
+            if (head is not null)
+                await PassAsync(head, isFallback: false, cancellationToken);
+            if (head is { IsValid: false, LastValid: { } fallback })
+                await PassAsync(fallback, isFallback: true, cancellationToken);
             Interlocked.Exchange(ref _completedVersion, seenVersion);
             tracker.Activity.Raise();
         }
     }
 
-    private async Task PassAsync(Revision revision, CancellationToken cancellationToken)
+    private async Task PassAsync(Revision revision, bool isFallback, CancellationToken cancellationToken)
     {
         using var span = tracker.Traces.StartPass(revision);
         span?.SetTag(SpanTags.Source, tracker.Key.ToString()).SetTag(SpanTags.Commit, revision.Commit.Sha);
         var startedAt = time.GetTimestamp();
         try
         {
-            if (await reconciler.PassAsync(revision, observer.Observe(), cancellationToken) is { } plan)
+            var observed = observer.Observe() with { IsHeadRejected = isFallback };
+            if (await reconciler.PassAsync(revision, observed, cancellationToken) is { } plan)
             {
                 _lastPlanned = new PlannedRevision(revision, plan) { Risks = CollectRisks(revision.Commit) };
                 _lastFailure = null;

@@ -39,8 +39,8 @@ internal sealed class RevisionTracker(
     public Revision? Current => _current;
 
     /// <summary>
-    /// The newest valid revision. A revision with errors leaves the previous one active. Null until there is a valid
-    /// revision, and after its signer is no longer allowed.
+    /// The last valid head. A head with errors leaves the previous one active. Null until there is a valid
+    /// head, and after its signer is no longer allowed.
     /// </summary>
     public Revision? Active => _active;
 
@@ -84,6 +84,7 @@ internal sealed class RevisionTracker(
         await caches.WaitForSyncAsync(cancellationToken);
         if (FindLastUsedCommit() is ({ } sha, var number))
             sequence.RaiseTo(number, sha);
+        sequence.LastReportedSha = ReportedCommit.Find(Key, caches);
         while (!cancellationToken.IsCancellationRequested)
         {
             var poll = Interlocked.Increment(ref _startedPolls);

@@ -56,6 +56,13 @@ internal sealed class OtherSourcesObserver(
         )
         {
             ReconcilerNamespace = primarySource.Key.Namespace,
+            RejectedSources =
+            [
+                .. otherTrackers
+                    .Where(other => other.Current is { IsValid: false, LastValid: not null })
+                    .Select(other => other.Key)
+                    .Order(),
+            ],
         };
         return _otherSources = next.IsSame(_otherSources) ? _otherSources : next;
     }

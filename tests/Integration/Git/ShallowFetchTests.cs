@@ -108,15 +108,16 @@ public sealed class ShallowFetchTests(GitServers servers) : IClassFixture<GitSer
     }
 
     [SkippableFact]
-    public async Task Valid_commit_behind_an_invalid_tip_is_found_in_a_shallow_clone()
+    public async Task Valid_head_stays_active_behind_an_invalid_tip_in_a_shallow_clone()
     {
         var repository = await servers.CreateRepositoryAsync();
         using var origin = new OriginRepository(repository.Path);
         var valid = CommitLargeHistory(origin, 5)[^1];
-        origin.Commit("main", ("large.yaml", new string('#', 2000)));
         using var source = servers.Track(repository, "git", options =>
             (options.FetchDepth, options.MaxFileBytes) = (3, 1000)
         );
+        await source.ReadAsync();
+        origin.Commit("main", ("large.yaml", new string('#', 2000)));
 
         Assert.Equal(valid, (await source.ReadAsync()).LastValid?.Commit.Sha);
     }

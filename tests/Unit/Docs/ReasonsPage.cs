@@ -319,8 +319,13 @@ internal static class ReasonsPage
             "Fix the violations in the message.",
         ],
         [
+            "RevisionRejected",
+            "The newest commit of the source has errors, so nothing is deleted.",
+            "Run `gitopskafka validate`, and push a fix.",
+        ],
+        [
             "SourceUnread",
-            "The manifest may have moved to a source that has no active commit.",
+            "The manifest may have moved to a source whose newest commit is unread or has errors.",
             "Fix or delete [that " + "GitSource](../guides/git-sources.md#deletions-while-a-source-is-unreadable).",
         ],
         [

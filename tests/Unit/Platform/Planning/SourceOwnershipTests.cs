@@ -145,6 +145,18 @@ public sealed class SourceOwnershipTests
         Assert.Equal((ChangeOperation.Delete, reason), (delete.Operation, delete.Blocked?.Code));
     }
 
+    [Fact]
+    public void Plan_blocks_deletions_while_the_head_of_any_source_is_rejected()
+    {
+        var rejected = OtherSources.None with { RejectedSources = [ResourceKey.Of("GitSource", "streaming", "team")] };
+
+        Assert.Equal("RevisionRejected", BlockOf(_world.Observed with { IsHeadRejected = true }));
+        Assert.Equal("SourceUnread", BlockOf(_world.Observed with { Others = rejected }));
+
+        string? BlockOf(ObservedState observed) =>
+            Assert.Single(Planner.Plan(RevisionOf(World.Commit, Invoices), observed, Policy).Changes).Blocked?.Code;
+    }
+
     [Theory]
     [InlineData("gitopskafka", "platform", "platform")]
     [InlineData("payments", "platform", "payments_platform")]

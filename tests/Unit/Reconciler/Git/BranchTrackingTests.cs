@@ -180,52 +180,48 @@ public sealed class BranchTrackingTests : IDisposable
     }
 
     [Fact]
-    public async Task Valid_commit_before_an_invalid_head_is_used()
+    public async Task Valid_commit_in_the_middle_of_a_rejected_push_is_not_used()
     {
         _origin.Commit("main", ("orders.yaml", "1"));
         using var fixture = new GitSourceFixture(_origin.Path);
         var first = await fixture.ReadAsync();
-        var validCommit = _origin.Commit("main", ("orders.yaml", "2"));
+        _origin.Commit("main", ("orders.yaml", "2"));
         _origin.CommitLink("main", "passwords.yaml", "/etc/passwd");
 
         var head = await fixture.ReadAsync();
 
         Assert.False(head.IsValid);
-        Assert.Equal(validCommit, head.LastValid?.Commit.Sha);
+        Assert.Same(first, head.LastValid);
         Assert.Null(first.LastValid);
         _origin.CommitLink("main", "more.yaml", "/etc/passwd");
-        Assert.Same(head.LastValid, (await fixture.ReadAsync()).LastValid);
+        Assert.Same(first, (await fixture.ReadAsync()).LastValid);
     }
 
-    /// <summary>
-    /// Falling back to an older commit would prune the resources that were applied from a newer commit, even if that
-    /// commit is no longer usable.
-    /// </summary>
-    [Fact]
-    public async Task Fallback_never_selects_a_commit_older_than_the_one_used_before_a_restart()
+    /// <summary>The numbers select a valid commit (0 to 2), the invalid head (3) or an unknown commit (4).</summary>
+    [Theory]
+    [InlineData(0, null, 0)]
+    [InlineData(null, 1, 1)]
+    [InlineData(0, 1, 1)]
+    [InlineData(1, 0, 1)]
+    [InlineData(1, 4, 1)]
+    [InlineData(null, null, null)]
+    [InlineData(3, 1, null)]
+    [InlineData(4, 1, null)]
+    public async Task Fallback_after_a_restart_is_the_commit_that_was_active(int? used, int? reported, int? expected)
     {
         string[] commits =
         [
             _origin.Commit("main", ("orders.yaml", "1")),
             _origin.Commit("main", ("orders.yaml", "2")),
+            _origin.Commit("main", ("orders.yaml", "3")),
             _origin.CommitLink("main", "passwords.yaml", "/etc/passwd"),
+            new string('b', 40),
         ];
+        using var fixture = new GitSourceFixture(_origin.Path, null, 2, ShaOf(used), ShaOf(reported));
 
-        Assert.Equal(
-            $"{commits[1]},{commits[1]},,",
-            string.Join(
-                ',',
-                await Task.WhenAll(
-                    new[] { commits[0], commits[1], commits[2], new string('b', 40) }.Select(ReadLastValidCommitAsync)
-                )
-            )
-        );
-    }
+        Assert.Equal(ShaOf(expected), (await fixture.ReadAsync()).LastValid?.Commit.Sha);
 
-    private async Task<string?> ReadLastValidCommitAsync(string previouslyUsedCommit)
-    {
-        using var fixture = new GitSourceFixture(_origin.Path, minSequence: 2, lastUsedCommit: previouslyUsedCommit);
-        return (await fixture.ReadAsync()).LastValid?.Commit.Sha;
+        string? ShaOf(int? index) => index is { } value ? commits[value] : null;
     }
 
     [Fact]

@@ -21,12 +21,13 @@ internal sealed class GitSourceFixture : IDisposable
         string url,
         Action<GitSourceOptions>? configure = null,
         long minSequence = 0,
-        string? lastUsedCommit = null
+        string? lastUsedCommit = null,
+        string? reportedCommit = null
     )
     {
         var options = new GitSourceOptions { Url = url, CacheDirectory = _cache.Path };
         configure?.Invoke(options);
-        var sequence = new RevisionSequence();
+        var sequence = new RevisionSequence { LastReportedSha = reportedCommit };
         sequence.RaiseTo(minSequence, lastUsedCommit);
         Source = new GitDesiredSource<string>(
             Options.Create(options),

@@ -65,6 +65,30 @@ public sealed class GitSourceLifecycleTests : IAsyncLifetime
         Assert.Equal(sha, (await _fixture.WaitForReasonAsync("payments", "BranchNotFound")).Commit);
     }
 
+    /// <summary>A changed spec restarts the tracking, which then knows only what Kubernetes has stored.</summary>
+    [Fact]
+    public async Task Rejected_push_deletes_nothing_even_after_a_restart()
+    {
+        var kept = Topic.Replace("invoices", "refunds", StringComparison.Ordinal);
+        var valid = _payments.Commit("main", ("invoices.yaml", Topic), ("refunds.yaml", kept));
+        await _fixture.ApplySourceAsync("payments", $$"""{"url":"{{Url}}","interval":"24h"}""");
+        await _fixture.WaitForReasonAsync("payments", "RevisionInForce");
+        _payments.Commit("main", ("invoices.yaml", null));
+        _payments.Commit(
+            "main",
+            ("team/invoices.yaml", Topic.Replace("partitions", "partitons", StringComparison.Ordinal))
+        );
+
+        await _fixture.ApplySourceAsync("payments", $$"""{"url":"{{Url}}","interval":"23h"}""");
+
+        Assert.Equal(valid, (await _fixture.WaitForReasonAsync("payments", "RevisionRejected")).Commit);
+        await _fixture.ApplyTopicAsync("receipts", "payments_payments");
+        var blocked = await _fixture.WaitForEventAsync<PlatformEvent.ChangeBlocked>(change =>
+            change.Resource.Name == "receipts"
+        );
+        Assert.Equal(("RevisionRejected", valid), (blocked.Reason.Code, blocked.Cause.Commit.Sha));
+    }
+
     [Fact]
     public async Task Commit_without_changes_is_reported_as_applied()
     {
