@@ -1,4 +1,6 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Cli.Import.Writing;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Manifests;
@@ -21,11 +23,16 @@ internal sealed class ExistingManifests
 
     private readonly List<(string Path, DesiredResource Resource)> _manifests;
     private readonly List<ManifestError> _errors;
+    private readonly HashSet<string> _sharedFiles;
 
     private ExistingManifests(List<ManifestFile> files)
     {
         _manifests = [.. files.SelectMany(file => file.Resources.Select(resource => (file.File, resource)))];
         _errors = [.. files.SelectMany(file => file.Errors.Take(1))];
+        _sharedFiles = files
+            .Where(file => file.Documents.Length + file.Skipped.Length > 1)
+            .Select(file => file.File)
+            .ToHashSet(StringComparer.Ordinal);
     }
 
     /// <summary>Reads the YAML files below a directory. It skips hidden entries and symbolic links.</summary>
@@ -67,21 +74,29 @@ internal sealed class ExistingManifests
         );
     }
 
-    /// <summary>Copies the protections to the new manifests, and records the objects that are missing.</summary>
+    /// <summary>
+    /// Gives the new manifests the names, files and protections of the existing ones that declare the same, and records
+    /// the objects that are missing.
+    /// </summary>
     /// <exception cref="CliException">A manifest pins another cluster ID than the imported cluster has.</exception>
     public void MergeInto(ImportResult result)
     {
-        var byKey = _manifests.ToLookup(existing =>
-            (existing.Resource.Key.Kind, existing.Resource.Key.Namespace, existing.Resource.Key.Name)
-        );
-        for (var index = 0; index < result.Manifests.Count; index++)
+        if (_manifests.Count == 0)
+            return;
+        var entries = _manifests.ConvertAll(existing => ToEntry(existing.Path, existing.Resource));
+        var byObject = entries.ToLookup(entry => entry.Declared);
+        var byKey = entries.ToLookup(entry => KeyOf(entry.Manifest));
+        var manifests = result.Manifests.ToList();
+        result.Manifests.Clear();
+        foreach (var imported in manifests)
         {
-            var imported = result.Manifests[index];
-            foreach (var (path, resource) in byKey[(imported.Kind, imported.Namespace, imported.Name)].Take(1))
-            {
-                CheckClusterId(imported, path, resource);
-                result.Manifests[index] = KeepProtections(imported, resource);
-            }
+            var declared = DeclaredObject.Of(imported);
+            var namesake = byKey[KeyOf(imported)].FirstOrDefault();
+            var same = declared is null ? null : byObject[declared].MinBy(entry => entry == namesake ? 0 : 1);
+            if (same is not null && same.Manifest.Namespace != imported.Namespace)
+                result.Notes.Add($"{same.Path} declares \"{declared!.Name}\" in another namespace, so it was skipped.");
+            else
+                result.Manifests.Add(Adopt(imported, declared, same ?? namesake, result));
         }
 
         result.Missing.AddRange(
@@ -94,6 +109,56 @@ internal sealed class ExistingManifests
             select new MissingObject(existing.Path, $"{listing.Noun} \"{name}\"")
         );
     }
+
+    private ImportedManifest Adopt(
+        ImportedManifest imported,
+        DeclaredObject? declared,
+        Entry? existing,
+        ImportResult result
+    )
+    {
+        if (existing is null)
+            return imported;
+
+        // Replacing the manifest of another object would stop declaring that object.
+        if (declared is not null && declared.Name != existing.Declared?.Name)
+            return declared.Rename(imported, ResourceNames.Hashed($"{declared.Name}/{declared.Kind}"));
+
+        CheckClusterId(imported, existing.Path, existing.Resource);
+        var merged = KeepProtections(declared?.Rename(imported, existing.Manifest.Name) ?? imported, existing.Resource);
+        var sharesFile = _sharedFiles.Contains(existing.Path);
+        var isUpToDate =
+            (sharesFile || merged.Name != imported.Name)
+            && JsonElement.DeepEquals(ManifestTidier.Tidy(merged), ManifestTidier.Tidy(existing.Manifest));
+        if (sharesFile && !isUpToDate)
+        {
+            result.Notes.Add(
+                $"{merged.Kind} {merged.Name} differs from its manifest in {existing.Path}. That file has several "
+                    + "documents, so --overwrite does not replace it. Edit it, or move the manifest to its own file."
+            );
+        }
+
+        return merged with
+        {
+            ExistingPath = existing.Path,
+            SharesFile = sharesFile,
+            IsUpToDate = isUpToDate,
+        };
+    }
+
+    private static Entry ToEntry(string path, DesiredResource resource)
+    {
+        var spec = resource.Manifest.ToNode()["spec"] as JsonObject ?? [];
+        var manifest = new ImportedManifest(resource.Key.Kind, resource.Key.Namespace, resource.Key.Name, spec)
+        {
+            Labels = resource.Value.Metadata.Labels,
+            Annotations = resource.Value.Metadata.Annotations,
+        };
+        return new Entry(path, resource, manifest, DeclaredObject.Of(manifest));
+    }
+
+    private static (string Kind, string Namespace, string Name) KeyOf(ImportedManifest manifest) =>
+        (manifest.Kind, manifest.Namespace, manifest.Name);
 
     /// <summary>The topics of another cluster would otherwise be created in the cluster that is pinned.</summary>
     private static void CheckClusterId(ImportedManifest imported, string path, DesiredResource existing)
@@ -142,4 +207,12 @@ internal sealed class ExistingManifests
         IReadOnlyDictionary<string, string> imported,
         IReadOnlyDictionary<string, string> existing
     ) => imported.UnionBy(existing, entry => entry.Key, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal);
+
+    /// <param name="Manifest">The resource in the form of an imported one.</param>
+    private sealed record Entry(
+        string Path,
+        DesiredResource Resource,
+        ImportedManifest Manifest,
+        DeclaredObject? Declared
+    );
 }

@@ -14,4 +14,13 @@ internal sealed record ImportedManifest(string Kind, string Namespace, string Na
 
     /// <summary>The comments at the top of the file, without the number sign. They may contain any text.</summary>
     public IReadOnlyList<string> Comments { get; init; } = [];
+
+    /// <summary>The file that already declares the resource, relative to the output directory; null if none.</summary>
+    public string? ExistingPath { get; init; }
+
+    /// <summary>Whether that file has the same resource already, although its text may differ.</summary>
+    public bool IsUpToDate { get; init; }
+
+    /// <summary>Whether that file must not be replaced, because it has further documents.</summary>
+    public bool SharesFile { get; init; }
 }

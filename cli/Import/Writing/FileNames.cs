@@ -19,12 +19,19 @@ internal static partial class FileNames
         var hasSeveralNamespaces = manifests.Any(manifest => manifest.Namespace != manifests[0].Namespace);
         var folders = manifests.Select(manifest => manifest.Kind).Distinct().ToDictionary(kind => kind, FolderOf);
         var taken = new HashSet<string>(StringComparer.Ordinal);
+        var occupied = manifests
+            .Select(manifest => manifest.ExistingPath)
+            .OfType<string>()
+            .ToHashSet(StringComparer.Ordinal);
         var paths = new List<string>(manifests.Count);
         foreach (var manifest in manifests)
         {
             var folder = (hasSeveralNamespaces ? $"{Portable(manifest.Namespace)}/" : "") + folders[manifest.Kind];
             var name = Portable(manifest.Name);
-            while (!taken.Add($"{folder}/{name}"))
+            while (
+                !taken.Add($"{folder}/{name}")
+                || (manifest.ExistingPath is null && occupied.Contains($"{folder}/{name}.yaml"))
+            )
                 name = ResourceNames.Hashed($"{name}/{manifest.Kind}");
             paths.Add($"{folder}/{name}.yaml");
         }

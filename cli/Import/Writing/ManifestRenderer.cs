@@ -70,7 +70,7 @@ internal static class ManifestRenderer
             ];
         return new ImportFile(
             document.Manifest,
-            errors.IsEmpty ? path : path + RejectedSuffix,
+            errors.IsEmpty ? document.Manifest.ExistingPath ?? path : path + RejectedSuffix,
             string.Concat(comments.Select(FormatComment)) + document.Yaml,
             errors,
             violations.Count(violation => violation.Severity == Severity.Warn)

@@ -17,7 +17,12 @@ internal sealed class OutputDirectory(string root, bool mayOverwrite, bool isDry
         var outcomes = new FileOutcome[files.Count];
         await Parallel.ForAsync(0, files.Count, cancellationToken, (index, _) =>
         {
-            outcomes[index] = Write(Path.Combine(root, files[index].Path), files[index].Text);
+            outcomes[index] = files[index] switch
+            {
+                { Errors.IsEmpty: true, Manifest.IsUpToDate: true } => FileOutcome.Unchanged,
+                { Errors.IsEmpty: true, Manifest.SharesFile: true } => FileOutcome.Kept,
+                var file => Write(Path.Combine(root, file.Path), file.Text),
+            };
             return ValueTask.CompletedTask;
         });
         return outcomes;

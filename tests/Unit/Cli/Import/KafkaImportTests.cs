@@ -202,6 +202,50 @@ public sealed class KafkaImportTests : IDisposable
         Assert.False(Directory.Exists(Path.Combine(_cli.Folder, "out", "topics")));
     }
 
+    [Theory]
+    [InlineData("topics/orders.yaml", "  name: orders\n", "  topicName: orders\n")]
+    [InlineData("users/anna.yaml", "  name: anna\n", "")]
+    public async Task Second_import_finds_a_renamed_and_moved_manifest(string path, string name, string addedField)
+    {
+        _kafka.AddTopic("orders");
+        _kafka.AddUser("anna", QuotaLimits.None, Acl(AclOperation.Read));
+        await ImportAsync();
+        var original = Path.Combine(_cli.Folder, "out", path);
+        _cli.Write(
+            "out/shop/moved.yaml",
+            _cli.Read($"out/{path}").Replace($"metadata:\n{name}", "metadata:\n  name: renamed\n") + addedField
+        );
+        File.Delete(original);
+
+        Assert.Equal(0, (await ImportAsync()).Code);
+
+        Assert.False(File.Exists(original));
+        Assert.Equal(0, (await _cli.RunAsync("validate", "out")).Code);
+    }
+
+    [Fact]
+    public async Task Second_import_updates_a_moved_manifest_in_place_but_keeps_a_file_with_several_documents()
+    {
+        _kafka.AddTopic("a");
+        _kafka.AddTopic("b");
+        _kafka.AddTopic("c");
+        await ImportAsync();
+        var shared = $"{Edited("a")}---\n{_cli.Read("out/topics/b.yaml")}";
+        _cli.Write("out/shared.yaml", shared).Write("out/moved.yaml", Edited("c"));
+        Directory.Delete(Path.Combine(_cli.Folder, "out", "topics"), recursive: true);
+
+        var result = await ImportAsync("--overwrite");
+
+        Assert.Equal(1, result.Code);
+        Assert.Contains("KafkaTopic a differs from its manifest in shared.yaml", result.Output);
+        Assert.DoesNotContain("KafkaTopic b differs", result.Output);
+        Assert.Equal(shared, _cli.Read("out/shared.yaml"));
+        Assert.Contains("partitions: 1", _cli.Read("out/moved.yaml"));
+        Assert.False(Directory.Exists(Path.Combine(_cli.Folder, "out", "topics")));
+
+        string Edited(string topic) => _cli.Read($"out/topics/{topic}.yaml").Replace("partitions: 1", "partitions: 2");
+    }
+
     [Fact]
     public async Task Overwrite_keeps_the_protections_that_were_added_to_a_manifest()
     {
