@@ -3,6 +3,7 @@ using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Platform.Kinds.ExternalServices.Planning;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -21,15 +22,11 @@ internal sealed class PlanHandler(CliServices services)
         var unknown = new List<string>();
         using var kubernetes = services.Kubernetes(request.Kubernetes);
         var live = await LiveStateReader.ObserveAsync(kubernetes.Api, cancellationToken);
-        if (
-            request.Source is null
-            && PlanSource.Find(revision, live, request.Prune ?? !IsPartial(request)) is { } source
-        )
+        var notes = new List<string>();
+        revision = revision with
         {
-            services.Console.Note($"planning as {source}, which manages these resources; --source selects another");
-            revision = revision with { Commit = revision.Commit with { Source = source } };
-        }
-
+            Commit = revision.Commit with { Source = SelectSource(request, revision, live, notes.Add) },
+        };
         var (plan, observed, previews) = await PlanAsync(
             request,
             revision,
@@ -38,12 +35,18 @@ internal sealed class PlanHandler(CliServices services)
             unknown.Add,
             cancellationToken
         );
+        plan = ExternalPreview.Refine(plan, revision, observed);
         var notices = PlanNotices.Of(plan, revision, observed, unknown, IsPartial(request)) with
         {
             Previews = previews,
+            Notes = notes,
+        };
+        notices = notices with
+        {
+            Warnings = [.. notices.Warnings, .. ExternalPreview.FindDeferredRisks(plan, revision, observed)],
         };
         await PrintAsync(request, plan, revision, observed, notices, cancellationToken);
-        foreach (var warning in notices.Unknown.Concat(notices.Warnings))
+        foreach (var warning in notices.Notes.Concat(notices.Unknown).Concat(notices.Warnings))
             services.Console.Warn(warning);
         foreach (var denial in notices.Denials)
             services.Console.Warn($"the webhook will deny {denial}");
@@ -61,6 +64,32 @@ internal sealed class PlanHandler(CliServices services)
         }
 
         return plan.IsEmpty && plan.Outstanding.IsEmpty && unknown.Count == 0 ? ExitCode.Success : ExitCode.Findings;
+    }
+
+    /// <param name="onMissing">Receives the notice that the source of <c>--source</c> is not installed.</param>
+    private ResourceKey SelectSource(
+        PlanRequest request,
+        Revision revision,
+        ObservedState live,
+        Action<string> onMissing
+    )
+    {
+        var named = revision.Commit.Source;
+        var prunes = request.Prune ?? !IsPartial(request);
+        if (request.Source is not { } argument)
+        {
+            if (PlanSource.Find(revision, live, prunes) is not { } owner)
+                return named;
+            services.Console.Note($"planning as {owner}, which manages these resources; --source selects another");
+            return owner;
+        }
+
+        var source = PlanSource.Resolve(argument, revision, live, prunes);
+        if (source is null)
+            onMissing($"{named} is not installed, so deletions cannot be planned; check --source unless it is new");
+        else if (source != named)
+            services.Console.Note($"planning as {source}, the only installed source with that name");
+        return source ?? named;
     }
 
     private async Task PrintAsync(

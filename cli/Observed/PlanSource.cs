@@ -6,8 +6,8 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Cli.Observed;
 
 /// <summary>
-/// Finds the installed source that a plan without <c>--source</c> stands for. The name of a checkout or its remote is
-/// often not that of the source. Pure.
+/// Finds the installed source that a plan stands for. The name of a checkout or its remote is often not that of the
+/// source, and a plan for a source that does not exist has no deletions. Pure.
 /// </summary>
 internal static class PlanSource
 {
@@ -17,20 +17,12 @@ internal static class PlanSource
     public static ResourceKey? Find(Revision revision, ObservedState observed, bool prunes)
     {
         var derived = revision.Commit.Source;
-        var all = ResourceKinds.All.SelectMany(kind => observed.OfType(kind.Type).Values).ToList();
-        var sources = all.Where(IsSource).Select(live => ResourceKinds.ResourceOf(live.Key)).ToList();
-        if (
-            sources.Contains(derived)
-            || all.Exists(live => live.Label(MetadataKeys.Source) == revision.Commit.SourceLabel)
-        )
+        var all = AllResources(observed);
+        var sources = SourcesAmong(all);
+        if (IsInstalled(derived, all))
             return null;
 
-        var labels = revision
-            .Resources.Values.Select(desired => observed.Find(desired.Manifest.Key)?.Label(MetadataKeys.Source))
-            .OfType<string>()
-            .Distinct(StringComparer.Ordinal)
-            .Order(StringComparer.Ordinal)
-            .ToList();
+        var labels = OwnerLabels(revision, observed);
         if (labels.Count == 0)
             return null;
         if (labels is [var label] && FindByLabel(label, sources, derived) is { } source)
@@ -47,6 +39,56 @@ internal static class PlanSource
         );
     }
 
+    /// <summary>Returns the installed source that <c>--source</c> names, or null if it is not installed yet.</summary>
+    /// <param name="argument">The value of <c>--source</c>.</param>
+    /// <param name="prunes">Whether the revision counts as the whole source.</param>
+    /// <exception cref="CliException">The plan would miss the deletions of the real source.</exception>
+    public static ResourceKey? Resolve(string argument, Revision revision, ObservedState observed, bool prunes)
+    {
+        var named = revision.Commit.Source;
+        var all = AllResources(observed);
+        if (IsInstalled(named, all))
+            return named;
+
+        var sources = SourcesAmong(all);
+        if (sources.FindAll(source => source.Name == argument) is [var match])
+            return match;
+        if (!prunes || revision.Resources.ContainsKey(named) || OwnerLabels(revision, observed) is not [_, ..] labels)
+            return null;
+
+        var owners = labels.Select(label =>
+            FindByLabel(label, sources, named) is { } owner ? ToArgument(owner, label) : ToArgument(label)
+        );
+        throw new CliException(
+            $"--source {argument}: no such source is installed, and another source manages these resources; "
+                + $"use --source {string.Join(" or --source ", owners)}, or add --prune=false if they move to a new "
+                + "source"
+        );
+    }
+
+    private static List<KubeObject> AllResources(ObservedState observed) =>
+        [.. ResourceKinds.All.SelectMany(kind => observed.OfType(kind.Type).Values)];
+
+    private static List<ResourceKey> SourcesAmong(List<KubeObject> all) =>
+        [.. all.Where(IsSource).Select(live => ResourceKinds.ResourceOf(live.Key))];
+
+    /// <summary>The reconciler's own source has no resource, so it shows only in the labels.</summary>
+    private static bool IsInstalled(ResourceKey source, List<KubeObject> all)
+    {
+        var label = MetadataKeys.SourceLabelOf(source);
+        return SourcesAmong(all).Contains(source) || all.Exists(live => live.Label(MetadataKeys.Source) == label);
+    }
+
+    /// <summary>Returns the sorted labels of the sources that manage the revision's resources.</summary>
+    private static List<string> OwnerLabels(Revision revision, ObservedState observed) =>
+        [
+            .. revision
+                .Resources.Values.Select(desired => observed.Find(desired.Manifest.Key)?.Label(MetadataKeys.Source))
+                .OfType<string>()
+                .Distinct(StringComparer.Ordinal)
+                .Order(StringComparer.Ordinal),
+        ];
+
     private static bool IsSource(KubeObject live) =>
         ResourceKinds.Get(live.Key.Type.Kind).Category == KindCategory.Source;
 
@@ -60,4 +102,8 @@ internal static class PlanSource
     }
 
     private static string ToArgument(string label) => label.Replace('_', '/');
+
+    /// <summary>The label of a source with a long name is shortened, so the name comes from the key.</summary>
+    private static string ToArgument(ResourceKey source, string label) =>
+        label.Contains('_') ? $"{source.Namespace}/{source.Name}" : source.Name;
 }

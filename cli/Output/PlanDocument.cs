@@ -21,6 +21,9 @@ internal sealed record PlanDocument(
     /// <summary>How many documents belong to other tools.</summary>
     public int Skipped { get; init; }
 
+    /// <summary>What limits the plan as a whole, such as a source that is not installed.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
     public IEnumerable<OutstandingEntry> Outstanding { get; init; } = [];
 
     /// <summary>What the admission webhook will deny.</summary>
@@ -45,6 +48,7 @@ internal sealed record PlanDocument(
         )
         {
             Skipped = revision.Skipped,
+            Notes = notices.Notes,
             Denials = notices.Denials,
             Rejections = notices.Rejections,
             Warnings = notices.Warnings,

@@ -35,6 +35,7 @@ internal static class PlanMarkdown
             .ToList();
         List<string> attention =
         [
+            .. notices.Notes.Select(note => $"- **Note:** {MarkdownText.Span(note)}\n"),
             .. notices.Unknown.Select(server => $"- **Unknown:** {MarkdownText.Span(server)}\n"),
             .. notices.Denials.Select(denial => $"- **The webhook will deny** {MarkdownText.Span(denial)}\n"),
             .. notices.Rejections.Select(rejection => $"- **Kafka will reject** {MarkdownText.Span(rejection)}\n"),

@@ -29,6 +29,9 @@ internal sealed record PlanNotices(
             select $"{entry.Key}: {entry.Value.Rejection}",
         ];
 
+    /// <summary>What limits the plan as a whole. A note meets no condition of <c>--fail-on</c>.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
     public static PlanNotices Of(
         Plan plan,
         Revision revision,
@@ -39,6 +42,7 @@ internal sealed record PlanNotices(
     {
         var violations = AdmissionPreview
             .Of(plan, revision, observed, isPartial)
+            .Where(entry => !LiveReferences.Refute(entry.Resource, entry.Violation, plan, revision, observed))
             .ToLookup(entry => entry.Violation.Severity, entry => $"{entry.Resource}: {entry.Violation}");
         return new PlanNotices([.. violations[Severity.Deny]], [.. violations[Severity.Warn]], unknown);
     }

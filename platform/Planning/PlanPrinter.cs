@@ -1,3 +1,4 @@
+using System.Text.Encodings.Web;
 using System.Text.Json;
 using GitOpsKafka.Platform.Rules;
 
@@ -12,6 +13,11 @@ namespace GitOpsKafka.Platform.Planning;
 public static class PlanPrinter
 {
     private const int MaxValueLength = 128;
+
+    private static readonly JsonSerializerOptions RelaxedEscaping = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     /// <summary>
     /// Returns the blocks, separated by empty lines and without a summary. An empty plan has no lines.
@@ -123,13 +129,20 @@ public static class PlanPrinter
         {
             null => "absent",
             { ValueKind: JsonValueKind.String } text => Print(text.GetString()!),
-            { } other => Truncate(other.GetRawText()),
+            { } other => Truncate(ToReadableJson(other)),
         };
 
     private static string Print(string text) =>
         text.AsSpan().TrimEnd('\n').Count('\n') is > 0 and var lineBreaks
             ? $"text of {lineBreaks + 1} lines"
             : Rules.Print.Value(text);
+
+    /// <summary>The default encoder writes quotes and other punctuation as Unicode escapes.</summary>
+    private static string ToReadableJson(JsonElement value)
+    {
+        var json = value.GetRawText();
+        return json.Contains(@"\u", StringComparison.Ordinal) ? JsonSerializer.Serialize(value, RelaxedEscaping) : json;
+    }
 
     private static string Truncate(string json) => json.Length <= MaxValueLength ? json : json[..MaxValueLength] + "…";
 }

@@ -90,12 +90,16 @@ public static class Planner
     public static Plan Preview(Revision revision, ObservedState observed, PlanPolicy policy)
     {
         var all = CommittedParents.Apply(PlanAgainst(observed), observed, PlanAgainst);
-        var changes = all.Changes.RemoveAll(change => change.IsInProgress);
+        // A request that only refreshes a status changes nothing that a reviewer could judge.
+        var visible = all.Changes.RemoveAll(change =>
+            change is { IsInProgress: false, Blocked: null, Deltas.IsEmpty: true, Effects.IsEmpty: true }
+        );
+        var changes = visible.RemoveAll(change => change.IsInProgress);
         return all with
         {
             Id = Hash(changes.Select(change => change.Id)),
             Changes = changes,
-            Outstanding = OutstandingWork.Of(revision, observed, policy, all.Changes),
+            Outstanding = OutstandingWork.Of(revision, observed, policy, visible),
         };
 
         Plan PlanAgainst(ObservedState state) => Plan(revision, state, policy, includeInProgress: true);

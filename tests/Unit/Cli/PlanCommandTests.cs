@@ -103,12 +103,17 @@ public sealed class PlanCommandTests : IDisposable
             (await PlanAsync()).Output,
             StringComparison.Ordinal
         );
-        Assert.DoesNotContain(
-            "delete",
-            (await _harness.RunAsync("plan", "platform", "--source", "payments")).Output,
-            StringComparison.Ordinal
-        );
         Assert.DoesNotContain("delete", (await PlanAsync("--no-prune")).Output, StringComparison.Ordinal);
+
+        _harness.Kubernetes.Add(
+            new World().Has(World.Topic("paid"), json =>
+                json["metadata"]!["labels"]!["gitopskafka.io/source"] = "payments"
+            )
+        );
+        var other = await _harness.RunAsync("plan", "platform", "--source", "payments");
+
+        Assert.Contains("- delete KafkaTopic/streaming/paid\n", other.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("orders.v1", other.Output, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,0 +1,90 @@
+using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+
+namespace GitOpsKafka.Tests.Unit.Cli;
+
+/// <summary>The source streaming/a has two topics, and its folder only one. Another source has the cluster.</summary>
+public sealed class PlanSourceTests : IDisposable
+{
+    private readonly CliHarness _harness = new();
+
+    public PlanSourceTests()
+    {
+        var source = World.Desired(
+            """
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"GitSource",
+             "metadata":{"name":"a","namespace":"streaming"},"spec":{"url":"https://git.example.com/a.git"} }
+            """
+        );
+        var live = new World().Has(source).Has(World.Cluster()).HasNodesOf(World.Cluster());
+        foreach (var topic in new[] { World.Topic(), World.Topic("removed") })
+            live.Has(topic, json => json["metadata"]!["labels"]!["gitopskafka.io/source"] = "streaming_a");
+        _harness.Kubernetes.Add(live);
+        Write("a", World.Topic());
+    }
+
+    public void Dispose() => _harness.Dispose();
+
+    [Theory]
+    [InlineData("streaming/a")]
+    [InlineData("a")]
+    public async Task Deletion_fails_the_gate_with_the_full_or_the_bare_name(string source)
+    {
+        var result = await _harness.RunAsync("plan", "a", "--source", source, "--fail-on=data-loss");
+
+        Assert.Equal(3, result.Code);
+        Assert.Contains("- delete KafkaTopic/streaming/removed", result.Output);
+    }
+
+    [Fact]
+    public async Task Misspelled_source_is_an_error_that_names_the_owner()
+    {
+        var result = await _harness.RunAsync("plan", "a", "--source", "streaming/aa");
+        var moved = await _harness.RunAsync("plan", "a", "--source", "streaming/aa", "--prune=false");
+
+        Assert.Equal((2, 1), (result.Code, moved.Code));
+        Assert.Contains("use --source streaming/a,", result.Error);
+    }
+
+    [Theory]
+    [InlineData("text")]
+    [InlineData("name")]
+    [InlineData("markdown")]
+    [InlineData("json")]
+    [InlineData("yaml")]
+    public async Task New_source_has_a_notice_that_fails_no_gate(string format)
+    {
+        Write("b", World.Topic("added"));
+
+        var result = await _harness.RunAsync("plan", "b", "--source", "streaming/b", "--fail-on=warning", "-o", format);
+
+        Assert.Equal(1, result.Code);
+        Assert.Contains("streaming/b is not installed", format is "text" or "name" ? result.Error : result.Output);
+    }
+
+    [Fact]
+    public async Task Live_cluster_of_another_source_is_not_reported_as_missing()
+    {
+        Write("a", World.Topic(partitions: 12));
+
+        var result = await _harness.RunAsync("plan", "a", "--source", "streaming/a");
+
+        Assert.Contains("spec.partitions: 6 → 12", result.Output);
+        Assert.DoesNotContain("GEN-03", result.Error);
+    }
+
+    [Fact]
+    public void Cluster_that_is_not_live_stays_missing()
+    {
+        var world = new World().HasInGit(World.Topic());
+        var path = FieldPath.Spec.Field("clusterRef").Field("name");
+        var missing = new Violation("GEN-03", Severity.Warn, path, FieldErrorType.Remark, null, "");
+
+        Assert.False(LiveReferences.Refute(World.OrdersTopic, missing, world.Plan(), world.Revision, world.Observed));
+    }
+
+    private void Write(string folder, DesiredResource resource) =>
+        _harness.Write($"{folder}/{resource.Key.Name}.yaml", YamlText.Write(resource.Manifest.Json));
+}
