@@ -18,6 +18,9 @@ public abstract record Cause
         /// the active commit, which the reconciler corrects before it publishes the change.
         /// </summary>
         public Commit? ChangedIn { get; init; } = Commit;
+
+        /// <summary>Whether the manifest is unchanged, and takes effect because its parent now allows writes.</summary>
+        public bool FollowsParent { get; init; }
     }
 
     /// <summary>

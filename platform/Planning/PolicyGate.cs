@@ -34,7 +34,7 @@ internal static class PolicyGate
         policy switch
         {
             { IsPaused: true } => new BlockReason(Paused, "reconciliation is paused; resume it to apply this change"),
-            { RestoreDrift: false } when change.Operation == ChangeOperation.Restore => new BlockReason(
+            { RestoreDrift: false } when MayOverwriteDrift(change) => new BlockReason(
                 DriftReportOnly,
                 $"{DescribeFields(change)} changed in the cluster, and drift is only reported; "
                     + "commit the change or revert it in the cluster"
@@ -43,6 +43,11 @@ internal static class PolicyGate
                 ? new BlockReason("ManifestTooLarge", message)
                 : null,
         };
+
+    /// <summary>A difference that remains from the mode Observe can be a manual change too.</summary>
+    private static bool MayOverwriteDrift(Change change) =>
+        change.Operation == ChangeOperation.Restore
+        || change is { Cause: Cause.FromCommit { FollowsParent: true }, Effects.IsEmpty: false };
 
     /// <summary>Returns why the manifest does not fit into an event, or null if it fits.</summary>
     public static string? CheckManifestSize(JsonElement manifest)

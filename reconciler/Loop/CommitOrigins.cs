@@ -79,12 +79,13 @@ internal sealed class CommitOrigins
         _changed[key] = (edit ?? revision.Commit) with { Sequence = revision.Commit.Sequence };
 
     /// <summary>
-    /// Returns the last commit that changed a referenced resource, if generated objects must follow it. Only the same
-    /// namespace counts, because another namespace can belong to another team.
+    /// Returns the last commit that changed a referenced resource, if generated objects or a server must follow it.
+    /// Only the same namespace counts, because another namespace can belong to another team.
     /// </summary>
     private Commit? FindChangedInput(Change change)
     {
-        if (change.IsInProgress || change.Failure is not null || !OpenChange.WritesObjects(change))
+        var followsInput = OpenChange.WritesObjects(change) || change.Cause is Cause.FromCommit { FollowsParent: true };
+        if (change.IsInProgress || change.Failure is not null || !followsInput)
             return null;
         return ResourceKinds
             .Get(change.Key.Kind)

@@ -54,7 +54,9 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalSe
     {
         if (comparison.Unreadable is { } failure)
             return PlanUnreadable(new BlockReason(ExternalReasons.Of(failure), failure.Message));
-        return server.Mode == ManagementMode.Observe ? PlanObservation(comparison) : PlanWrites(comparison);
+        return server.Mode == ManagementMode.Observe
+            ? PlanObservation(comparison)
+            : AttributeToModeSwitch(PlanWrites(comparison));
     }
 
     /// <summary>The resource is applied despite the failure, so that its status can name the missing permission.</summary>
@@ -110,6 +112,22 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalSe
         return !IsForWorker && RejectionOf(difference) is { } rejection
             ? Blocked(difference, comparison, rejection)
             : Request(comparison);
+    }
+
+    /// <summary>
+    /// Until a worker has handled the resource in the mode Manage, its manifest may never have been written to the
+    /// server. The first change therefore applies the desired state, and does not revert drift.
+    /// </summary>
+    private Change? AttributeToModeSwitch(Change? change)
+    {
+        if (change is null || difference.MustApply || ReasonOf("Ready") != ExternalReasons.Observed)
+            return change;
+        var cause = difference.DesiredStateCause;
+        return change with
+        {
+            Operation = ChangeOperation.Update,
+            Cause = cause is Cause.FromCommit commit ? commit with { FollowsParent = true } : cause,
+        };
     }
 
     private Change Block(Comparison comparison, BlockReason block) =>

@@ -12,6 +12,27 @@ public sealed class ExternalTopicTests
     private const string Observe = """, "mode":"Observe" """;
     private const string Retention = """ "config":{"retention.ms":1000} """;
 
+    [Theory]
+    [InlineData("Observed", ChangeOperation.Update, typeof(Cause.FromCommit))]
+    [InlineData("TopicReady", ChangeOperation.Restore, typeof(Cause.FromDrift))]
+    public void Difference_is_drift_only_after_the_topic_was_managed(
+        string reason,
+        ChangeOperation operation,
+        Type cause
+    )
+    {
+        var change = new ExternalWorld()
+            .HasTopic(("retention.ms", "-1"))
+            .Has(Topic(Retention), json =>
+                json["status"]!["conditions"] = new JsonArray(Condition("Ready", "True", reason))
+            )
+            .Change();
+
+        Assert.Equal((operation, RiskClass.DataLoss), (change.Operation, change.Risk));
+        Assert.IsType(cause, change.Cause);
+        Assert.Equal("kafka.config[retention.ms]", Assert.Single(change.Deltas).Path);
+    }
+
     [Fact]
     public void Adoption_writes_nothing_and_leaves_undeclared_settings()
     {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -43,6 +44,26 @@ public sealed class CommitOriginsTests
         var cause = CauseData.Of(new Cause.FromCommit(World.Commit) { ChangedIn = origin });
         Assert.Equal((Older.Sha, "", ""), (cause.Commit.Sha, cause.Commit.Author, cause.Commit.Message));
         Assert.Equal((World.Commit.Sha, World.Commit.Sequence), (cause.ActiveCommit.Sha, cause.ActiveCommit.Sequence));
+    }
+
+    [Theory]
+    [InlineData("-1")]
+    [InlineData("1000")]
+    public void First_change_in_the_mode_Manage_belongs_to_the_commit_that_set_the_mode(string retentionInKafka)
+    {
+        var topic = ExternalWorld.Topic(""" "config":{"retention.ms":1000} """);
+        var observing = new ExternalWorld(""", "mode":"Observe" """).Has(topic);
+        var managing = new ExternalWorld()
+            .HasTopic(("retention.ms", retentionInKafka))
+            .Has(topic, json =>
+                json["status"]!["conditions"] = new JsonArray(ExternalWorld.Condition("Ready", "True", "Observed"))
+            );
+        var manage = World.Commit with { Sha = new string('c', 40), Sequence = World.Commit.Sequence + 1 };
+
+        _origins.Update(observing.World.Revision, observing.Observed);
+        _origins.Update(managing.World.Revision with { Commit = manage }, managing.Observed);
+
+        Assert.Equal(manage, _origins.Find(managing.Change(), managing.Observed.Find(topic.Manifest.Key)));
     }
 
     private static KubeObject Apply(DesiredResource desired, World world) =>
