@@ -31,7 +31,7 @@ internal static class ChangeTable
             EventText.ShortId(change.History.ChangeId),
             change.History.Resource.ToString(),
             change.Operation is { } operation ? PlanPrinter.OperationName(operation) : Unknown,
-            change.Cause is { IsHandApplied: true } or { IsCommitUnknown: true }
+            change.Cause is { IsHandApplied: true } or { IsCommitUnknown: true } or { Kind: "drift" }
                 ? "-"
                 : change.Cause?.Commit.ShortSha ?? Unknown,
             change.Cause is { } cause ? AuthorOf(cause) : Unknown,

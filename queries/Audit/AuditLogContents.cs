@@ -63,12 +63,18 @@ public sealed record AuditLogContents(ImmutableArray<AuditLogEntry> Entries, int
     }
 
     /// <summary>Returns the changes that the events describe, oldest first.</summary>
-    public IEnumerable<ChangeSummary> Changes() =>
-        AuditLogProjection
-            .Of(InCausalOrder(Entries).Select(entry => entry.Envelope))
-            .Changes.Values.Select(history => new ChangeSummary(history))
+    public IEnumerable<ChangeSummary> Changes()
+    {
+        var events = InCausalOrder(Entries).Select(entry => entry.Envelope).ToList();
+        var requests = events
+            .Where(envelope => envelope.Data is PlatformEvent.ChangeRequested)
+            .ToLookup(envelope => envelope.Subject);
+        return AuditLogProjection
+            .Of(events)
+            .Changes.Values.Select(history => new ChangeSummary(EndBlock(history, requests[history.Resource])))
             .OrderBy(change => change.Time)
             .ThenBy(change => change.History.ChangeId, StringComparer.Ordinal);
+    }
 
     public IEnumerable<AuditLogEntry> EventsOf(string changeId) =>
         InCausalOrder(
@@ -77,6 +83,15 @@ public sealed record AuditLogContents(ImmutableArray<AuditLogEntry> Entries, int
                 .OrderBy(entry => entry.Record.Partition)
                 .ThenBy(entry => entry.Record.Offset)
         );
+
+    /// <summary>A later request supersedes a change that was only blocked, as at the end of a handover.</summary>
+    private static ChangeHistory EndBlock(ChangeHistory history, IEnumerable<EventEnvelope> requests) =>
+        history is { Requested: null, Outcome: null, Blocked: { } blocked }
+            ? history with
+            {
+                Outcome = requests.FirstOrDefault(request => request.Time > blocked.Time),
+            }
+            : history;
 
     /// <summary>
     /// Sorts the events of the event cluster by time, and keeps all others in topic order. Requests for the event

@@ -25,7 +25,13 @@ public sealed record ChangeSummary(ChangeHistory History)
     /// <summary>The operation, or null if the request precedes the records that were read.</summary>
     public ChangeOperation? Operation => Request?.Operation ?? Block?.Operation;
 
-    public CauseData? Cause => Request?.Cause ?? Block?.Cause;
+    /// <summary>For drift, the commit has no author or message, because it was only active at that time.</summary>
+    public CauseData? Cause =>
+        (Request?.Cause ?? Block?.Cause) switch
+        {
+            { Kind: "drift" } drift => drift with { Commit = drift.Commit.WithOnlySha(drift.Commit.Sha) },
+            var other => other,
+        };
 
     public string? PlanId => Request?.PlanId;
 

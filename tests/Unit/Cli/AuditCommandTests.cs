@@ -10,6 +10,25 @@ namespace GitOpsKafka.Tests.Unit.Cli;
 public sealed class AuditCommandTests : AuditTestBase
 {
     [Fact]
+    public async Task Drift_does_not_name_the_author_of_the_active_commit()
+    {
+        var result = await Harness.RunAsync("audit", "list", "--resource", "topic/streaming/payments", "-o", "json");
+
+        Assert.Contains("kubectl-edit", result.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("Ada", result.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Later_request_supersedes_a_blocked_change()
+    {
+        Publish("reconciler-2", (100, SampleEvents.Requested("c0ffee00", SampleEvents.Topic("payments"))));
+
+        var result = await Harness.RunAsync("audit", "list");
+
+        Assert.Matches("b10c .* superseded .* by change c0ffee00", result.Output);
+    }
+
+    [Fact]
     public async Task List_prints_one_line_per_change_with_its_author_and_outcome()
     {
         var result = await Harness.RunAsync("audit", "list");
@@ -19,7 +38,7 @@ public sealed class AuditCommandTests : AuditTestBase
             TIME                   CHANGE     RESOURCE                        OPERATION   COMMIT     AUTHOR                OUTCOME   DURATION   MESSAGE
             2026-03-01 12:00:00Z   4f2a91c0   KafkaTopic/streaming/orders     update      aaaaaaaa   Ada                   applied   5s         
             2026-03-01 12:01:00Z   4f770000   KafkaCluster/streaming/orders   update      aaaaaaaa   Ada                   open      -          restarted orders-brokers-1 (2 of 3)
-            2026-03-01 12:01:30Z   b10c       KafkaTopic/streaming/payments   delete      aaaaaaaa   drift: kubectl-edit   blocked   -          Remove the protection first. [DeletionProtected]
+            2026-03-01 12:01:30Z   b10c       KafkaTopic/streaming/payments   delete      -          drift: kubectl-edit   blocked   -          Remove the protection first. [DeletionProtected]
 
             """,
             result.Output
