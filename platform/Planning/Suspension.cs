@@ -14,6 +14,9 @@ namespace GitOpsKafka.Platform.Planning;
 /// </summary>
 public static class Suspension
 {
+    /// <summary>The reason of a change that a suspension blocks.</summary>
+    public const string BlockCode = PolicyGate.Paused;
+
     private const string AnnotationPath = $"metadata.annotations[{MetadataKeys.Suspend}]";
     private const string SpecPath = "spec.suspend";
 

@@ -49,7 +49,24 @@ public static class ResourceFindings
                 findings.Add(finding);
         }
 
-        return findings;
+        return Suspension.IsActive(live) ? MergeIntoSuspension(findings) : findings;
+    }
+
+    /// <summary>Reports a suspension and the change that it blocks as one problem.</summary>
+    /// <param name="findings">The first one is the suspension.</param>
+    private static List<StatusFinding> MergeIntoSuspension(List<StatusFinding> findings)
+    {
+        if (findings.Find(finding => finding.Reason == Suspension.BlockCode) is not { } blocked)
+            return findings;
+        return
+        [
+            findings[0] with
+            {
+                Level = blocked.Level,
+                Message = $"a change is waiting; {findings[0].Message}",
+            },
+            .. findings.Skip(1).Where(finding => finding.Reason != Suspension.BlockCode),
+        ];
     }
 
     /// <summary>

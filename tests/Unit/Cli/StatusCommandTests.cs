@@ -166,6 +166,21 @@ public sealed class StatusCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Suspension_and_the_change_that_it_blocks_are_one_finding()
+    {
+        var blocked = Condition("Blocked", "True", "Paused", "this resource is suspended");
+        var live = Resource("KafkaTopic/streaming/edited", Ready, blocked);
+        var json = live.ToNode();
+        json["metadata"]!["annotations"]!["gitopskafka.io/suspend"] = "true";
+        _cli.Kubernetes.Add(KubeObject.Of(live.Key.Type, json));
+
+        var result = await _cli.RunAsync("status", "topic/edited", "-o", "json");
+
+        Assert.Equal(["error Suspended KafkaTopic/streaming/edited"], Findings(result));
+        Assert.Contains("a change is waiting", result.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Misspelled_namespace_is_an_error() =>
         Assert.Equal(
             new CliResult(2, "", "error: namespace straeming does not exist; check -n, or use -A\n"),
