@@ -35,7 +35,8 @@ public static class Duplicates
         return new BlockReason(
             Code,
             $"{Declarations.Describe(resource, older)} manages the same name; waiting for {parent} to report its "
-                + "cluster ID, which shows whether the cluster is the same"
+                + "cluster ID, which shows whether the cluster is the same; fix its connection if this persists; "
+                + RemovalWarning(resource)
         );
     }
 
@@ -116,11 +117,28 @@ public static class Duplicates
             .MinBy(other => AgeOf(other, observed));
     }
 
-    private static BlockReason ToBlock(Resource resource, Resource older) =>
-        new(
+    /// <summary>A worker does not read Git, so only a waiting deletion shows that the older manifest is gone.</summary>
+    private static BlockReason ToBlock(Resource resource, Resource older)
+    {
+        var remedy = IsWaitingForDeletion(older)
+            ? $"that resource is no longer in Git, so fix the connection of {resource.TryParentKey()}, or whatever "
+                + "else blocks the handover in the status of that resource"
+            : "if both are still declared, remove one of the two, which deletes nothing on the server";
+        return new BlockReason(
             Code,
-            $"{Declarations.Describe(resource, older)} also manages "
-                + $"{Print.Value(ResourceKinds.Of(resource).GuardedNameOf(resource)!)} on the same server; "
-                + "remove one of the two resources, which deletes nothing on the server"
+            $"{Declarations.Describe(resource, older)} also manages {NameOf(resource)} on the same server; "
+                + $"{remedy}; {RemovalWarning(resource)}"
         );
+    }
+
+    private static bool IsWaitingForDeletion(Resource resource) =>
+        resource is IServerObject { Status.Conditions: { } conditions }
+        && conditions.Any(condition =>
+            condition is { Type: ReportedBlock.ConditionType, Reason: Handovers.StillWanted }
+        );
+
+    private static string RemovalWarning(Resource resource) =>
+        $"if this is the only manifest of {NameOf(resource)}, removing it deletes {NameOf(resource)} on the server";
+
+    private static string NameOf(Resource resource) => Print.Value(ResourceKinds.Of(resource).GuardedNameOf(resource)!);
 }

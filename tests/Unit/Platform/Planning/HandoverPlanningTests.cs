@@ -176,6 +176,25 @@ public sealed class HandoverPlanningTests
             Duplicates.Check(NewTopic.Value, _world.Has(NewCluster).Observed)?.Explanation
         );
 
+    [Theory]
+    [InlineData("", "fix its connection")]
+    [InlineData(""" ,"clusterId":"c1" """, "no longer in Git, so fix the connection")]
+    public void Moved_topic_whose_cluster_is_unreached_warns_against_its_removal(string spec, string remedy)
+    {
+        _world
+            .Has(Cluster("new", "127.0.0.1:1", spec))
+            .Has(NewTopic, Newer)
+            .Has(OldTopic, json =>
+                json["status"]!["conditions"] = new JsonArray(ExternalWorld.Condition("Blocked", "True", "StillWanted"))
+            );
+
+        var message = Duplicates.Check(NewTopic.Value, _world.Observed)?.Explanation;
+
+        Assert.Contains(remedy, message);
+        Assert.Contains("removing it deletes", message);
+        Assert.DoesNotContain("deletes nothing", message);
+    }
+
     [Fact]
     public void Cluster_in_another_namespace_that_only_names_an_ID_blocks_nothing()
     {
