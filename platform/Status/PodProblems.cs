@@ -48,13 +48,13 @@ public static partial class PodProblems
     /// <summary>
     /// Returns whether the pod cannot be scheduled because no available machine can reach its volume. That follows the
     /// removal of a machine with local disks. The scheduler reports the same conflict for the other machines if the
-    /// right one lacks CPU or memory, which does not count. Source: ErrReasonNodeConflict in Kubernetes, whose text
-    /// differs between releases.
+    /// right one does not meet the requirements of the pod, which does not count. Source: ErrReasonNodeConflict in
+    /// Kubernetes, whose text differs between releases.
     /// </summary>
     public static bool IsVolumeStranded(KubeObject pod) =>
         SchedulerMessageOf(pod) is { } message
         && VolumeAffinityConflict().IsMatch(message)
-        && !message.Contains("Insufficient", StringComparison.Ordinal);
+        && !UnmetRequirement().IsMatch(message);
 
     /// <summary>Describes a pod that Kubernetes does not create. See <see cref="FailedCreates"/>.</summary>
     public static PodProblem Denied(string message) =>
@@ -105,7 +105,9 @@ public static partial class PodProblems
         return new PodProblem(
             PodUnschedulable,
             $"pod {name} cannot be scheduled: {ToLine(message)}",
-            IsVolumeStranded(pod) ? RepairMachine : "add a machine that fits the pod, or change its requirements"
+            IsVolumeStranded(pod)
+                ? $"check the cordon and the taints of the machine with its volume; {RepairMachine}"
+                : "add a machine that fits the pod, or change its requirements"
         );
     }
 
@@ -213,6 +215,12 @@ public static partial class PodProblems
 
     [GeneratedRegex("volume node affinity conflict|PersistentVolume's node affinity", RegexOptions.ExplicitCapture)]
     private static partial Regex VolumeAffinityConflict();
+
+    [GeneratedRegex(
+        "Insufficient|Too many pods|didn't match (Pod's )?node|anti-affinity",
+        RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex UnmetRequirement();
 
     /// <summary>The termination message that the start script of a Kafka node writes.</summary>
     [GeneratedRegex("^volume (?<volume>[a-z0-9-]{1,63}) is full", RegexOptions.ExplicitCapture)]

@@ -65,6 +65,12 @@ public sealed class PodProblemsTests
     [InlineData("2 node(s) had volume node affinity conflict.", "Bound", "#a-machine-is-lost", true)]
     [InlineData("2 node(s) didn't match PersistentVolume's node affinity.", "Bound", "#a-machine-is-lost", true)]
     [InlineData("1 Insufficient cpu, 2 node(s) had volume node affinity conflict.", "Bound", "add a machine", false)]
+    [InlineData(
+        "1 node(s) didn't match Pod's node affinity/selector, 2 node(s) had volume node affinity conflict.",
+        "Bound",
+        "add a machine",
+        false
+    )]
     public void Unschedulable_pod_is_explained_after_a_minute(
         string message,
         string phase,
