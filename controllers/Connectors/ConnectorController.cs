@@ -35,7 +35,11 @@ internal sealed class ConnectorController(
     public override async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)
     {
         await external.RecordIfKeptAsync(run, cancellationToken);
-        return await deleter.DeleteWithFinalizerAsync(run, cancellationToken);
+        return await deleter.DeleteWithFinalizerAsync(
+            run,
+            connect => connects.For(connect).DescribeConnectorsAsync(cancellationToken),
+            cancellationToken
+        );
     }
 
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>

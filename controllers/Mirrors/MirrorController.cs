@@ -29,7 +29,11 @@ internal sealed class MirrorController(
     public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaMirror)desired.Value).ConnectKey;
 
     public override Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
-        deleter.DeleteWithFinalizerAsync(run, cancellationToken);
+        deleter.DeleteWithFinalizerAsync(
+            run,
+            connect => connects.For(connect).DescribeConnectorsAsync(cancellationToken),
+            cancellationToken
+        );
 
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
         status.WriteAsync(

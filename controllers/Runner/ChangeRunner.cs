@@ -21,6 +21,7 @@ internal sealed class ChangeRunner(
     TenantGuard tenants,
     IdentityGuard identities,
     HoldGuard holds,
+    DeletionGate deletions,
     OutcomeReporter reporter,
     ImpactMeter impact,
     TimeProvider time
@@ -83,6 +84,7 @@ internal sealed class ChangeRunner(
                 new RunWaiter(controller, run, parent: null, deadlines, cache, reporter, time),
                 async () =>
                     await PlanDeleteAsync(run, supersededToken, stoppingToken)
+                    ?? await deletions.CheckAsync(controller, run, stoppingToken)
                     ?? await controller.DeleteAsync(run, stoppingToken),
                 supersededToken,
                 stoppingToken

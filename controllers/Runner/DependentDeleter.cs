@@ -23,7 +23,7 @@ internal sealed class DependentDeleter(UncachedObserver observer, ObjectWriter w
         )
         {
             var parent = ResourceKinds.ParentOf(run.Live)!;
-            if (await TryDeleteAsync(run, parent, () => write(parent, effect), cancellationToken))
+            if (await TryCallAsync(run, parent, () => write(parent, effect), cancellationToken))
                 run.RecordOnce(effect);
         }
 
@@ -35,8 +35,37 @@ internal sealed class DependentDeleter(UncachedObserver observer, ObjectWriter w
     /// Deletes the Kubernetes object, and waits until a <see cref="RemovalLoop"/> has removed the resource from its
     /// parent and released the finalizer.
     /// </summary>
-    public async Task<StepResult> DeleteWithFinalizerAsync(DeleteRun run, CancellationToken cancellationToken)
+    /// <param name="probe">
+    /// Sends any request to the parent. A terminating object cannot be restored, so it stays until the parent responds,
+    /// and a revert during an outage keeps it. That does not apply if the parent is removed too, because the deletion
+    /// of the parent waits for the object.
+    /// </param>
+    public async Task<StepResult> DeleteWithFinalizerAsync(
+        DeleteRun run,
+        Func<ResourceKey, Task> probe,
+        CancellationToken cancellationToken
+    )
     {
+        if (
+            !run.IsObjectDeleted
+            && !run.Live.IsTerminating
+            && !run.Request.IsParentRemoved
+            && !KeptObjects.IsKept(run.Change)
+            && ResourceKinds.ParentOf(run.Live) is { } parent
+        )
+        {
+            await TryCallAsync(
+                run,
+                parent,
+                async () =>
+                {
+                    await probe(parent);
+                    return true;
+                },
+                cancellationToken
+            );
+        }
+
         await writer.DeleteResourceAsync(run, cancellationToken);
         if (
             await observer.GetLiveAsync(run.Request.Resource, cancellationToken) is { } live
@@ -54,10 +83,10 @@ internal sealed class DependentDeleter(UncachedObserver observer, ObjectWriter w
     /// If the parent does not exist, there is nothing to delete, because nothing is created before its parent exists.
     /// If the parent is being torn down, it may not respond, and its contents are deleted with it.
     /// </summary>
-    private async Task<bool> TryDeleteAsync(
+    private async Task<bool> TryCallAsync(
         DeleteRun run,
         ResourceKey parent,
-        Func<Task<bool>> delete,
+        Func<Task<bool>> call,
         CancellationToken cancellationToken
     )
     {
@@ -65,7 +94,7 @@ internal sealed class DependentDeleter(UncachedObserver observer, ObjectWriter w
         {
             if (!await observer.ExistsAsync(parent, cancellationToken))
                 return true;
-            return await run.Dependency.CallAsync(delete);
+            return await run.Dependency.CallAsync(call);
         }
         catch (KafkaAdminException exception) when (!exception.IsRejection)
         {

@@ -20,6 +20,8 @@ internal static class RunnerServices
         return services
             .AddWriteRecording()
             .AddHostedService<KindControllerCheck>()
+            .AddSingleton<DeletionGate>()
+            .AddHostedService(provider => provider.GetRequiredService<DeletionGate>())
             .AddSingleton(CreateDeadlineFactory)
             .AddSingleton<WorkTracker>()
             .AddSingleton<WorkerAssignment>()

@@ -35,7 +35,11 @@ internal sealed class UserController(
     public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaUser)desired.Value).ClusterKey;
 
     public override Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
-        deleter.DeleteWithFinalizerAsync(run, cancellationToken);
+        deleter.DeleteWithFinalizerAsync(
+            run,
+            cluster => kafka.For(cluster).DescribeClusterAsync(cancellationToken),
+            cancellationToken
+        );
 
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
         status.WriteAsync(run.Resource, live => UserStatus.Of(live, health, status.Now), cancellationToken);

@@ -91,6 +91,12 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public int EarlierRequests { get; init; }
 
+        /// <summary>
+        /// For a deletion, whether its cluster was removed from Git too. Absent from the JSON when false.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsParentRemoved { get; init; }
+
         /// <summary>The time in the envelope, which the consumer sets. Null if it is unknown.</summary>
         [JsonIgnore]
         public DateTimeOffset? PublishedAt { get; init; }

@@ -85,7 +85,7 @@ public sealed class Handovers
         if (deletion.Effects.Any(effect => effect is IRetainEffect))
             return deletion;
         if (_successors.FindUnreadSource(old) is { } source)
-            return deletion with { Blocked = deletion.Blocked ?? Pruning.UnreadSource(source) };
+            return deletion with { Blocked = deletion.Blocked ?? UnknownHeads.BlockFor(source) };
         if (candidates[Successors.Match.Unknown].FirstOrDefault() is not { } possible)
             return live.IsTerminating ? deletion : OrderRemovals(deletion, old);
 

@@ -57,6 +57,9 @@ public sealed record Change(
     /// <summary>What the rest of the change waits for; null if it is applied completely.</summary>
     public Hold? Hold { get; init; }
 
+    /// <summary>For a deletion, whether the same source has also removed the parent of the resource.</summary>
+    public bool IsParentRemoved { get; init; }
+
     /// <summary>Whether the resource is not managed by Git.</summary>
     public bool IsUnmanaged => Desired?.IsUnmanaged ?? Cause is Cause.FromKubectl;
 

@@ -29,10 +29,8 @@ public sealed record ObservedState(
     /// <summary>The desired state of the sources other than the one being planned. Only full plans use it.</summary>
     public OtherSources Others { get; init; } = OtherSources.None;
 
-    /// <summary>
-    /// Whether the planned revision only stands in for a newer commit that has errors. Only full plans use it.
-    /// </summary>
-    public bool IsHeadRejected { get; init; }
+    /// <summary>The state of the source that is planned. Only full plans use it.</summary>
+    public HeadState Head { get; init; }
 
     /// <summary>Returns the live object, or null if it does not exist.</summary>
     /// <exception cref="InvalidOperationException">
@@ -79,7 +77,7 @@ public sealed record ObservedState(
         && Views.All(type => ReferenceEquals(other.Views.GetValueOrDefault(type.Key), type.Value))
         && ReferenceEquals(Deleted, other.Deleted)
         && ReferenceEquals(Others, other.Others)
-        && IsHeadRejected == other.IsHeadRejected
+        && Head == other.Head
         && Objects.Count == other.Objects.Count
         && Objects.All(type =>
             other.Objects.TryGetValue(type.Key, out var objects) && ReferenceEquals(objects, type.Value)

@@ -16,11 +16,14 @@ public sealed record OtherSources(ImmutableArray<Revision> Revisions, ImmutableA
     /// <summary>The namespace of the reconciler.</summary>
     public string ReconcilerNamespace { get; init; } = "gitopskafka";
 
-    /// <summary>The sources whose active revision stands in for a newer commit that has errors. Sorted.</summary>
-    public ImmutableArray<ResourceKey> RejectedSources { get; init; } = [];
+    /// <summary>
+    /// The sources that may contain more than their revision, if they have one: the head has errors or cannot be read,
+    /// or Git declares the source with a spec that has not been read yet. Sorted.
+    /// </summary>
+    public ImmutableArray<ResourceKey> OutdatedSources { get; init; } = [];
 
     /// <summary>The sources to which a manifest may have moved without showing in <see cref="Revisions"/>.</summary>
-    public IEnumerable<ResourceKey> UncertainSources => UnreadSources.Concat(RejectedSources);
+    public IEnumerable<ResourceKey> UncertainSources => UnreadSources.Concat(OutdatedSources);
 
     public bool IsEmpty => Revisions.IsEmpty && UnreadSources.IsEmpty;
 
@@ -55,5 +58,5 @@ public sealed record OtherSources(ImmutableArray<Revision> Revisions, ImmutableA
         Revisions.Length == other.Revisions.Length
         && Revisions.Zip(other.Revisions).All(pair => ReferenceEquals(pair.First, pair.Second))
         && UnreadSources.SequenceEqual(other.UnreadSources)
-        && RejectedSources.SequenceEqual(other.RejectedSources);
+        && OutdatedSources.SequenceEqual(other.OutdatedSources);
 }

@@ -19,12 +19,6 @@ internal static class Pruning
         "the resource is deleted after its dependents have been handed over"
     );
 
-    /// <summary>The rejected commit may contain the resource again, and its content is unknown.</summary>
-    private static readonly BlockReason AwaitValidHead = new(
-        "RevisionRejected",
-        "nothing is deleted while the newest commit of the source has errors; push a valid commit"
-    );
-
     public static IEnumerable<Change> Plan(
         LiveInventory inventory,
         Revision revision,
@@ -54,6 +48,7 @@ internal static class Pruning
         var limitBlock = CheckDeletionLimits(revision, deletionCount, policy);
         // Dependents come before the resources that they reference, so it is known by then which dependents remain.
         var deleting = new HashSet<ResourceKey>();
+        var removedKeys = new HashSet<ResourceKey?>(removed);
         var awaitingHandovers = new HashSet<ResourceKey?>();
         foreach (var change in planned)
         {
@@ -61,8 +56,8 @@ internal static class Pruning
             var blocked = ignored.GetValueOrDefault(change.Key)
                 ?? (change.Blocked is { } own && !OrderingBlocks.Contain(own) ? own : null)
                 ?? Suspension.CheckResource(change, observed)
-                ?? (observed.IsHeadRejected ? AwaitValidHead : null)
-                ?? (isHandover ? null : limitBlock ?? CheckUnreadSources(change.Key, observed.Others))
+                ?? UnknownHeads.CheckOwn(observed.Head)
+                ?? (isHandover ? null : limitBlock ?? UnknownHeads.CheckOthers(change.Key, observed.Others))
                 ?? CheckInUse(change.Key, observed, deleting)
                 ?? change.Blocked
                 ?? (awaitingHandovers.Contains(change.Key) ? AwaitHandovers : null);
@@ -75,6 +70,9 @@ internal static class Pruning
             yield return change with
             {
                 Blocked = blocked,
+                IsParentRemoved = removedKeys.Contains(
+                    ResourceKinds.Get(change.Key.Kind).ParentOf(change.Key.Namespace, change.Manifest)
+                ),
             };
         }
     }
@@ -156,20 +154,6 @@ internal static class Pruning
                     + $"{policy.MaxDeletes}; split the deletions over several commits, or raise the limit"
             )
         : null;
-
-    /// <summary>
-    /// Blocks the deletion while an unread source may contain the resource. A resource that has moved to another source
-    /// must be adopted with its data.
-    /// </summary>
-    private static BlockReason? CheckUnreadSources(ResourceKey key, OtherSources otherSources) =>
-        otherSources.FindUnreadSourceFor(key) is { } source ? UnreadSource(source) : null;
-
-    public static BlockReason UnreadSource(ResourceKey source) =>
-        new(
-            "SourceUnread",
-            $"{source} may now contain this resource, but its newest commit is unread or has errors; "
-                + "fix or delete that source"
-        );
 
     /// <summary>
     /// Blocks the deletion of a resource that others still reference. A terminating dependent does not block it,

@@ -30,6 +30,7 @@ internal sealed class PassLoop(
                 HistogramBucketBoundaries = [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 15, 60],
             }
         );
+    private readonly DeletionConfirmation _deletions = new(tracker);
     private volatile PlannedRevision? _lastPlanned;
     private volatile FailedPass? _lastFailure;
     private long _completedVersion;
@@ -52,24 +53,38 @@ internal sealed class PassLoop(
         while (!cancellationToken.IsCancellationRequested)
         {
             seenVersion = await tracker.Changed.WaitAsync(seenVersion, cancellationToken);
+            var confirmed = _deletions.TakeConfirmed();
             var head = tracker.Current;
-            if (head is not null)
-                await PassAsync(head, isFallback: false, cancellationToken);
-            if (head is { IsValid: false, LastValid: { } fallback })
-                await PassAsync(fallback, isFallback: true, cancellationToken);
+            if (head is { IsValid: false })
+                await PassAsync(head, HeadState.Rejected, cancellationToken);
+            if ((head is { IsValid: false } ? head.LastValid : head) is { } active)
+            {
+                reconciler.WithholdsDeletions = !ReferenceEquals(active, confirmed);
+                await PassAsync(active, StateOf(head!), cancellationToken);
+                if (reconciler.HasWithheldDeletions)
+                    _deletions.Request(active);
+            }
+
             Interlocked.Exchange(ref _completedVersion, seenVersion);
             tracker.Activity.Raise();
         }
     }
 
-    private async Task PassAsync(Revision revision, bool isFallback, CancellationToken cancellationToken)
+    private HeadState StateOf(Revision head)
+    {
+        if (!head.IsValid)
+            return HeadState.Rejected;
+        return tracker.LastError is null ? HeadState.Current : HeadState.Unreadable;
+    }
+
+    private async Task PassAsync(Revision revision, HeadState head, CancellationToken cancellationToken)
     {
         using var span = tracker.Traces.StartPass(revision);
         span?.SetTag(SpanTags.Source, tracker.Key.ToString()).SetTag(SpanTags.Commit, revision.Commit.Sha);
         var startedAt = time.GetTimestamp();
         try
         {
-            var observed = observer.Observe() with { IsHeadRejected = isFallback };
+            var observed = observer.Observe() with { Head = head };
             if (await reconciler.PassAsync(revision, observed, cancellationToken) is { } plan)
             {
                 _lastPlanned = new PlannedRevision(revision, plan) { Risks = CollectRisks(revision.Commit) };

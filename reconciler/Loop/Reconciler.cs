@@ -53,12 +53,19 @@ internal sealed class Reconciler(
     /// <summary>The drift that the last pass did not publish, because a newer view must confirm it first.</summary>
     public IReadOnlyList<Change> Unconfirmed { get; private set; } = [];
 
+    /// <summary>Whether the next passes publish no request to delete. See <see cref="DeletionConfirmation"/>.</summary>
+    public bool WithholdsDeletions { get; set; }
+
+    /// <summary>Whether the last pass withheld a deletion that was due.</summary>
+    public bool HasWithheldDeletions { get; private set; }
+
     /// <returns>The plan; null if the revision is rejected.</returns>
     public async Task<Plan?> PassAsync(Revision revision, ObservedState observed, CancellationToken cancellationToken)
     {
         _requested.Clear();
         _newRisks.Clear();
         Unconfirmed = [];
+        HasWithheldDeletions = false;
         if (!revision.IsValid)
         {
             await PublishAsync(revision, [], cancellationToken);
@@ -79,6 +86,9 @@ internal sealed class Reconciler(
         var due = plan.Changes.Where(change => requests.IsDue(change) && !_open.IsRedundant(change)).ToList();
         Unconfirmed = due.FindAll(_open.IsUnconfirmedDrift);
         due = [.. due.Except<Change>(Unconfirmed, ReferenceEqualityComparer.Instance)];
+        if (WithholdsDeletions)
+            HasWithheldDeletions =
+                due.RemoveAll(change => change is { Operation: ChangeOperation.Delete, Blocked: null }) > 0;
         var endedBlocks = plan.ResolvedBlocks.Where(requests.IsDue).ToList();
         if (due.Count + endedBlocks.Count > 0 || revision.Commit.Sequence > _lastPublished.Sequence)
             TracePlan(plan, due.Count);

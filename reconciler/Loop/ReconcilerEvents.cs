@@ -58,6 +58,7 @@ internal static class ReconcilerEvents
             {
                 Hold = change.Hold,
                 EarlierRequests = attempt.EarlierRequests,
+                IsParentRemoved = change.IsParentRemoved,
             };
     }
 }

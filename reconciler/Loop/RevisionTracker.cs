@@ -29,6 +29,7 @@ internal sealed class RevisionTracker(
     private long _failedPolls;
     private long _startedPolls;
     private long _completedPolls;
+    private int _isPollRequested;
 
     public ResourceKey Key => source.Key;
 
@@ -59,7 +60,7 @@ internal sealed class RevisionTracker(
     /// <summary>The number of the last poll whose result the other properties show.</summary>
     public long CompletedPolls => Interlocked.Read(ref _completedPolls);
 
-    /// <summary>Raised after each new revision.</summary>
+    /// <summary>Raised after each new revision, and when the source can be read again.</summary>
     public ChangeSignal Changed => sources.Changed;
 
     /// <summary>Raised after each poll and after each pass.</summary>
@@ -78,6 +79,16 @@ internal sealed class RevisionTracker(
         trigger.Signal();
     }
 
+    /// <summary>Triggers a poll, after which <see cref="Changed"/> is raised whatever its result.</summary>
+    /// <returns>The number of a poll that starts after this call.</returns>
+    public long RequestPoll()
+    {
+        var poll = StartedPolls + 1;
+        Interlocked.Exchange(ref _isPollRequested, 1);
+        trigger.Signal();
+        return poll;
+    }
+
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         sources.Add(this);
@@ -87,9 +98,12 @@ internal sealed class RevisionTracker(
         sequence.LastReportedSha = ReportedCommit.Find(Key, caches);
         while (!cancellationToken.IsCancellationRequested)
         {
+            var isRequested = Interlocked.Exchange(ref _isPollRequested, 0) == 1;
             var poll = Interlocked.Increment(ref _startedPolls);
             await PollAsync(cancellationToken);
             Interlocked.Exchange(ref _completedPolls, poll);
+            if (isRequested)
+                Changed.Raise();
             Activity.Raise();
             await trigger.WaitAsync(_lastError is null ? intervals.Poll : intervals.Retry, cancellationToken);
         }
@@ -103,11 +117,9 @@ internal sealed class RevisionTracker(
         {
             var revision = await source.ReadAsync(cancellationToken);
             span?.SetTag(SpanTags.Commit, revision.Commit.Sha).SetTag(SpanTags.Branch, revision.Commit.Branch);
-            _lastError = null;
-            Interlocked.Increment(ref _successfulPolls);
-            if (ReferenceEquals(revision, _current))
-                return;
-            if (span is not null)
+            var isNew = !ReferenceEquals(revision, _current);
+            var hasRecovered = _lastError is not null;
+            if (isNew && span is not null)
             {
                 span.Keep();
                 Traces.AddRevision(revision, span.Context);
@@ -115,7 +127,11 @@ internal sealed class RevisionTracker(
 
             _current = revision;
             _active = revision.IsValid ? revision : revision.LastValid;
-            Changed.Raise();
+            // The error ends last, so that no pass takes the previous revision for the head.
+            _lastError = null;
+            Interlocked.Increment(ref _successfulPolls);
+            if (isNew || hasRecovered)
+                Changed.Raise();
         }
         catch (DesiredSourceException exception)
         {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
@@ -21,6 +22,9 @@ internal sealed class OtherSourcesObserver(
     PlanPolicy policy
 )
 {
+    /// <summary>The GitSources in each revision, so that a pass does not search all resources again.</summary>
+    private readonly ConditionalWeakTable<Revision, DesiredResource[]> _sourcesByRevision = [];
+
     private OtherSources _otherSources = OtherSources.None;
 
     /// <returns>The same instance while the content is unchanged, so that the cached plan stays valid.</returns>
@@ -30,8 +34,11 @@ internal sealed class OtherSourcesObserver(
         var liveSources = policy.ReconcileUnmanaged
             ? caches.Of(ResourceKinds.Sources).Snapshot
             : ImmutableDictionary<ObjectKey, KubeObject>.Empty;
-        if (otherTrackers.Count == 0 && liveSources.IsEmpty)
+        var declared = policy.ReconcileUnmanaged ? FindDeclaredSources() : [];
+        if (otherTrackers.Count == 0 && liveSources.IsEmpty && declared.Count == 0)
             return OtherSources.None;
+        // This comes first, so that a source that recovers in between is not trusted with its previous revision.
+        var outdated = otherTrackers.FindAll(IsOutdated);
         var activeRevisions = otherTrackers
             .Select(other => other.Active)
             .OfType<Revision>()
@@ -56,14 +63,45 @@ internal sealed class OtherSourcesObserver(
         )
         {
             ReconcilerNamespace = primarySource.Key.Namespace,
-            RejectedSources =
+            OutdatedSources =
             [
-                .. otherTrackers
-                    .Where(other => other.Current is { IsValid: false, LastValid: not null })
+                .. outdated
                     .Select(other => other.Key)
+                    .Union(
+                        declared
+                            .Where(source =>
+                                !activeRevisions.ContainsKey(source.Key) || !IsApplied(source, liveSources)
+                            )
+                            .Select(source => source.Key)
+                    )
                     .Order(),
             ],
         };
         return _otherSources = next.IsSame(_otherSources) ? _otherSources : next;
     }
+
+    private static bool IsOutdated(RevisionTracker source) =>
+        source.Active is not null && (source.LastError is not null || source.Current is { IsValid: false });
+
+    /// <summary>Returns whether the reconciler tracks the GitSource with the spec that Git declares.</summary>
+    private static bool IsApplied(DesiredResource source, ImmutableDictionary<ObjectKey, KubeObject> liveSources) =>
+        liveSources.GetValueOrDefault(source.Manifest.Key) is { } live
+        && live.Annotation(MetadataKeys.DesiredHash) == source.Hash
+        && live.At("status", "observedGeneration")?.GetInt64() == live.Generation;
+
+    /// <summary>
+    /// Returns the other GitSources that any source declares. The commit that adds one can also remove the manifests
+    /// that have moved to it.
+    /// </summary>
+    private List<DesiredResource> FindDeclaredSources() =>
+        [
+            .. tracker
+                .Sources.All.Select(source => source.Active)
+                .OfType<Revision>()
+                .SelectMany(revision => _sourcesByRevision.GetValue(revision, SourcesIn))
+                .Where(source => source.Key != tracker.Key),
+        ];
+
+    private static DesiredResource[] SourcesIn(Revision revision) =>
+        [.. revision.Resources.Values.Where(resource => resource.Key.Kind == GitSource.KindName)];
 }

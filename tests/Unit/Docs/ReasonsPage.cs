@@ -93,6 +93,11 @@ internal static class ReasonsPage
             "The message names what the change was waiting for. Check that object. GitOpsKafka retries the change.",
         ],
         [
+            "DeletionUnconfirmed",
+            "Git may have changed since a deletion was requested, because the worker restarted or a head is unknown.",
+            "Wait. The reconciler requests the deletion again if the manifest is still missing.",
+        ],
+        [
             "KafkaClusterNotFound",
             "The KafkaCluster of a resource that runs pods does not exist yet.",
             "Commit the KafkaCluster.",
@@ -191,7 +196,9 @@ internal static class ReasonsPage
         [
             "DeclaredTwice",
             "An older resource manages the same topic, user, subject or connector on the same server.",
-            "Remove one of the two. See [Duplicates](../guides/retries.md#duplicates).",
+            "If the message names a connection, fix it. Remove a manifest only if Git has both, "
+                + "because removing the only one deletes the topic or other object on the server. "
+                + "See [Duplicates](../guides/retries.md#duplicates).",
         ],
         [
             "DeletionProtected",
@@ -325,7 +332,7 @@ internal static class ReasonsPage
         ],
         [
             "SourceUnread",
-            "The manifest may have moved to a source whose newest commit is unread or has errors.",
+            "The manifest may be in a source whose newest commit is unread or has errors.",
             "Fix or delete [that " + "GitSource](../guides/git-sources.md#deletions-while-a-source-is-unreadable).",
         ],
         [

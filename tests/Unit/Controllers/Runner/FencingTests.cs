@@ -61,6 +61,38 @@ public sealed class FencingTests
             }
         );
 
+    [Theory]
+    [InlineData(-1, true)]
+    [InlineData(1, false)]
+    public void Deletion_that_was_requested_before_the_worker_started_must_be_confirmed(int seconds, bool isKept) =>
+        _fixture.Run(
+            async (worker, caches) =>
+            {
+                var term = await StartTermAsync(1);
+                await HandleAsync(worker, Request(World.Topic(), term));
+                await _fixture.Platform.WaitAsync(1);
+                var deletion = Planner.PlanDelete(World.OrdersTopic, World.Commit, new ObservedState(caches.Observe()));
+                await worker.GetServices<DeletionGate>().Single().StartAsync(default);
+
+                await HandleAsync(
+                    worker,
+                    Request(World.Topic(), term) with
+                    {
+                        ChangeId = deletion!.Id,
+                        Operation = ChangeOperation.Delete,
+                        PublishedAt = _fixture.Platform.Clock.GetUtcNow().AddSeconds(seconds),
+                    }
+                );
+
+                var live = await _fixture.FindAsync(World.Topic());
+                Assert.Equal(isKept, live?.IsConditionTrue("RetryPending") == true);
+                Assert.Equal(
+                    isKept ? 1 : 0,
+                    (await _fixture.Platform.Orders.DescribeTopicsAsync(["orders.v1"], default)).Count
+                );
+            }
+        );
+
     [Fact]
     public void Late_creation_does_not_restore_a_resource_after_the_lease_was_recreated() =>
         _fixture.Run(

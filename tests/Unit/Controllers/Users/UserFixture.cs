@@ -73,6 +73,13 @@ internal sealed class UserFixture
             default
         );
 
+    public async Task StopBrokersAsync()
+    {
+        foreach (var pod in (await _platform.Api.ListAsync(ResourceType.Pods, null, null, default)).Items)
+            _platform.Nodes.FailNode(pod.Key);
+        await _platform.WaitAsync(30);
+    }
+
     public Task WaitAsync(double seconds) => _platform.WaitAsync(seconds);
 
     public Task<KubeObject?> FindAsync(ObjectKey key) => _platform.Api.GetAsync(key, default);

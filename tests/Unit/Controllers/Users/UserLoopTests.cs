@@ -55,6 +55,22 @@ public sealed class UserLoopTests
             Assert.Null(await _fixture.FindAsync(UserFixture.Secret));
         });
 
+    /// <summary>A terminating user would lose its access when Kafka returns, even after a revert.</summary>
+    [Fact]
+    public void User_that_a_commit_removes_is_not_deleted_before_Kafka_responds() =>
+        _fixture.Run(async () =>
+        {
+            await _fixture.ApplyAsync(World.User());
+            await _fixture.RunWithLoopsAsync(async worker =>
+            {
+                await _fixture.StopBrokersAsync();
+
+                Assert.True(Assert.IsType<Outcome.Failed>(await _fixture.PruneAsync(worker)).IsRetried);
+
+                Assert.False((await _fixture.FindAsync(UserFixture.User))!.IsTerminating);
+            });
+        });
+
     [Fact]
     public void Deleted_user_remains_while_Kafka_is_unavailable() =>
         _fixture.Run(async () =>

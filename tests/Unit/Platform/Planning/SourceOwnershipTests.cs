@@ -146,15 +146,24 @@ public sealed class SourceOwnershipTests
     }
 
     [Fact]
-    public void Plan_blocks_deletions_while_the_head_of_any_source_is_rejected()
+    public void Plan_blocks_deletions_while_the_head_of_any_source_is_unknown()
     {
-        var rejected = OtherSources.None with { RejectedSources = [ResourceKey.Of("GitSource", "streaming", "team")] };
+        var rejected = OtherSources.None with { OutdatedSources = [ResourceKey.Of("GitSource", "streaming", "team")] };
 
-        Assert.Equal("RevisionRejected", BlockOf(_world.Observed with { IsHeadRejected = true }));
+        Assert.Equal("RevisionRejected", BlockOf(_world.Observed with { Head = HeadState.Rejected }));
+        Assert.Equal("SourceUnread", BlockOf(_world.Observed with { Head = HeadState.Unreadable }));
         Assert.Equal("SourceUnread", BlockOf(_world.Observed with { Others = rejected }));
 
         string? BlockOf(ObservedState observed) =>
             Assert.Single(Planner.Plan(RevisionOf(World.Commit, Invoices), observed, Policy).Changes).Blocked?.Code;
+    }
+
+    [Fact]
+    public void Unreadable_source_does_not_block_its_own_deletion()
+    {
+        var source = ResourceKey.Of("GitSource", "streaming", "team");
+
+        Assert.Null(UnknownHeads.CheckOthers(source, OtherSources.None with { OutdatedSources = [source] }));
     }
 
     [Theory]

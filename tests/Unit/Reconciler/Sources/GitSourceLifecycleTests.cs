@@ -89,6 +89,68 @@ public sealed class GitSourceLifecycleTests : IAsyncLifetime
         Assert.Equal(("RevisionRejected", valid), (blocked.Reason.Code, blocked.Cause.Commit.Sha));
     }
 
+    /// <summary>No poll interval ends during the test, so only the deletion makes the source b poll.</summary>
+    [Fact]
+    public async Task Manifest_that_one_commit_moves_to_another_source_is_not_deleted()
+    {
+        var refunds = Topic.Replace("invoices", "refunds", StringComparison.Ordinal);
+        var receipts = Topic.Replace("invoices", "receipts", StringComparison.Ordinal);
+        _payments.Commit(
+            "main",
+            ("a/invoices.yaml", Topic),
+            ("a/refunds.yaml", refunds),
+            ("b/receipts.yaml", receipts)
+        );
+        await _fixture.ApplyTopicAsync("invoices", "payments_a");
+        await _fixture.ApplySourceAsync("b", $$"""{"url":"{{Url}}","path":"b","interval":"24h"}""");
+        await _fixture.WaitForReasonAsync("b", "RevisionInForce");
+        _payments.Commit("main", ("a/invoices.yaml", null), ("b/invoices.yaml", Topic));
+
+        await _fixture.ApplySourceAsync("a", $$"""{"url":"{{Url}}","path":"a","interval":"24h"}""");
+
+        var change = await _fixture.WaitForEventAsync<PlatformEvent.ChangeRequested>(requested =>
+            requested.Resource.Name == "invoices"
+        );
+        Assert.Equal((ChangeOperation.Update, "b"), (change.Operation, change.Cause.ActiveCommit.Source.Name));
+    }
+
+    [Fact]
+    public async Task Commit_that_adds_a_source_deletes_nothing_before_that_source_is_read()
+    {
+        var source = $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: GitSource
+            metadata: {name: team, namespace: payments}
+            spec: {url: "{{Url}}", path: team}
+            """;
+        _payments.Commit("main", ("platform/team.yaml", source), ("team/invoices.yaml", Topic));
+        await _fixture.ApplyTopicAsync("invoices", "payments_payments");
+
+        await _fixture.ApplySourceAsync("payments", $$"""{"url":"{{Url}}","path":"platform","interval":"24h"}""");
+
+        var blocked = await _fixture.WaitForEventAsync<PlatformEvent.ChangeBlocked>(change =>
+            change.Resource.Name == "invoices"
+        );
+        Assert.StartsWith("GitSource/payments/team may now", blocked.Reason.Explanation, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Requested_deletion_is_blocked_as_soon_as_a_push_is_rejected()
+    {
+        await _fixture.ApplyTopicAsync("receipts", "payments_payments");
+        _payments.Commit("main", ("invoices.yaml", Topic));
+        await _fixture.ApplySourceAsync("payments", $$"""{"url":"{{Url}}","interval":"24h"}""");
+        await _fixture.WaitForEventAsync<PlatformEvent.ChangeRequested>(change => change.Resource.Name == "receipts");
+
+        _payments.Commit("main", ("receipts.yaml", Topic.Replace("partitions", "partitons", StringComparison.Ordinal)));
+        _fixture.Sources.All.Single(source => source.Key.Name == "payments").Trigger.Signal();
+
+        var blocked = await _fixture.WaitForEventAsync<PlatformEvent.ChangeBlocked>(change =>
+            change.Resource.Name == "receipts"
+        );
+        Assert.Equal("RevisionRejected", blocked.Reason.Code);
+    }
+
     [Fact]
     public async Task Commit_without_changes_is_reported_as_applied()
     {

@@ -1,0 +1,45 @@
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>Blocks deletions while the head of a branch, which may contain the resource, is unknown. Pure.</summary>
+public static class UnknownHeads
+{
+    private const string RevisionRejected = nameof(RevisionRejected);
+
+    private const string SourceUnread = nameof(SourceUnread);
+
+    /// <summary>Returns whether this class produced the block. A worker cannot find such a block by itself.</summary>
+    public static bool IsCauseOf(BlockReason? block) => block?.Code is RevisionRejected or SourceUnread;
+
+    /// <summary>Checks the source that is planned.</summary>
+    internal static BlockReason? CheckOwn(HeadState head) =>
+        head switch
+        {
+            HeadState.Rejected => new BlockReason(
+                RevisionRejected,
+                "nothing is deleted while the newest commit of the source has errors; push a valid commit"
+            ),
+            HeadState.Unreadable => new BlockReason(
+                SourceUnread,
+                "nothing is deleted while the repository cannot be read; restore the access to it"
+            ),
+            _ => null,
+        };
+
+    /// <summary>Checks the sources to which the resource may have moved with its data.</summary>
+    internal static BlockReason? CheckOthers(ResourceKey key, OtherSources others)
+    {
+        // Deleting a source loses no data, and it is the remedy for one that cannot be read.
+        if (others.UncertainSources.Contains(key))
+            return null;
+        return others.FindUnreadSourceFor(key) is { } source ? BlockFor(source) : null;
+    }
+
+    internal static BlockReason BlockFor(ResourceKey source) =>
+        new(
+            SourceUnread,
+            $"{source} may now contain this resource, but its newest commit is unread or has errors; "
+                + "fix or delete that source"
+        );
+}
