@@ -3,7 +3,7 @@ using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Controllers;
 
-/// <summary>Configures the identity and the timeouts of this worker.</summary>
+/// <summary>Configures the identity, the timeouts and the scans of this worker.</summary>
 public sealed class WorkerOptions
 {
     public const string Section = "Worker";
@@ -29,4 +29,9 @@ public sealed class WorkerOptions
     /// <value>Default 2 minutes, 1 second to 1 hour.</value>
     [DurationRange("1s", "1h")]
     public TimeSpan FinalCheckpointTimeout { get; set; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>The interval between two scans of an external server for changes that no resource declares.</summary>
+    /// <value>Default 30 seconds, 1 second to 1 hour.</value>
+    [DurationRange("1s", "1h")]
+    public TimeSpan ScanInterval { get; set; } = TimeSpan.FromSeconds(30);
 }

@@ -26,7 +26,16 @@ internal sealed class ConnectionChecks(
 
     /// <summary>Checks the resources of one kind until it is canceled.</summary>
     /// <param name="check">Connects to the server of a readable resource, and writes its status.</param>
-    public async Task RunAsync(ResourceType type, Func<KubeObject, Task> check, CancellationToken cancellationToken)
+    public Task RunAsync(ResourceType type, Func<KubeObject, Task> check, CancellationToken cancellationToken) =>
+        RunAsync(type, options.Value.Interval, check, cancellationToken);
+
+    /// <summary>Checks the resources of one kind at another interval, of at least a second.</summary>
+    public async Task RunAsync(
+        ResourceType type,
+        TimeSpan interval,
+        Func<KubeObject, Task> check,
+        CancellationToken cancellationToken
+    )
     {
         await caches.WaitForSyncAsync(cancellationToken);
         var cache = caches.Of(type);
@@ -36,7 +45,7 @@ internal sealed class ConnectionChecks(
             var version = cache.Version;
             var servers = cache.Snapshot.Values.Where(IsChecked).OrderBy(live => live.Key).ToList();
             await CollectAsync(checksByUid, servers);
-            foreach (var live in servers.Where(live => IsDue(live, checksByUid.GetValueOrDefault(live.Uid))))
+            foreach (var live in servers.Where(live => IsDue(live, checksByUid.GetValueOrDefault(live.Uid), interval)))
                 checksByUid[live.Uid] = new Check(time.GetTimestamp(), live.ResourceVersion, check(live));
 
             if (cache.Snapshot.IsEmpty)
@@ -63,13 +72,13 @@ internal sealed class ConnectionChecks(
         && ResourceJson.TryRead(ResourceKinds.Get(live.Key.Type.Kind), live.Json, out _) is not null;
 
     /// <summary>The resource version also changes if a write of the status lost against another write.</summary>
-    private bool IsDue(KubeObject live, Check? last) =>
+    private bool IsDue(KubeObject live, Check? last, TimeSpan interval) =>
         last is null
         || (
             last.Completion.IsCompleted
             && (
                 (!IsReported(live) && last.ResourceVersion != live.ResourceVersion)
-                || time.GetElapsedTime(last.StartedAt) >= options.Value.Interval
+                || time.GetElapsedTime(last.StartedAt) >= interval
             )
         );
 

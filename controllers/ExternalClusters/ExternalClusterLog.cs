@@ -13,4 +13,7 @@ internal static partial class ExternalClusterLog
         string reason,
         string explanation
     );
+
+    [LoggerMessage(2091, LogLevel.Warning, "Undeclared changes of {ResourceKey} may be missed: {Explanation}")]
+    public static partial void UndeclaredScanFailed(this ILogger logger, ResourceKey resourceKey, string explanation);
 }

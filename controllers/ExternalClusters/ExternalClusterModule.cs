@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.ExternalClusters.Undeclared;
 using GitOpsKafka.Controllers.Runner;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -17,6 +18,12 @@ internal static class ExternalClusterModule
             .AddSingleton<ExternalTopicReconciler>()
             .AddSingleton<ExternalUserReconciler>()
             .AddSingleton<ExternalUserRemover>()
+            .AddSingleton<BaselineStore>()
+            .AddSingleton<RetiredResources>()
+            .AddSingleton<ScanFailureReporter>()
+            .AddSingleton<UndeclaredChangeScanner>()
+            .AddSingleton<ScanSchedule>()
+            .AddLoop<ClusterScanLoop>()
             .AddLoop<ExternalClusterLoop>()
             .AddLoop<ClusterRetryLoop>();
 }

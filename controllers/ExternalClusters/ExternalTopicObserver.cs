@@ -41,36 +41,7 @@ internal sealed class ExternalTopicObserver(IKafkaAdminProvider kafka) : KindObs
     )
     {
         var listing = await ObserveAsync(refresh.Server, cancellationToken);
-        var unlisted = new LiveRelatedResources(refresh.Live)
-            .TopicsOf(refresh.Server)
-            .Select(topic => topic.TopicName)
-            .Where(name => !listing.Topics.ContainsKey(name) && !listing.Unreadable.ContainsKey(name))
-            .ToList();
-        var admin = kafka.For(refresh.Server);
-        var rejections = await Task.WhenAll(
-            unlisted.Select(name => FindRejectionAsync(admin, name, cancellationToken))
-        );
-        var unreadable = unlisted
-            .Zip(rejections)
-            .Where(topic => topic.Second is not null)
-            .Select(topic => KeyValuePair.Create(topic.First, topic.Second!));
-        return listing with { Unreadable = listing.Unreadable.SetItems(unreadable) };
-    }
-
-    private static async Task<KafkaAdminException?> FindRejectionAsync(
-        IKafkaAdmin admin,
-        string topic,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            await admin.DescribeTopicsAsync([topic], cancellationToken);
-            return null;
-        }
-        catch (KafkaAdminException rejection) when (rejection.IsRejection)
-        {
-            return rejection;
-        }
+        var declared = new LiveRelatedResources(refresh.Live).TopicsOf(refresh.Server).Select(topic => topic.TopicName);
+        return await UnlistedTopics.AddAsync(kafka.For(refresh.Server), listing, declared, cancellationToken);
     }
 }

@@ -15,6 +15,8 @@ internal static class ExternalServiceModule
             .AddSingleton<ExternalConnectorReconciler>()
             .AddLoop<ExternalRegistryLoop>()
             .AddLoop<ExternalConnectLoop>()
+            .AddLoop<RegistryScanLoop>()
+            .AddLoop<ConnectScanLoop>()
             .AddLoop<SubjectRetryLoop>()
             .AddLoop<ConnectorRetryLoop>();
 }

@@ -416,6 +416,31 @@ spec:
                   - namespaces
                 maxItems: 256
                 x-kubernetes-list-type: atomic
+              undeclaredChanges:
+                description: Configures the reports about topics, settings, ACLs, passwords and quotas that no resource declares. By default, each change within spec.ownership is reported once. It is never reverted.
+                type: object
+                properties:
+                  ignoreTopics:
+                    description: Topics whose changes are not reported. An asterisk (*) matches any text.
+                    type: array
+                    items:
+                      type: string
+                    maxItems: 256
+                    x-kubernetes-list-type: atomic
+                  ignoreUsers:
+                    description: Users whose ACLs, passwords and quotas are not reported, without "User:". An asterisk (*) matches any text.
+                    type: array
+                    items:
+                      type: string
+                    maxItems: 256
+                    x-kubernetes-list-type: atomic
+                  policy:
+                    description: Either Report, which publishes each change once as drift, or Ignore.
+                    default: Report
+                    type: string
+                    enum:
+                    - Report
+                    - Ignore
             required:
             - connection
           status:

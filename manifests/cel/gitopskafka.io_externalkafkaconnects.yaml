@@ -232,6 +232,24 @@ spec:
                   - namespaces
                 maxItems: 256
                 x-kubernetes-list-type: atomic
+              undeclaredChanges:
+                description: Configures the reports about subjects or connectors that no resource declares. By default, each change within spec.ownership is reported once. It is never reverted.
+                type: object
+                properties:
+                  ignoreNames:
+                    description: Subjects or connectors whose changes are not reported. An asterisk (*) matches any text.
+                    type: array
+                    items:
+                      type: string
+                    maxItems: 256
+                    x-kubernetes-list-type: atomic
+                  policy:
+                    description: Either Report, which publishes each change once as drift, or Ignore.
+                    default: Report
+                    type: string
+                    enum:
+                    - Report
+                    - Ignore
             required:
             - connection
           status:

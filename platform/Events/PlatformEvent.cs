@@ -350,7 +350,7 @@ public abstract record PlatformEvent
     }
 
     /// <summary>The live state differs from what was applied, and no commit caused the difference.</summary>
-    /// <param name="Commit">The active commit. Null for Secrets, which are not part of any commit.</param>
+    /// <param name="Commit">The active commit. Null for Secrets and undeclared changes, which no commit has.</param>
     /// <param name="Managers">The field managers that own the fields, sorted.</param>
     public sealed record DriftDetected(
         string ChangeId,
@@ -361,6 +361,13 @@ public abstract record PlatformEvent
     ) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.drift.detected.v1";
+
+        /// <summary>
+        /// Whether something changed on an external server that no resource declares. No change follows, and each delta
+        /// leads from the previous value to the current one. Absent from the JSON when false.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsUndeclared { get; init; }
 
         public override string EventType => TypeName;
 

@@ -14,6 +14,8 @@ public sealed record TopicListing(ImmutableSortedDictionary<string, TopicView> T
     public ImmutableDictionary<string, KafkaAdminException> Unreadable { get; init; } =
         ImmutableDictionary<string, KafkaAdminException>.Empty;
 
+    public IEnumerable<string> UnreadableNames => Unreadable.Keys;
+
     /// <summary>Returns why a topic is unreadable, or null if it is not.</summary>
     public IRequestFailure? FailureOf(string topic) => Unreadable.GetValueOrDefault(topic);
 }

@@ -22,6 +22,10 @@ public sealed record UserListing(ImmutableSortedDictionary<string, UserView> Use
     /// <summary>The ACLs that <see cref="Users"/> cannot represent. Only a listing of all users has them.</summary>
     public ImmutableArray<UnknownAcl> UnknownAcls { get; init; } = [];
 
+    public bool AreAclsKnown => AclsFailure is null;
+
+    public bool ArePasswordsKnown => PasswordsFailure is null;
+
     /// <summary>The failures of all parts. May be empty.</summary>
     public IEnumerable<KafkaAdminException> Failures =>
         new[] { PasswordsFailure, AclsFailure, QuotasFailure }.OfType<KafkaAdminException>();

@@ -24,6 +24,12 @@ public interface ISchemaRegistry
         CancellationToken cancellationToken
     );
 
+    /// <summary>
+    /// Returns the names of the subjects that are not deleted. The default implementation describes all subjects.
+    /// </summary>
+    async Task<List<string>> ListSubjectsAsync(CancellationToken cancellationToken) =>
+        [.. (await DescribeAsync([], cancellationToken)).Subjects.Keys];
+
     /// <summary>Sends a cheap request that needs no permission on a particular subject.</summary>
     Task ProbeAsync(CancellationToken cancellationToken);
 

@@ -98,6 +98,8 @@ public static class EventText
                 + $"{(change.IsRetried ? "will be retried" : "requires manual action or a new commit")}",
             PlatformEvent.ChangeSuperseded change => DescribeSuccessor(change),
             PlatformEvent.ChangeUnchanged => "the live state already matched",
+            PlatformEvent.DriftDetected { IsUndeclared: true } drift =>
+                $"undeclared change, not reverted: {string.Join("; ", drift.Deltas.Select(PlanPrinter.Print))}",
             PlatformEvent.DriftDetected drift =>
                 $"changed by {Managers(drift.Managers)}: {string.Join("; ", DriftedDeltas(drift).Select(PlanPrinter.Print))}",
             PlatformEvent.TopicRecreated topic =>
@@ -188,7 +190,7 @@ public static class EventText
     /// <summary>
     /// Returns each field in the direction in which it drifted. The event stores the correction, from the live value
     /// to the desired value, so the values are swapped. The event for a generated Secret has no commit and no values;
-    /// it only records what the worker did, and is not swapped.
+    /// it only records what the worker did, and is not swapped. Neither is an undeclared change, which has no commit.
     /// </summary>
     internal static IEnumerable<FieldDelta> DriftedDeltas(PlatformEvent.DriftDetected drift) =>
         drift.Deltas.Select(delta =>

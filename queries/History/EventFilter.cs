@@ -32,5 +32,8 @@ public sealed record EventFilter
     /// <summary>The latest time, inclusive.</summary>
     public DateTimeOffset? To { get; init; }
 
+    /// <summary>Whether to select only the undeclared changes on external servers.</summary>
+    public bool IsUndeclaredOnly { get; init; }
+
     public bool IsOldestFirst { get; init; }
 }

@@ -5,11 +5,12 @@ using GitOpsKafka.Queries.Lists;
 
 namespace GitOpsKafka.Queries.Overview;
 
-/// <summary>Lists the resources that need attention, and the drift that was recently reverted. Thread-safe.</summary>
+/// <summary>Lists the resources that need attention, and recent drift. Thread-safe.</summary>
 public sealed class AttentionQuery(AttentionScanner scanner, AuditIndex audit, TimeProvider time)
 {
     private const int PageSize = 25;
     private const int MaxRevertedChanges = 10;
+    private const int MaxUndeclaredChanges = 10;
 
     /// <param name="type">The name of an <see cref="AttentionType"/>, in any case; null for all.</param>
     /// <exception cref="InvalidQueryException">The type is unknown.</exception>
@@ -30,6 +31,13 @@ public sealed class AttentionQuery(AttentionScanner scanner, AuditIndex audit, T
             Namespace = request.Namespace,
             Text = request.Search,
         };
+        var undeclared = new EventFilter
+        {
+            IsUndeclaredOnly = true,
+            From = reverted.From,
+            Namespace = request.Namespace,
+            Text = request.Search,
+        };
         return new AttentionView(
             (request with { PageSize = PageSize }).PageOf(matching),
             [
@@ -43,6 +51,7 @@ public sealed class AttentionQuery(AttentionScanner scanner, AuditIndex audit, T
                     .Order(StringComparer.Ordinal),
             ],
             audit.Changes(viewer, reverted, 0, MaxRevertedChanges),
+            audit.Events(viewer, undeclared, 0, MaxUndeclaredChanges),
             problems
         );
     }
@@ -60,11 +69,13 @@ public sealed class AttentionQuery(AttentionScanner scanner, AuditIndex audit, T
 /// <summary>The page "Needs attention". Immutable.</summary>
 /// <param name="Counts">The number of resources of each type, before any filter.</param>
 /// <param name="RevertedDrift">The changes that reverted drift in the last 24 hours, newest first.</param>
+/// <param name="UndeclaredChanges">The undeclared changes on external servers in that time, newest first.</param>
 public sealed record AttentionView(
     PagedList<AttentionItem> Resources,
     ImmutableArray<AttentionCount> Counts,
     ImmutableArray<string> Namespaces,
     Slice<ChangeItem> RevertedDrift,
+    Slice<EventItem> UndeclaredChanges,
     ImmutableArray<DataSourceProblem> Problems
 );
 

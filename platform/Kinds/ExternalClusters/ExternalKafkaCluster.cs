@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Platform.Kinds.ExternalClusters.Undeclared;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -81,6 +82,12 @@ public sealed record ExternalKafkaClusterSpec
 
     [Description("Limits the topics and users that resources can manage. If omitted, they can manage any name.")]
     public OwnedNames? Ownership { get; init; }
+
+    [Description(
+        "Configures the reports about topics, settings, ACLs, passwords and quotas that no resource declares. By "
+            + "default, each change within spec.ownership is reported once. It is never reverted."
+    )]
+    public ClusterUndeclaredChanges? UndeclaredChanges { get; init; }
 
     [DefaultValue(false)]
     [Description(

@@ -22,7 +22,7 @@ public sealed record OwnedNames
 
     public bool HasUser(string name) => Matches(UserPrefixes, name);
 
-    private static bool Matches(IReadOnlyList<string>? prefixes, string name) =>
+    internal static bool Matches(IReadOnlyList<string>? prefixes, string name) =>
         prefixes is null
         || prefixes.Any(prefix => !string.IsNullOrEmpty(prefix) && name.StartsWith(prefix, StringComparison.Ordinal));
 }

@@ -46,6 +46,12 @@ public abstract record ExternalServiceSpec
     [Description("Limits the names that resources can manage. If omitted, they can manage any name.")]
     public OwnedPrefixes? Ownership { get; init; }
 
+    [Description(
+        "Configures the reports about subjects or connectors that no resource declares. By default, each change "
+            + "within spec.ownership is reported once. It is never reverted."
+    )]
+    public ServiceUndeclaredChanges? UndeclaredChanges { get; init; }
+
     [DefaultValue(false)]
     [Description(
         "If true, deleting a Schema or KafkaConnector can delete its subject or connector on the server. "

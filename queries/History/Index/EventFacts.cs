@@ -30,6 +30,9 @@ internal enum EventRole : byte
 
     /// <summary>The webhook allowed a deletion.</summary>
     DeletionAllowed,
+
+    /// <summary>Something changed on an external server that no resource declares. It belongs to no change.</summary>
+    Undeclared,
 }
 
 /// <summary>The searchable fields of a commit. Immutable.</summary>
@@ -111,6 +114,7 @@ internal sealed record EventFacts(ulong Id, DateTimeOffset Time, string Type, Re
             PlatformEvent.RevisionRejected revision => facts.CausedBy(revision.Commit),
             PlatformEvent.ChangeRequested change => facts.Originating(change.Operation, change.Cause, change.Effects),
             PlatformEvent.ChangeBlocked change => facts.Originating(change.Operation, change.Cause, change.Effects),
+            PlatformEvent.DriftDetected { IsUndeclared: true } => facts with { ChangeId = null },
             PlatformEvent.DriftDetected drift => facts with { Person = Join(drift.Managers) },
             PlatformEvent.ReconciliationSuspended suspension => facts with { Person = Join(suspension.Managers) },
             PlatformEvent.AdmissionReviewed review => facts with { Person = Truncate(review.User) },
@@ -135,6 +139,7 @@ internal sealed record EventFacts(ulong Id, DateTimeOffset Time, string Type, Re
             PlatformEvent.ChangeSuperseded { FormerLeader: not null } => EventRole.Fenced,
             PlatformEvent.ChangeSuperseded => EventRole.Superseded,
             PlatformEvent.AdmissionReviewed { IsAllowed: true, Operation: "DELETE" } => EventRole.DeletionAllowed,
+            PlatformEvent.DriftDetected { IsUndeclared: true } => EventRole.Undeclared,
             _ => EventRole.Other,
         };
 

@@ -34,6 +34,8 @@ internal sealed class EventSearch(AuditStore store, Viewer viewer)
             ref var row = ref _table.Events[number];
             if (row.Ticks < from || row.Ticks > to || !resources[row.Resource] || types?[row.Type] == false)
                 continue;
+            if (filter.IsUndeclaredOnly && row.Role != EventRole.Undeclared)
+                continue;
             if (changes?[row.Change] == false || persons?[_table.PersonOf(row)] == false)
                 continue;
             if (commits?[_table.CommitOf(row)] == false || (text is not null && !Matches(text, row)))

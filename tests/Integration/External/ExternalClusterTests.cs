@@ -21,7 +21,7 @@ public sealed class ExternalClusterTests(OldServerPlatform platform, ITestOutput
     private const string Invoices = "KafkaTopic/invoices";
 
     [SkippableFact]
-    public Task Existing_cluster_is_observed_then_managed_and_keeps_what_is_pruned() =>
+    public Task Existing_cluster_is_observed_then_managed_and_keeps_what_is_pruned_or_undeclared() =>
         RunOnPlatformAsync(async () =>
         {
             await using var kafka = await SecuredKafka.StartAsync();
@@ -32,11 +32,19 @@ public sealed class ExternalClusterTests(OldServerPlatform platform, ITestOutput
             );
             var config = new Dictionary<string, string> { ["retention.ms"] = "3600000", ["segment.ms"] = "600000" };
             await admin.CreateTopicAsync("invoices", 1, 1, config, default);
+            await admin.CreateTopicAsync(
+                UndeclaredChanges.ImportedTopic,
+                1,
+                1,
+                new Dictionary<string, string>(),
+                default
+            );
             await using var team = await CreateAsync(Platform, "billing");
             await team.SetSecretAsync(kafka.SecretData(Listener, SecuredKafka.Admin));
             var connection = kafka.Spec(Listener, Legacy);
             var resources =
                 team.Topic("invoices", "config: {retention.ms: 7200000}")
+                + team.Topic(UndeclaredChanges.ImportedTopic)
                 + team.User("export", $"principal: 'User:CN=export', {Acl("invoices", "Read")}");
 
             await team.PushAsync(team.Cluster(connection, "mode: Observe") + resources);
@@ -48,6 +56,8 @@ public sealed class ExternalClusterTests(OldServerPlatform platform, ITestOutput
 
             await team.PushAsync(team.Cluster(connection) + resources);
             await team.WaitForReadyAsync(LegacyCluster, Invoices, "KafkaUser/export");
+            var undeclared = new UndeclaredChanges(Platform, team, new KafkaTools(kafka.Broker));
+            await undeclared.MakeAsync();
 
             await team.PushAsync(team.Cluster(connection));
             await team.WaitForDeletionAsync(Invoices);
@@ -58,6 +68,9 @@ public sealed class ExternalClusterTests(OldServerPlatform platform, ITestOutput
             await Platform.Events.WaitForAsync<PlatformEvent.ChangeApplied>(
                 applied => applied.Effects.Contains("keep topic invoices and its records in Kafka"),
                 "the pruning in the audit log"
+            );
+            await undeclared.AssertReportedOnceAndKeptAsync(() =>
+                admin.DeleteTopicAsync(UndeclaredChanges.NewTopic, default)
             );
         });
 

@@ -235,6 +235,8 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
                 "00:00:02",
                 "--Certificates:PendingInterval",
                 "00:00:02",
+                "--Worker:ScanInterval",
+                "00:00:02",
             ]
         )
         {

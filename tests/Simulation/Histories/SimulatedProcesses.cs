@@ -107,6 +107,8 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
             loops.Add(provider.GetRequiredService<UserSecretLoop>().RunAsync);
             loops.Add(provider.GetRequiredService<ExternalRegistryLoop>().RunAsync);
             loops.Add(provider.GetRequiredService<ExternalConnectLoop>().RunAsync);
+            loops.Add(provider.GetRequiredService<RegistryScanLoop>().RunAsync);
+            loops.Add(provider.GetRequiredService<ConnectScanLoop>().RunAsync);
             loops.Add(provider.GetRequiredService<SubjectRetryLoop>().RunAsync);
             loops.Add(provider.GetRequiredService<ConnectorRetryLoop>().RunAsync);
         }

@@ -708,6 +708,12 @@ internal static class ReasonsPage
             "None.",
         ],
         [
+            "UndeclaredChangesUnknown",
+            "A scan for [undeclared changes](../guides/external-clusters.md#undeclared-changes) failed, or its "
+                + "baseline was damaged.",
+            "Follow the message.",
+        ],
+        [
             "ValidationSkipped",
             "The brokers did not respond, so the change continues although Kafka has not validated the "
                 + "configuration.",

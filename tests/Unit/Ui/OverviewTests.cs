@@ -1,6 +1,7 @@
 using System.Net;
 using AngleSharp.Dom;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.ExternalClusters.Undeclared;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
@@ -92,6 +93,31 @@ public sealed class OverviewTests : IAsyncLifetime
 
         Assert.Contains("kubectl-edit", recent.QuerySelector("#reverted tbody")?.TextContent, StringComparison.Ordinal);
         Assert.Null(later.QuerySelector("#reverted"));
+    }
+
+    [Fact]
+    public async Task Undeclared_change_is_listed_for_a_day_and_only_for_readers_of_its_resource()
+    {
+        var cluster = ResourceKey.Parse("ExternalKafkaCluster/streaming/legacy");
+        var change = new UndeclaredChange(null, [new UndeclaredField("kafka.topics[bank.loans]", null, "present")]);
+        _log.Publish(Assert.Single(change.ToEvents(cluster, "1", ObservedState.Unknown)));
+        _log.Drift(_log.Observe("Add orders"), HistoryLog.Orders);
+
+        var recent = await _host.GetPageAsync("/attention");
+        _host.Viewer = Viewer.OfNamespaces("payments");
+        var ofTenant = await _host.GetTextAsync("/attention") + await _host.GetTextAsync("/audit");
+        _host.Viewer = Viewer.Unrestricted;
+        _host.Time.Advance(TimeSpan.FromHours(25));
+        var later = await _host.GetPageAsync("/attention");
+
+        Assert.Contains(
+            "undeclared change, not reverted: kafka.topics[bank.loans]: absent → \"present\"",
+            Assert.Single(recent.QuerySelectorAll("#undeclared tbody tr")).TextContent,
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain("bank.loans", ofTenant, StringComparison.Ordinal);
+        Assert.Null(later.QuerySelector("#undeclared"));
+        Assert.Equal(1, _index.Changes(Viewer.Unrestricted, new ChangeFilter(), 0, 10).Total);
     }
 
     [Fact]
