@@ -68,6 +68,8 @@ internal sealed class ExternalUserReconciler(
         if (missingInput is not null)
             return missingInput;
 
+        if (!change.Effects.Any(effect => effect is UserEffect.GiveCredential or ExternalEffect.AdoptPassword))
+            PasswordRewrites.Record(run, user);
         foreach (var effect in change.Effects)
         {
             if (

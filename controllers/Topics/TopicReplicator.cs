@@ -57,7 +57,7 @@ internal sealed class TopicReplicator(
                 // immediately.
                 if (run.Mover is not { } mover || mover.BytesPerSecond != limit)
                     run.Mover = mover = new ReplicaMover(kafka, limit);
-                await PinMinIsrAsync(kafka, topic, placement, move.Plan, cancellationToken);
+                await PinMinIsrAsync(run, kafka, topic, placement, move.Plan, cancellationToken);
                 return await MoveAsync(run, mover, observed, placement, move, cancellationToken);
             case ReplicationStep.Cancel obsolete:
                 return await CancelMovesAsync(run, kafka, obsolete.Partitions, cancellationToken);
@@ -93,6 +93,7 @@ internal sealed class TopicReplicator(
     /// detects the changed value and restores it.
     /// </summary>
     private static async Task PinMinIsrAsync(
+        ChangeRun run,
         IKafkaAdmin kafka,
         KafkaTopic topic,
         KafkaPlacementView placement,
@@ -100,12 +101,11 @@ internal sealed class TopicReplicator(
         CancellationToken cancellationToken
     )
     {
-        if (placement.Reassignments.IsEmpty && plan.Moves.Any(move => move.From.Length == 1 && !move.Added.IsEmpty))
-            await kafka.AlterTopicConfigAsync(
-                topic.TopicName,
-                new Dictionary<string, string?> { [MoveThrottle.MinInSyncReplicas] = "1" },
-                cancellationToken
-            );
+        if (!placement.Reassignments.IsEmpty || !plan.Moves.Any(move => move.From.Length == 1 && !move.Added.IsEmpty))
+            return;
+        var changes = ImmutableSortedDictionary<string, string?>.Empty.Add(MoveThrottle.MinInSyncReplicas, "1");
+        await kafka.AlterTopicConfigAsync(topic.TopicName, changes, cancellationToken);
+        run.RecordOnce(new TopicEffect.AlterTopicConfig(topic.TopicName, changes));
     }
 
     private async Task<StepResult> MoveAsync(

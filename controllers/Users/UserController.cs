@@ -87,6 +87,8 @@ internal sealed class UserController(
             : await credentials.ProvisionAsync(live, access, cancellationToken);
         if (missingInput is not null)
             return missingInput;
+        if (!rotatesGracefully && !change.Effects.OfType<UserEffect.GiveCredential>().Any())
+            PasswordRewrites.Record(run, user);
         // The rotator has already written to Kafka, because it must order those writes around the Secret.
         foreach (var effect in rotatesGracefully ? [] : change.Effects)
         {

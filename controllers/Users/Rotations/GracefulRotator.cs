@@ -63,6 +63,8 @@ internal sealed class GracefulRotator(
         var secret = new RotationSecretWriter(kubernetes, user, live.Uid, access, liveSecret);
         await secret.SaveAsync(step.State, cancellationToken);
         await credentials.SetPasswordAsync(current, step.State.Credential, cancellationToken);
+        if (stored is not null)
+            PasswordRewrites.Record(run, current);
         var (state, pending) = await RotateIfDueAsync(step, secret, access, cancellationToken);
         if (pending is not null)
             return pending;
