@@ -36,7 +36,7 @@ internal sealed class PlanHandler(CliServices services)
             cancellationToken
         );
         plan = ExternalPreview.Refine(plan, revision, observed);
-        var notices = PlanNotices.Of(plan, revision, observed, unknown, IsPartial(request)) with
+        var notices = PlanNotices.Of(plan, revision, observed, unknown) with
         {
             Previews = previews,
             Notes = notes,

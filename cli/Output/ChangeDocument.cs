@@ -28,6 +28,14 @@ internal sealed record ChangeDocument(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ClientImpactData? Clients { get; init; }
 
+    /// <summary>The warnings of the rules for an update from Git. Absent if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IEnumerable<string>? Warnings { get; init; }
+
+    /// <summary>The reasons for which the webhook denies an update from Git. Absent if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IEnumerable<string>? Denials { get; init; }
+
     public static ChangeDocument Of(ChangeSummary change, IEnumerable<AuditLogEntry>? events = null) =>
         new(
             change.History.ChangeId,
@@ -44,6 +52,8 @@ internal sealed record ChangeDocument(
         )
         {
             Clients = change.Clients,
+            Warnings = change.Warnings.IsEmpty ? null : change.Warnings,
+            Denials = change.Denials.IsEmpty ? null : change.Denials,
         };
 
     /// <param name="Event">The event exactly as it was published.</param>

@@ -40,6 +40,8 @@ internal static class ChangeLines
                         $"{index + 1}. {effect.Summary}{string.Concat(effect.AllRisks().Select(RiskSuffix))}"
                 )
             ),
+            .. Section("denials", change.Denials),
+            .. Section("warnings", change.Warnings),
             .. Section(
                 "moves",
                 events

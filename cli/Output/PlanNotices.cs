@@ -2,7 +2,6 @@ using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Cli.Output;
 
@@ -32,18 +31,15 @@ internal sealed record PlanNotices(
     /// <summary>What limits the plan as a whole. A note meets no condition of <c>--fail-on</c>.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    public static PlanNotices Of(
-        Plan plan,
-        Revision revision,
-        ObservedState observed,
-        IReadOnlyList<string> unknown,
-        bool isPartial = false
-    )
+    public static PlanNotices Of(Plan plan, Revision revision, ObservedState observed, IReadOnlyList<string> unknown)
     {
-        var violations = AdmissionPreview
-            .Of(plan, revision, observed, isPartial)
-            .Where(entry => !LiveReferences.Refute(entry.Resource, entry.Violation, plan, revision, observed))
-            .ToLookup(entry => entry.Violation.Severity, entry => $"{entry.Resource}: {entry.Violation}");
+        var admission = new AdmissionPreview(plan, observed, revision.Commit.Time);
+        var violations = plan
+            .Changes.SelectMany(
+                change => admission.Of(change),
+                (change, violation) => (change.Key, Violation: violation)
+            )
+            .ToLookup(entry => entry.Violation.Severity, entry => $"{entry.Key}: {entry.Violation}");
         return new PlanNotices([.. violations[Severity.Deny]], [.. violations[Severity.Warn]], unknown);
     }
 

@@ -97,6 +97,17 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsParentRemoved { get; init; }
 
+        /// <summary>
+        /// The warnings of the rules for an update from Git, as <c>plan</c> and the webhook report them. Absent if
+        /// there are none.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<string>? Warnings { get; init; }
+
+        /// <summary>The reasons for which the webhook denies an update from Git. Absent if there are none.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<string>? Denials { get; init; }
+
         /// <summary>The time in the envelope, which the consumer sets. Null if it is unknown.</summary>
         [JsonIgnore]
         public DateTimeOffset? PublishedAt { get; init; }
@@ -124,6 +135,17 @@ public abstract record PlatformEvent
         /// <summary>The term of the reconciler that published the event. Absent without leader election.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public LeaderTerm? Leader { get; init; }
+
+        /// <summary>
+        /// The warnings of the rules for an update from Git, as <c>plan</c> and the webhook report them. Absent if
+        /// there are none.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<string>? Warnings { get; init; }
+
+        /// <summary>The reasons for which the webhook denies an update from Git. Absent if there are none.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<string>? Denials { get; init; }
 
         public override string EventType => TypeName;
 

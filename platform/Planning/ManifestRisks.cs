@@ -58,7 +58,8 @@ public static class ManifestRisks
             : null;
     }
 
-    private static Effect.ApplyObject? FindApply(Change change) =>
+    /// <summary>Returns the effect that writes the resource itself, or null if the change has none.</summary>
+    internal static Effect.ApplyObject? FindApply(Change change) =>
         change is { Desired: not null, Effects: [Effect.ApplyObject apply, ..] }
         && apply.Desired.Key == ResourceKinds.ObjectOf(change.Key)
             ? apply

@@ -39,6 +39,10 @@ public sealed record ChangeSummary(ChangeHistory History)
 
     public ImmutableArray<EffectData> Effects => Request?.Effects ?? Block?.Effects ?? [];
 
+    public ImmutableArray<string> Warnings => (Request is null ? Block?.Warnings : Request.Warnings) ?? [];
+
+    public ImmutableArray<string> Denials => (Request is null ? Block?.Denials : Request.Denials) ?? [];
+
     /// <summary>What the canary measured during the last attempt; null if that is unknown.</summary>
     public ClientImpactData? Clients =>
         EventText.ClientsOf(History.Outcome?.Data) ?? EventText.ClientsOf(History.LastFailure?.Data);

@@ -58,6 +58,12 @@ public sealed record ChangeItem(string Id, ResourceKey Resource, ChangeState Sta
     public ImmutableArray<EffectData> Effects { get; init; } = [];
 
     public int OmittedEffects { get; init; }
+
+    /// <summary>The warnings of the rules for an update from Git.</summary>
+    public ImmutableArray<string> Warnings { get; init; } = [];
+
+    /// <summary>The reasons for which the webhook denies an update from Git.</summary>
+    public ImmutableArray<string> Denials { get; init; } = [];
 }
 
 /// <summary>The last reported step of a change, such as the second of three restarts. Immutable.</summary>

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 
@@ -55,7 +56,7 @@ internal sealed class CommitStatusTracker(string? inheritedSha, Action<CommitSta
                 _last with
                 {
                     State = CommitState.Success,
-                    Description = WithRisks("All changes are applied", progress),
+                    Description = WithFindings("All changes are applied", progress),
                     OtherProblems = 0,
                 }
             );
@@ -64,7 +65,15 @@ internal sealed class CommitStatusTracker(string? inheritedSha, Action<CommitSta
             _failures++;
             _lastProblem = first;
             var others = progress.Problems.Count - 1;
-            Send(_last with { State = CommitState.Failure, Description = first.Describe(), OtherProblems = others });
+            var denials = RuleIdsOf(progress.Violations.GetValueOrDefault(first.Resource, []), Severity.Deny);
+            Send(
+                _last with
+                {
+                    State = CommitState.Failure,
+                    Description = first.Describe(denials),
+                    OtherProblems = others,
+                }
+            );
         }
     }
 
@@ -85,14 +94,36 @@ internal sealed class CommitStatusTracker(string? inheritedSha, Action<CommitSta
             );
         _lastProblem = null;
         _failures = 0;
-        var pending = WithRisks("Waiting for the changes to be applied", progress);
+        var pending = WithFindings("Waiting for the changes to be applied", progress);
         Send(new CommitStatus(commit.Sha, commit.Branch, CommitState.Pending, pending) { IsInherited = isFirst });
     }
 
-    private static string WithRisks(string description, RevisionProgress progress) =>
-        progress.Risks.IsEmpty
-            ? description
-            : $"{description} (risk: {string.Join(", ", progress.Risks.Reverse().Select(Hazard.NameOf))})";
+    /// <summary>Appends text such as <c>(risk: data loss; warning: KT-26)</c>. Messages would not fit.</summary>
+    private static string WithFindings(string description, RevisionProgress progress)
+    {
+        // An update that was applied has not been denied, for example because no webhook is installed.
+        var unfinished = progress.Violations.Where(entry => progress.Unfinished.Contains(entry.Key));
+        (string Label, string[] Items)[] findings =
+        [
+            ("denied", RuleIdsOf(unfinished.SelectMany(entry => entry.Value), Severity.Deny)),
+            ("risk", [.. progress.Risks.Reverse().Select(Hazard.NameOf)]),
+            ("warning", RuleIdsOf(progress.Violations.SelectMany(entry => entry.Value), Severity.Warn)),
+        ];
+        var parts = findings
+            .Where(finding => finding.Items.Length > 0)
+            .Select(finding => $"{finding.Label}: {string.Join(", ", finding.Items)}")
+            .ToList();
+        return parts.Count == 0 ? description : $"{description} ({string.Join("; ", parts)})";
+    }
+
+    private static string[] RuleIdsOf(IEnumerable<Violation> violations, Severity severity) =>
+        [
+            .. violations
+                .Where(violation => violation.Severity == severity)
+                .Select(violation => violation.RuleId)
+                .Distinct(StringComparer.Ordinal)
+                .Order(StringComparer.Ordinal),
+        ];
 
     private void Send(CommitStatus status)
     {

@@ -38,12 +38,13 @@ internal sealed record Problem(ProblemType Type, ResourceKey Resource, string Re
     }
 
     /// <summary>Returns one line. The reason comes first, so that it survives truncation.</summary>
-    public string Describe() =>
+    /// <param name="ruleIds">The rules that deny the change of the resource.</param>
+    public string Describe(params IEnumerable<string> ruleIds) =>
         Type switch
         {
             ProblemType.Rejected => $"Rejected [{Reason}] {Message}",
             ProblemType.Drift => $"Drift {Resource}: {Message}",
-            _ => $"{Type} [{Reason}] {Resource}: {Message}",
+            _ => $"{Type} [{Reason}] {string.Concat(ruleIds.Select(id => $"[{id}] "))}{Resource}: {Message}",
         };
 }
 

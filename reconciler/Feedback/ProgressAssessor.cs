@@ -55,7 +55,11 @@ internal sealed class ProgressAssessor(TimeProvider time, TimeSpan applyTimeout)
 
         _waits = waits;
         var ordered = problems.Values.OrderBy(problem => problem.Type).ThenBy(problem => problem.Resource);
-        return new RevisionProgress(commit, [.. ordered], unfinished) { Risks = planned.Risks };
+        return new RevisionProgress(commit, [.. ordered], unfinished)
+        {
+            Risks = planned.Risks,
+            Violations = planned.Violations,
+        };
     }
 
     /// <summary>Returns the source's resources whose status reports unfinished work.</summary>

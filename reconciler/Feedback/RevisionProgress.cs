@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 
@@ -15,4 +16,7 @@ internal sealed record RevisionProgress(
 {
     /// <inheritdoc cref="Loop.PlannedRevision.Risks"/>
     public ImmutableSortedSet<RiskClass> Risks { get; init; } = [];
+
+    /// <inheritdoc cref="Loop.PlannedRevision.Violations"/>
+    public ImmutableDictionary<ResourceKey, ImmutableArray<Violation>> Violations { get; init; } = [];
 }

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Reconciler.Loop;
 
@@ -14,4 +16,7 @@ internal sealed record ChangeAttempt(Change Change, Change Planned)
 
     /// <summary>Whether an earlier event of the same change has reported all of its drift.</summary>
     public bool IsDriftReported { get; init; }
+
+    /// <summary>The warnings and denials of the rules. Empty unless the change is an update from Git.</summary>
+    public ImmutableArray<Violation> Violations { get; init; } = [];
 }

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Reconciler.Loop;
 
@@ -31,6 +32,8 @@ internal sealed class OpenChange(ChangeAttempt attempt, KubeObject? live, long p
     public Cause Cause { get; } = attempt.Change.Cause;
 
     public ImmutableArray<FieldDelta> Deltas { get; } = attempt.Change.Deltas;
+
+    public ImmutableArray<Violation> Violations { get; } = attempt.Violations;
 
     /// <summary>The hash of the manifest; null for a deletion.</summary>
     public string? DesiredHash { get; } = attempt.Change.Desired?.Hash;

@@ -99,10 +99,13 @@ internal sealed class OpenChanges(TimeProvider time)
         && !OpenChange.WritesObjects(change);
 
     /// <summary>Returns the change as it must be published.</summary>
-    public ChangeAttempt ToAttempt(Change change)
+    public ChangeAttempt ToAttempt(Change change, AdmissionPreview admission)
     {
-        if (FindContinued(change) is not { } open)
-            return new ChangeAttempt(WithOrigin(change), change);
+        var open = FindContinued(change);
+        // Once the resource is written, the rules have no earlier version to compare it with.
+        var violations = AdmissionPreview.IsUpdateFromGit(change) ? admission.Of(change) : open?.Violations ?? [];
+        if (open is null)
+            return new ChangeAttempt(WithOrigin(change), change) { Violations = violations };
 
         var hasNewDrift = open.Cause is Cause.FromDrift && change.Cause is Cause.FromDrift && !open.HasDeltasOf(change);
         var continued = change with
@@ -113,7 +116,12 @@ internal sealed class OpenChanges(TimeProvider time)
             // The worker selects its queries by the deltas, so those of the plan must not be lost.
             Deltas = hasNewDrift ? change.Deltas : [.. change.Deltas.UnionBy(open.Deltas, delta => delta.Path)],
         };
-        return new ChangeAttempt(continued, change) { EarlierRequests = open.Requests, IsDriftReported = !hasNewDrift };
+        return new ChangeAttempt(continued, change)
+        {
+            EarlierRequests = open.Requests,
+            IsDriftReported = !hasNewDrift,
+            Violations = violations,
+        };
     }
 
     public void RecordPublished(IEnumerable<ChangeAttempt> attempts)

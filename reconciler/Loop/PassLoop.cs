@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Tracing;
@@ -87,7 +86,7 @@ internal sealed class PassLoop(
             var observed = observer.Observe() with { Head = head };
             if (await reconciler.PassAsync(revision, observed, cancellationToken) is { } plan)
             {
-                _lastPlanned = new PlannedRevision(revision, plan) { Risks = CollectRisks(revision.Commit) };
+                _lastPlanned = PlannedRevision.AfterPass(reconciler, revision, plan, _lastPlanned);
                 _lastFailure = null;
             }
         }
@@ -107,20 +106,6 @@ internal sealed class PassLoop(
         observer.Invalidate(reconciler.Unconfirmed.Select(drift => drift with { Blocked = null }));
         RequestObserver?.Invoke(reconciler.Requested);
     }
-
-    /// <summary>A change can be complete before its plan is read, so each pass keeps the earlier risks.</summary>
-    private ImmutableSortedSet<RiskClass> CollectRisks(Commit commit)
-    {
-        var earlier = _lastPlanned?.Revision.Commit.Sha == commit.Sha ? _lastPlanned.Risks : [];
-        return earlier.Union(reconciler.NewRisks);
-    }
-}
-
-/// <summary>A revision and its plan. Immutable.</summary>
-internal sealed record PlannedRevision(Revision Revision, Plan Plan)
-{
-    /// <summary>The risks of all changes that this process has published for the commit.</summary>
-    public ImmutableSortedSet<RiskClass> Risks { get; init; } = [];
 }
 
 /// <summary>A revision whose pass threw an exception. Immutable.</summary>

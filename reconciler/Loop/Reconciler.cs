@@ -1,9 +1,12 @@
+using System.Collections.Immutable;
 using System.Diagnostics;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Reconciler.EventClusters;
 using Microsoft.Extensions.Logging;
 
@@ -41,6 +44,7 @@ internal sealed class Reconciler(
     private readonly OpenChanges _open = new(time);
     private readonly List<Change> _requested = [];
     private readonly HashSet<RiskClass> _newRisks = [];
+    private readonly Dictionary<ResourceKey, ImmutableArray<Violation>> _newViolations = [];
     private long _fullPlanAt = time.GetTimestamp();
     private (long Sequence, bool IsUsable) _lastPublished;
 
@@ -49,6 +53,9 @@ internal sealed class Reconciler(
 
     /// <summary>The risks of those published changes that the revision has caused, and not an earlier one.</summary>
     public IReadOnlySet<RiskClass> NewRisks => _newRisks;
+
+    /// <summary>The warnings and denials of the same changes as <see cref="NewRisks"/>.</summary>
+    public IReadOnlyDictionary<ResourceKey, ImmutableArray<Violation>> NewViolations => _newViolations;
 
     /// <summary>The drift that the last pass did not publish, because a newer view must confirm it first.</summary>
     public IReadOnlyList<Change> Unconfirmed { get; private set; } = [];
@@ -64,6 +71,7 @@ internal sealed class Reconciler(
     {
         _requested.Clear();
         _newRisks.Clear();
+        _newViolations.Clear();
         Unconfirmed = [];
         HasWithheldDeletions = false;
         if (!revision.IsValid)
@@ -92,10 +100,12 @@ internal sealed class Reconciler(
         var endedBlocks = plan.ResolvedBlocks.Where(requests.IsDue).ToList();
         if (due.Count + endedBlocks.Count > 0 || revision.Commit.Sequence > _lastPublished.Sequence)
             TracePlan(plan, due.Count);
+        var admission = new AdmissionPreview(plan, observed, revision.Commit.Time);
         // The first batch also reports the revision and the ended blocks, so it is needed even without changes.
         foreach (var batch in due.Chunk(MaxBatchChanges).DefaultIfEmpty([]))
         {
-            await PublishBatchAsync(revision, plan, batch, endedBlocks, cancellationToken);
+            var attempts = Array.ConvertAll(batch, change => _open.ToAttempt(change, admission));
+            await PublishBatchAsync(revision, plan, attempts, endedBlocks, cancellationToken);
             endedBlocks = [];
         }
 
@@ -116,24 +126,27 @@ internal sealed class Reconciler(
     private async Task PublishBatchAsync(
         Revision revision,
         Plan plan,
-        Change[] changes,
+        ChangeAttempt[] attempts,
         List<ReportedBlock> endedBlocks,
         CancellationToken cancellationToken
     )
     {
-        var attempts = Array.ConvertAll(changes, _open.ToAttempt);
+        var changes = Array.ConvertAll(attempts, attempt => attempt.Planned);
         var changeEvents = attempts.SelectMany(attempt => ReconcilerEvents.Of(attempt, plan));
         await PublishAsync(revision, endedBlocks.Select(ReconcilerEvents.Of).Concat(changeEvents), cancellationToken);
         requests.RecordPublished(plan, changes, endedBlocks);
         _plans.RecordRequested(changes);
         _open.RecordPublished(attempts);
         _requested.AddRange(changes);
-        _newRisks.UnionWith(
-            from attempt in attempts
-            where attempt.Change.Cause is Cause.FromCommit && attempt.Change.Cause.Commit.Sha == revision.Commit.Sha
-            from hazard in attempt.Change.Hazards
-            select hazard.Risk
-        );
+        foreach (var attempt in attempts)
+        {
+            if (attempt.Change.Cause is not Cause.FromCommit cause || cause.Commit.Sha != revision.Commit.Sha)
+                continue;
+            _newRisks.UnionWith(attempt.Change.Hazards.Select(hazard => hazard.Risk));
+            if (!attempt.Violations.IsEmpty)
+                _newViolations[attempt.Change.Key] = attempt.Violations;
+        }
+
         foreach (var block in endedBlocks)
             logger.ChangeUnblocked(block.Key, block.Reason.Code);
         foreach (var change in attempts.Select(attempt => attempt.Change))

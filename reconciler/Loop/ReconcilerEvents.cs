@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Reconciler.Loop;
 
@@ -9,6 +10,9 @@ internal static class ReconcilerEvents
 {
     /// <summary>The maximum number of errors or warnings that one event lists. The rest are only counted.</summary>
     private const int MaxListedErrors = 200;
+
+    /// <summary>The maximum number of warnings, and of denials, that the event of one change lists.</summary>
+    private const int MaxListedViolations = 20;
 
     public static PlatformEvent Of(Revision revision)
     {
@@ -43,7 +47,11 @@ internal static class ReconcilerEvents
                 cause,
                 reason,
                 [.. effects]
-            );
+            )
+            {
+                Warnings = MessagesOf(attempt, Severity.Warn),
+                Denials = MessagesOf(attempt, Severity.Deny),
+            };
         else
             yield return new PlatformEvent.ChangeRequested(
                 change.Id,
@@ -59,6 +67,18 @@ internal static class ReconcilerEvents
                 Hold = change.Hold,
                 EarlierRequests = attempt.EarlierRequests,
                 IsParentRemoved = change.IsParentRemoved,
+                Warnings = MessagesOf(attempt, Severity.Warn),
+                Denials = MessagesOf(attempt, Severity.Deny),
             };
+    }
+
+    /// <returns>Null if the change has no violation of that severity.</returns>
+    private static ImmutableArray<string>? MessagesOf(ChangeAttempt attempt, Severity severity)
+    {
+        var violations = attempt.Violations.RemoveAll(violation => violation.Severity != severity);
+        if (violations.IsEmpty)
+            return null;
+        var listed = violations.Take(MaxListedViolations).Select(violation => violation.ToString()).ToImmutableArray();
+        return violations.Length > listed.Length ? listed.Add($"and {violations.Length - listed.Length} more") : listed;
     }
 }

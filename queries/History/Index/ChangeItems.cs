@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using GitOpsKafka.Platform.Events;
@@ -93,8 +94,13 @@ internal sealed record ChangeItems(int MaxLines, int MaxTextLength)
                     .Select(effect => effect with { Summary = ShortText.Of(effect.Summary, MaxTextLength) }),
             ],
             OmittedEffects = Math.Max(0, summary.Effects.Length - MaxLines),
+            Warnings = Shorten(summary.Warnings),
+            Denials = Shorten(summary.Denials),
         };
     }
+
+    private ImmutableArray<string> Shorten(ImmutableArray<string> messages) =>
+        [.. messages.Take(MaxLines).Select(message => ShortText.Of(message, Math.Max(MaxTextLength, 1000)))];
 
     private string? Format(JsonElement? value) =>
         value switch

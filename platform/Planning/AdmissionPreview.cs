@@ -1,0 +1,42 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>
+/// Predicts the webhook's denials and warnings for the changes of a plan, by running the rules on the live resource and
+/// the desired one. The <c>plan</c> command and the reconciler both use it. Pure and thread-safe.
+/// </summary>
+/// <param name="time">The time of the commit.</param>
+public sealed class AdmissionPreview(Plan plan, ObservedState observed, DateTimeOffset time)
+{
+    private readonly Lazy<IRelatedResources> _related = new(() => new PlannedRelatedResources(plan, observed));
+
+    /// <summary>Returns whether the change replaces a live resource with a manifest from a commit.</summary>
+    public static bool IsUpdateFromGit(Change change) =>
+        change is { Operation: ChangeOperation.Update, Cause: Cause.FromCommit, IsUnmanaged: false }
+        && ManifestRisks.FindApply(change) is not null;
+
+    /// <summary>
+    /// Returns the violations of a change. It is empty for a new resource, which the validation of its commit covers.
+    /// A blocked edit keeps its violations, because they apply as soon as the block ends.
+    /// </summary>
+    public ImmutableArray<Violation> Of(Change change)
+    {
+        if ((change.Blocked is not null && !IsUpdateFromGit(change)) || FindLive(change.Key) is not { } old)
+            return [];
+        return RuleSet.Validate(new RuleInput(old, change.Desired?.Value, _related.Value) { Time = time }).Violations;
+    }
+
+    /// <summary>
+    /// Returns the live resource, or null if it does not exist or this version cannot parse it. In that case, the
+    /// decision is left to the webhook.
+    /// </summary>
+    private Resource? FindLive(ResourceKey key) =>
+        observed.Find(ResourceKinds.ObjectOf(key)) is { } live
+        && JsonManifest.Check(ResourceKinds.Get(key.Kind), live.Json).IsEmpty
+            ? LiveRelatedResources.Read(live)
+            : null;
+}
