@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Kinds.Schemas;
@@ -65,6 +66,7 @@ internal static class ResourceManifest
             ExternalKafkaCluster external => external.Status,
             ExternalSchemaRegistry external => external.Status,
             ExternalKafkaConnect external => external.Status,
+            KafkaMirror mirror => mirror.Status,
             GitSource source => source.Status,
             _ => ((KafkaCluster)resource).Status,
         };

@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Kinds.Schemas;
@@ -167,6 +168,7 @@ internal sealed class CelServer : IAsyncDisposable
             ExternalKafkaCluster external => external.Spec,
             ExternalSchemaRegistry external => external.Spec,
             ExternalKafkaConnect external => external.Spec,
+            KafkaMirror mirror => mirror.Spec,
             GitSource source => source.Spec,
             _ => ((KafkaCluster)resource).Spec,
         };

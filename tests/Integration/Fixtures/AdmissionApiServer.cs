@@ -28,7 +28,7 @@ public abstract class AdmissionApiServer(bool isModern) : IAsyncLifetime
     ];
 
     /// <summary>A StorageClass that does not allow volume expansion.</summary>
-    private const string StorageClass =
+    internal const string StorageClass =
         "apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: local}\nprovisioner: "
         + "kubernetes.io/no-provisioner\n";
 

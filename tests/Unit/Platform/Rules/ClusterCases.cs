@@ -111,6 +111,20 @@ internal static class ClusterCases
             Update(Prod.Brokers(4), Prod, Orders with { Status = new KafkaTopicStatus { ReplicationFactor = 3 } })
         ),
         Denies(
+            "KC-009",
+            Update(Prod.Brokers(4), Prod, Orders with { Status = new KafkaTopicStatus { ReplicationFactor = 4 } }),
+            "spec.brokers.replicas: Invalid value: 3: topic \"orders\" still has 4 replicas of each "
+                + "partition; keep at least that many brokers, or lower its replicationFactor first",
+            Update(
+                Prod.Brokers(5),
+                Prod.Brokers(4),
+                Orders with
+                {
+                    Status = new KafkaTopicStatus { ReplicationFactor = 4 },
+                }
+            )
+        ),
+        Denies(
             "KC-010",
             Update(Prod, Prod.Brokers(2), Orders),
             "spec.brokers.replicas: Invalid value: 2: KafkaTopic \"orders\" has replicationFactor 3",

@@ -53,6 +53,24 @@ internal static class CommonRuleCases
         Denies(
             "GEN-02",
             Update(
+                BackupCases.Nightly,
+                BackupCases.Nightly with
+                {
+                    Spec = BackupCases.Nightly.Spec with { ClusterRef = new() { Name = "dev" } },
+                }
+            ),
+            $"spec.clusterRef.name: {Immutable}",
+            Update(BackupCases.Nightly, BackupCases.Nightly)
+        ),
+        Denies(
+            "GEN-02",
+            Update(Shop, Shop.With(spec => spec with { ClusterRef = new() { Name = "dev" } })),
+            $"spec.clusterRef.name: {Immutable}",
+            Update(Shop, Shop)
+        ),
+        Denies(
+            "GEN-02",
+            Update(
                 OrderValue,
                 OrderValue.With(spec => spec with { SchemaRegistryRef = new RegistryRef { Name = "other" } })
             ),
