@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Integration.Auditing;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
@@ -14,20 +15,21 @@ public sealed class ExternalHandoverTests(OldServerPlatform platform, ITestOutpu
     private const SecuredListener Listener = SecuredListener.ScramSha512;
     private const string AllowDeletion = "allowDeletion: true";
     private const string Orders = "KafkaTopic/orders";
+    private const string ReadAcl = "allow Read on topic \"orders\"";
 
     [SkippableFact]
     public Task Move_rename_and_duplicate_write_nothing_to_Kafka_and_the_last_removal_deletes() =>
         RunOnPlatformAsync(async () =>
         {
             await using var kafka = await SecuredKafka.StartAsync();
-            var tools = new KafkaTools(kafka.Broker);
+            var audit = new WriteAudit(kafka.Broker, Platform.AuditLog, Output, TimeProvider.System.GetUtcNow());
             await using var before = await CreateAsync(Platform, "before");
             await using var after = await CreateAsync(Platform, "after");
             foreach (var team in new[] { before, after })
                 await team.SetSecretAsync(kafka.SecretData(Listener, SecuredKafka.Admin));
-            await before.PushAsync(Manifests(before, kafka, user: "export"));
+            var created = await before.PushAsync(Manifests(before, kafka, user: "export"));
+            audit.Expect(created, "topic orders: create", $"user CN=export: add {ReadAcl}");
             await before.WaitForReadyAsync(LegacyCluster, Orders, "KafkaUser/export");
-            var recordCount = (await tools.ReadMetadataRecordsAsync()).Count;
 
             await Platform.PushAsync(
                 Files(("before/kafka.yaml", null), ("after/kafka.yaml", Manifests(after, kafka, user: "export"))),
@@ -47,13 +49,9 @@ public sealed class ExternalHandoverTests(OldServerPlatform platform, ITestOutpu
             await after.PushAsync(renamed);
             await after.WaitForDeletionAsync("ExternalKafkaCluster/alias");
 
-            await after.PruneAsync();
+            audit.Expect(await after.PruneAsync(), "topic orders: delete", $"user CN=export: remove {ReadAcl}");
             await after.WaitForDeletionAsync(LegacyCluster);
-            var added = (await tools.ReadMetadataRecordsAsync()).Skip(recordCount).ToList();
-            Output.WriteLine(string.Join('\n', added));
-            Assert.Equal(2, added.Count);
-            Assert.Single(added, record => record.Contains("REMOVE_TOPIC_RECORD", StringComparison.Ordinal));
-            Assert.Single(added, record => record.Contains("REMOVE_ACCESS_CONTROL_ENTRY", StringComparison.Ordinal));
+            await audit.AssertAsync();
         });
 
     private static string Manifests(ExternalTeam team, SecuredKafka kafka, string user) =>

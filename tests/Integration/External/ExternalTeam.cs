@@ -72,18 +72,22 @@ internal sealed class ExternalTeam(LivePlatform platform, string @namespace) : I
     public async Task ApplyAsync(string manifests) =>
         (await platform.Kubectl.ApplyAsync(manifests, default)).EnsureSuccess();
 
-    /// <summary>Replaces all manifests of the team in Git.</summary>
-    public Task PushAsync(string? manifests)
+    /// <summary>Replaces all manifests of the team in Git, and returns the SHA of the commit.</summary>
+    public async Task<string> PushAsync(string? manifests, string author = "ada")
     {
         _hasPushed = true;
-        return platform.PushAsync(
+        var sha = await platform.WorkingCopy.CommitAndPushAsync(
             new Dictionary<string, string?>(StringComparer.Ordinal) { [$"{@namespace}/kafka.yaml"] = manifests },
-            $"Update {@namespace}"
+            $"Work of {author} on {@namespace}",
+            default,
+            $"{author} <{author}@example.com>"
         );
+        await platform.SendHookAsync();
+        return sha;
     }
 
     /// <summary>Prunes all resources. It adds another cluster, because a commit without manifests deletes nothing.</summary>
-    public Task PruneAsync() =>
+    public Task<string> PruneAsync() =>
         PushAsync(
             Cluster(new KafkaConnectionSpec { BootstrapServers = platform.Kafka.BootstrapServers }, name: "spare")
         );
