@@ -15,7 +15,7 @@ internal sealed class ConsoleProcess(LivePlatform platform) : IAsyncDisposable
     private readonly TempFolder _folder = new("console");
     private readonly LoopbackPort _port = LoopbackPort.Reserve();
     private readonly LoopbackPort _healthPort = LoopbackPort.Reserve();
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false });
     private OidcIssuer? _issuer;
     private ChildProcess? _process;
 
@@ -65,7 +65,7 @@ internal sealed class ConsoleProcess(LivePlatform platform) : IAsyncDisposable
         return (response.StatusCode, await response.Content.ReadAsStringAsync());
     }
 
-    /// <summary>Returns a page or its model, which must exist.</summary>
+    /// <summary>Returns the model of a view, which must exist. Only the API accepts a token.</summary>
     public async Task<string> ReadAsync(string team, string path)
     {
         var (status, body) = await GetAsync(team, path);

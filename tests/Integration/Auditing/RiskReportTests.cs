@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using GitOpsKafka.TestCluster;
@@ -134,8 +133,6 @@ public sealed class RiskReportTests(AuditedServers servers, ITestOutputHelper ou
         );
         var id = change.GetProperty("id").GetString()!;
         reports["console API"] = Flatten(change.GetProperty("risk"), change.GetProperty("warnings"));
-        reports["change page"] = WebUtility.HtmlDecode(await servers.Console.ReadAsync(Team, $"changes/{id}"));
-        reports["commit page"] = WebUtility.HtmlDecode(await servers.Console.ReadAsync(Team, $"commits/{sha}"));
         var shown = await RunCliAsync(
             null,
             "audit",

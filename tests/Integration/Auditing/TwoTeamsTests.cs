@@ -114,7 +114,7 @@ public sealed class TwoTeamsTests(AuditedServers servers, ITestOutputHelper outp
             .. changes.Select(change => $"changes/{Text(change, "id")}"),
             .. events.Select(item => $"audit/events/{Text(item, "id")}"),
         ];
-        foreach (var path in paths.SelectMany(path => new[] { path, $"api/v1/{path}" }))
+        foreach (var path in paths.Select(path => $"api/v1/{path}"))
         {
             var body = await console.ReadAsync(team, path);
             Assert.False(body.Contains($"{otherAuthor}@", StringComparison.Ordinal), $"{path}: {body}");

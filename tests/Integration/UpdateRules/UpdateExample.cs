@@ -88,6 +88,12 @@ internal sealed record UpdateExample(RuleCase Case)
 
     public static KubeObject WithoutStatus(KubeObject resource) => Edit(resource, json => json.Remove("status"));
 
+    /// <summary>
+    /// Returns the part of kubectl's report that is known before the write. KC-029 needs the StorageClasses, which
+    /// neither <c>plan</c> nor the reconciler reads.
+    /// </summary>
+    public RuleReport Predictable(RuleReport report) => Case.Id == "KC-029" ? report with { Denials = [] } : report;
+
     public Revision ToRevision(Commit commit) =>
         RevisionReader.Read(
             commit,

@@ -42,7 +42,7 @@ public sealed class UpdateRuleTests(OldAdmissionApiServer server, ITestOutputHel
 
         await Assert.AllAsync(UpdateExample.All, async example =>
         {
-            var expected = reports[example];
+            var expected = example.Predictable(reports[example]);
             output.WriteLine($"{example}\n{expected}");
             var (events, status) = await ReconcileAsync(example, observed);
             var published = events.Where(data => data.About == example.Key).Select(RuleReport.OfEvent);

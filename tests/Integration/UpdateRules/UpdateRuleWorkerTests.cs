@@ -39,7 +39,7 @@ public sealed class UpdateRuleWorkerTests(ITestOutputHelper output) : IAsyncLife
                 data => data.About == example.Key && RuleReport.OfEvent(data) is not null,
                 $"the change of {example.Key}"
             );
-            Assert.Equal($"{reports[example]}", $"{RuleReport.OfEvent(published)}");
+            Assert.Equal($"{example.Predictable(reports[example])}", $"{RuleReport.OfEvent(published)}");
         }
 
         await _platform.Worker.StartAsync(default);
