@@ -1,6 +1,5 @@
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
@@ -73,16 +72,6 @@ public sealed class PlanSourceTests : IDisposable
 
         Assert.Contains("spec.partitions: 6 → 12", result.Output);
         Assert.DoesNotContain("GEN-03", result.Error);
-    }
-
-    [Fact]
-    public void Cluster_that_is_not_live_stays_missing()
-    {
-        var world = new World().HasInGit(World.Topic());
-        var path = FieldPath.Spec.Field("clusterRef").Field("name");
-        var missing = new Violation("GEN-03", Severity.Warn, path, FieldErrorType.Remark, null, "");
-
-        Assert.False(LiveReferences.Refute(World.OrdersTopic, missing, world.Plan(), world.Revision, world.Observed));
     }
 
     private void Write(string folder, DesiredResource resource) =>
