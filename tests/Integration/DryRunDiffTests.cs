@@ -142,6 +142,11 @@ public abstract class DryRunDiffTests(LivePlatform platform, ITestOutputHelper o
                 "another manager's session affinity",
                 PartialObject(desired, """{"spec":{"sessionAffinity":"ClientIP"}}""")
             );
+        if (kind == "Service")
+            yield return (
+                "another manager's selector",
+                PartialObject(desired, """{"spec":{"selector":{"track":"canary"}}}""")
+            );
         if (kind == "ConfigMap")
             yield return ("another manager's key", PartialObject(desired, """{"data":{"log4j2.yaml":"none"}}"""));
         if (kind == "KafkaTopic")

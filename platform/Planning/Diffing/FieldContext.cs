@@ -11,6 +11,9 @@ internal enum FieldContext
     /// <summary>The labels or annotations of the object itself. The caller can exclude some of their keys.</summary>
     LabelsOrAnnotations,
 
+    /// <summary>The owner references of the object, or one of them.</summary>
+    OwnerReferences,
+
     /// <summary>A map with arbitrary keys.</summary>
     Map,
 

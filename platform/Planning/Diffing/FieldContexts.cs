@@ -45,9 +45,7 @@ internal static class FieldContexts
         context switch
         {
             FieldContext.Root => EnterRootField(field),
-            FieldContext.Metadata => field.SequenceEqual("annotations"u8) || field.SequenceEqual("labels"u8)
-                ? FieldContext.LabelsOrAnnotations
-                : FieldContext.Plain,
+            FieldContext.Metadata => EnterMetadataField(field),
             FieldContext.Settings => FieldContext.Setting,
             FieldContext.Resources => field.SequenceEqual("requests"u8) || field.SequenceEqual("limits"u8)
                 ? FieldContext.Quantities
@@ -87,6 +85,11 @@ internal static class FieldContexts
         field.SequenceEqual("metadata"u8) ? FieldContext.Metadata
         : field.SequenceEqual("spec"u8) ? FieldContext.Spec
         : field.SequenceEqual("data"u8) || field.SequenceEqual("binaryData"u8) ? FieldContext.Map
+        : FieldContext.Plain;
+
+    private static FieldContext EnterMetadataField(ReadOnlySpan<byte> field) =>
+        field.SequenceEqual("annotations"u8) || field.SequenceEqual("labels"u8) ? FieldContext.LabelsOrAnnotations
+        : field.SequenceEqual("ownerReferences"u8) ? FieldContext.OwnerReferences
         : FieldContext.Plain;
 
     private static FieldContext EnterOwnSpecField(ReadOnlySpan<byte> field) =>

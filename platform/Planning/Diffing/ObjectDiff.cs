@@ -13,7 +13,8 @@ namespace GitOpsKafka.Platform.Planning.Diffing;
 /// (<see cref="MergeKeys"/>) are matched by key, and other lists are replaced as a whole. An empty object or list
 /// equals an absent one, and a desired null is ignored. Server defaults and the fields of other managers are left
 /// unchanged. A field that was applied earlier and is no longer desired is removed, unless another manager also owns
-/// it. Nothing is allocated while nothing differs, except for owned entries of keyed lists.
+/// it. <see cref="AtomicObjects"/> are replaced as a whole. Nothing is allocated while nothing differs, except for
+/// owned entries of keyed lists.
 /// </remarks>
 public static class ObjectDiff
 {
@@ -39,7 +40,11 @@ public static class ObjectDiff
             ref deltas
         );
         if (live is not null)
+        {
             AddReleased(desired, live, fieldManager, ignoredKeys, ref deltas);
+            AtomicObjects.CollectSelectorKeys(desired, live, ref deltas);
+        }
+
         return deltas.SortedByPath();
     }
 

@@ -81,15 +81,14 @@ internal readonly struct ReleasedFields(KubeObject live, ImmutableArray<string> 
     )
     {
         var (key, keys) = ManagedFields.ParseKey(owned.Name);
+        var desiredEntry = JsonFields.FindEntry(desired, key, keys);
+        var currentEntry = JsonFields.FindEntry(current, key, keys);
+        var isAtomic = context == FieldContext.OwnerReferences && ManagedFields.IsLeaf(owned.Value);
+        var isWhole = isAtomic || ManagedFields.OwnsNodeItself(owned.Value);
         var countBefore = deltas.Count;
-        Compare(
-            owned.Value,
-            JsonFields.FindEntry(desired, key, keys),
-            JsonFields.FindEntry(current, key, keys),
-            ManagedFields.OwnsNodeItself(owned.Value),
-            context,
-            ref deltas
-        );
+        Compare(owned.Value, desiredEntry, currentEntry, isWhole, context, ref deltas);
+        if (isAtomic)
+            AtomicObjects.CollectOmittedFields(desiredEntry, currentEntry, ref deltas);
         if (deltas.Count > countBefore)
             deltas.Prefix(countBefore, PathText.Entry(key, keys));
     }

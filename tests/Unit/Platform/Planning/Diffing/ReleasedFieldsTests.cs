@@ -114,6 +114,42 @@ public sealed class ReleasedFieldsTests
         );
     }
 
+    [Theory]
+    [InlineData("", "metadata.ownerReferences[uid=7]")]
+    [InlineData("""{"uid": "7"}""", "metadata.ownerReferences[uid=7].controller")]
+    [InlineData("""{"uid": "7", "controller": true}""", null)]
+    public void Atomic_owner_reference_is_replaced_as_a_whole(string desired, string? path)
+    {
+        var fields = """{"f:metadata": {"f:ownerReferences": {"k:{\"uid\":\"7\"}": {}}}}""";
+        var live = Topic(
+            "{}",
+            "\"ownerReferences\": [{\"uid\": \"7\", \"controller\": true}, {\"uid\": \"8\"}], "
+                + ManagedFields(ManagedFieldsEntry("gitopskafka", "Apply", fields))
+        );
+
+        var deltas = Diff(Topic("{}", $"\"ownerReferences\": [{desired}]"), live);
+
+        Assert.Equal(path, deltas.SingleOrDefault()?.Path);
+    }
+
+    [Theory]
+    [InlineData("gitopskafka", "{}", "spec.selector.track")]
+    [InlineData("kubectl", "{}", "spec.selector.track")]
+    [InlineData("kubectl", """{"f:track": {}}""", null)]
+    public void Extra_key_is_removed_from_an_atomic_selector(string manager, string owned, string? path)
+    {
+        var fields = $$"""{"f:spec": {"f:selector": {{owned}} } }""";
+        var live = Objects.Of(
+            GitOpsKafka.Platform.Objects.ResourceType.Services,
+            """{"selector": {"app": "orders", "track": "canary"}}""",
+            ManagedFields(ManagedFieldsEntry(manager, "Apply", fields))
+        );
+
+        var deltas = Diff(Service("""{"selector": {"app": "orders"}}"""), live);
+
+        Assert.Equal(path, deltas.SingleOrDefault()?.Path);
+    }
+
     [Fact]
     public void Own_finalizer_is_removed_and_other_finalizers_are_kept()
     {
