@@ -79,7 +79,8 @@ internal sealed class InstallationChecks(
     {
         if (component == Component.Webhook && !await HasWebhookAsync(cancellationToken))
             return WithoutWebhook(component.Name);
-        return CheckResult.Of(component.Name, await component.GetReadinessAsync(installation, cancellationToken));
+        var readiness = await component.GetReadinessAsync(installation, DateTimeOffset.MinValue, cancellationToken);
+        return CheckResult.Of(component.Name, readiness);
     }
 
     /// <summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
@@ -23,7 +24,15 @@ internal sealed record Component(string Name, ResourceType Type)
     public ObjectKey KeyIn(string installNamespace) => new(Type, installNamespace, $"gitopskafka-{Name}");
 
     /// <summary>Returns whether all replicas are up to date and ready, or else what prevents that.</summary>
-    public async Task<Readiness> GetReadinessAsync(LiveInstallation installation, CancellationToken cancellationToken)
+    /// <param name="since">
+    /// The start of the command. An event from before that time is not a failure, because its cause may have been
+    /// fixed while Kubernetes waits to retry.
+    /// </param>
+    public async Task<Readiness> GetReadinessAsync(
+        LiveInstallation installation,
+        DateTimeOffset since,
+        CancellationToken cancellationToken
+    )
     {
         var key = KeyIn(installation.Namespace);
         if (await installation.Api.GetAsync(key, cancellationToken) is not { } workload)
@@ -49,16 +58,11 @@ internal sealed record Component(string Name, ResourceType Type)
         }
 
         var pods = await installation.ListPodsAsync(this, cancellationToken);
-        if (
-            pods.Length < desired
-            && await FindFailedCreateAsync(installation, workload, cancellationToken) is { } cause
-        )
-            return Readiness.Failing(
-                $"a pod of {key.Name} cannot be created: {cause}",
-                "allow the pod in the namespace's quota or policy; on OpenShift, install with --arbitrary-user-id"
-            );
-
         var problems = pods.Where(pod => !pod.IsTerminating).Select(pod => FindProblem(pod, installation.Kubectl));
+        if (pods.Length < desired)
+            problems = problems.Prepend(
+                await FindFailedCreateAsync(installation, workload, pods, since, cancellationToken)
+            );
         return problems.OfType<Readiness>().MaxBy(problem => problem.State)
             ?? Readiness.Pending(
                 isUpToDate ? $"{ready} of {desired} replicas are ready" : "the rollout is in progress",
@@ -66,36 +70,60 @@ internal sealed record Component(string Name, ResourceType Type)
             );
     }
 
-    private static async Task<string?> FindFailedCreateAsync(
+    private static async Task<Readiness?> FindFailedCreateAsync(
         LiveInstallation installation,
         KubeObject workload,
+        ImmutableArray<KubeObject> pods,
+        DateTimeOffset since,
         CancellationToken cancellationToken
     )
     {
+        const string Remedy =
+            "allow the pod in the namespace's quota or policy; on OpenShift, install with --arbitrary-user-id";
+        var name = workload.Key.Name;
         // A Deployment copies the failure from its ReplicaSet.
         if (workload.Key.Type == InstallTypes.Deployments)
             return workload
                 .At("status", "conditions")
                 ?.EnumerateArray()
                 .Where(condition => condition.GetProperty("type").ValueEquals("ReplicaFailure"))
-                .Select(condition => condition.GetProperty("message").GetString())
+                .Select(condition => Failing(condition.GetProperty("message").ToString()))
                 .FirstOrDefault();
+
+        // An event lasts for an hour. A pod that was created later shows that the cause is gone.
+        var lastCreation = pods.Max(pod => ParseTime(pod.At("metadata", "creationTimestamp")));
+        var events = (await ListEventsAsync(installation, cancellationToken)).RemoveAll(item =>
+            ParseTime(item.At("lastTimestamp")) < lastCreation
+        );
+        // The timestamp of an event is rounded down to the second.
+        var recent = events.RemoveAll(item => ParseTime(item.At("lastTimestamp"))?.AddSeconds(1) <= since);
+        if (FailedCreates.FindMessage(workload, recent) is { } cause)
+            return Failing(cause);
+        return FailedCreates.FindMessage(workload, events) is { } earlier
+            ? Readiness.Pending($"Kubernetes has not yet retried a pod of {name} that was denied: {earlier}", Remedy)
+            : null;
+
+        Readiness Failing(string message) => Readiness.Failing($"a pod of {name} cannot be created: {message}", Remedy);
+    }
+
+    private static async Task<ImmutableArray<KubeObject>> ListEventsAsync(
+        LiveInstallation installation,
+        CancellationToken cancellationToken
+    )
+    {
         try
         {
-            var events = await installation.ListAsync(
-                ResourceType.Events,
-                installation.Namespace,
-                null,
-                cancellationToken
-            );
-            return FailedCreates.FindMessage(workload, events);
+            return await installation.ListAsync(ResourceType.Events, installation.Namespace, null, cancellationToken);
         }
         catch (KubernetesApiException denial) when (denial.Status == HttpStatusCode.Forbidden)
         {
             // The caller still reports the missing replica, which a permission warning would hide.
-            return null;
+            return [];
         }
     }
+
+    private static DateTimeOffset? ParseTime(JsonElement? value) =>
+        value?.GetString() is { } text ? DateTimeOffset.Parse(text, CultureInfo.InvariantCulture) : null;
 
     private static long CountOf(KubeObject workload, string field) => workload.At("status", field)?.GetInt64() ?? 0;
 

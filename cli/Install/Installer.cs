@@ -40,6 +40,7 @@ internal sealed class Installer(CliServices services, KubernetesAccess access, I
     /// </exception>
     public async Task<InstallConfig> InstallAsync(CancellationToken cancellationToken)
     {
+        var started = services.Time.GetUtcNow();
         await Ownership.RequireNoOtherInstallationAsync(Installation, cancellationToken);
         var installed = await Installation.FindConfigAsync(cancellationToken);
         var config = request.ApplyTo(installed, ProductVersion.Number);
@@ -60,7 +61,7 @@ internal sealed class Installer(CliServices services, KubernetesAccess access, I
         foreach (var component in Component.All)
             await Waiter.WaitAsync(
                 $"the {component.Name}",
-                () => component.GetReadinessAsync(Installation, cancellationToken),
+                () => component.GetReadinessAsync(Installation, started, cancellationToken),
                 cancellationToken
             );
         // The pods of the previous version may have needed these objects until now.

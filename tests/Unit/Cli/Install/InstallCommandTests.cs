@@ -300,4 +300,36 @@ public sealed class InstallCommandTests : InstallTestBase
         );
         Assert.Equal((2, Waiter.FailureLimit), (result.Code, Waited));
     }
+
+    /// <summary>The times are in minutes after the start of the command. The second of two pods is missing.</summary>
+    [Theory]
+    [InlineData(-30, 1, "stopped waiting for the worker: a pod of gitopskafka-worker cannot be created: no quota")]
+    [InlineData(-30, -20, "timed out after", "that was denied: no quota")]
+    [InlineData(2, 1, "timed out after", "the rollout is in progress")]
+    public async Task Only_a_current_denial_of_a_pod_ends_the_wait_before_the_timeout(
+        int podCreated,
+        int denied,
+        string start,
+        string detail = ""
+    )
+    {
+        await SucceedAsync("install");
+        var now = TimeProvider.System.GetUtcNow().UtcDateTime;
+        Cluster.SetStatus(Worker, "{}");
+        Cluster.Edit(InstallClusterFake.PodOf(Worker), pod =>
+            pod["metadata"]!["creationTimestamp"] = $"{now.AddMinutes(podCreated):s}Z"
+        );
+        Cluster.Put(
+            KeyOf(ResourceType.Events, "gitopskafka-worker.1"),
+            $$"""
+            {"reason":"FailedCreate","message":"no quota","lastTimestamp":"{{now.AddMinutes(denied):s}}Z",
+             "involvedObject":{"uid":"{{Cluster.Objects[Worker].Uid}}"} }
+            """
+        );
+
+        var error = (await RunAsync("install")).Error.Split("error: ")[1];
+
+        Assert.StartsWith(start, error, StringComparison.Ordinal);
+        Assert.Contains(detail, error, StringComparison.Ordinal);
+    }
 }
