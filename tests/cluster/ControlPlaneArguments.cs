@@ -63,12 +63,14 @@ internal static class ControlPlaneArguments
         [
             $"--etcd-servers=http://{etcdPort.Address}",
             $"--secure-port={apiPort}",
-            .. hasNodes ? [.. PodReachableFlags, .. AuditAndAdmissionFlags(folder)] : LoopbackOnlyFlags,
+            .. hasNodes ? [.. PodReachableFlags, .. AuditFlags(folder)] : LoopbackOnlyFlags,
             $"--cert-dir={folder.File("pki")}",
             $"--tls-cert-file={folder.File("apiserver.crt")}",
             $"--tls-private-key-file={folder.File("apiserver.key")}",
             $"--token-auth-file={folder.File("tokens.csv")}",
             "--authorization-mode=RBAC",
+            // As on OpenShift, changing the owner of an object requires the permission to delete that object.
+            "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
             "--allow-privileged",
             $"--service-account-key-file={folder.File("service-accounts.pub")}",
             $"--service-account-signing-key-file={folder.File("service-accounts.key")}",
@@ -76,16 +78,9 @@ internal static class ControlPlaneArguments
             "--service-cluster-ip-range=10.96.0.0/16",
         ];
 
-    /// <summary>
-    /// Returns the flags for a cluster in which the product runs as pods. They enable the audit log and, as on
-    /// OpenShift, the permission check for owner references that block deletion.
-    /// </summary>
-    private static string[] AuditAndAdmissionFlags(TempFolder folder) =>
-        [
-            $"--audit-policy-file={folder.File("audit-policy.yaml")}",
-            $"--audit-log-path={folder.File("audit.log")}",
-            "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
-        ];
+    /// <summary>Returns the flags that enable the audit log, for a cluster in which the product runs as pods.</summary>
+    private static string[] AuditFlags(TempFolder folder) =>
+        [$"--audit-policy-file={folder.File("audit-policy.yaml")}", $"--audit-log-path={folder.File("audit.log")}"];
 
     /// <summary>Returns the arguments of kube-controller-manager.</summary>
     /// <param name="help">The output of <c>--help</c>, because the supported flags differ between versions.</param>

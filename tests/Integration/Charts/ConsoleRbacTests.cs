@@ -109,6 +109,7 @@ public sealed class ConsoleRbacTests(ITestOutputHelper output) : IAsyncLifetime
     {
         var (url, process) = await StartConsoleAsync("operators");
 
+        Assert.Equal(HttpStatusCode.OK, await ProbeLikeGkeAsync(url));
         Assert.Equal("invoices orders", await ListTopicsAsync(url, TokenOf("olga@example.com", "operators")));
         Assert.Equal("orders", await ListTopicsAsync(url, TokenOf("ada@example.com", "streaming")));
         Assert.Equal("Forbidden", await ListTopicsAsync(url, TokenOf("bob@example.com")));
@@ -137,6 +138,22 @@ public sealed class ConsoleRbacTests(ITestOutputHelper output) : IAsyncLifetime
             var run = await Cluster.Kubectl.RunAsync(default, ["auth", "can-i", .. request.Split(' '), .. account]);
             Assert.Equal((request, answer), (request, run.Output.Trim()));
         }
+    }
+
+    /// <summary>
+    /// GKE's Ingress requests the path of a readiness probe on the serving port, or else <c>/</c>. It sends no
+    /// credentials and follows no redirect.
+    /// </summary>
+    private async Task<HttpStatusCode> ProbeLikeGkeAsync(Uri servingPort)
+    {
+        var service = await ReadAsync("api/v1/namespaces/operators/services/gitopskafka-console");
+        var deployment = await ReadAsync("apis/apps/v1/namespaces/operators/deployments/gitopskafka-console");
+        var probe = deployment["spec"]!["template"]!["spec"]!["containers"]![0]!["readinessProbe"]!["httpGet"]!;
+        var isOnServingPort = JsonNode.DeepEquals(probe["port"], service["spec"]!["ports"]![0]!["targetPort"]);
+        using var handler = new SocketsHttpHandler { AllowAutoRedirect = false };
+        using var client = new HttpClient(handler);
+        using var response = await client.GetAsync(new Uri(servingPort, isOnServingPort ? $"{probe["path"]}" : "/"));
+        return response.StatusCode;
     }
 
     private async Task CheckNamespacedReleaseAsync()

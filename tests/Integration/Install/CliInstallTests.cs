@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
@@ -37,6 +39,7 @@ public sealed class CliInstallTests(ITestOutputHelper output)
         await CreateKafkaClusterAsync(cluster);
         await AssertSecondRunChangesNothingAsync(cluster);
         await AssertChecksFindProblemsAsync(cluster);
+        await AssertCheckExplainsAnUnreachableWebhookAsync(cluster);
         await AssertCheckExplainsADeniedPodAsync(cluster);
         await AssertUninstallKeepsTheClusterAsync(cluster);
         if (dependencies.RenderToolsSkipReason is null)
@@ -125,6 +128,37 @@ public sealed class CliInstallTests(ITestOutputHelper output)
             "namespace-label webhook worker reconciler admission",
             await FindFailedChecksAsync(cluster.KubeconfigPath)
         );
+    }
+
+    /// <summary>
+    /// A port that never responds stands in for pods on an overlay network of EKS, and for a NetworkPolicy that drops
+    /// the calls of the konnectivity pods.
+    /// </summary>
+    private async Task AssertCheckExplainsAnUnreachableWebhookAsync(ControlPlane cluster)
+    {
+        const string Configuration = "validatingwebhookconfiguration/gitopskafka";
+        const string Policy = """
+            apiVersion: networking.k8s.io/v1
+            kind: NetworkPolicy
+            metadata: {name: gitopskafka-webhook, namespace: operators}
+            spec: {podSelector: {}, ingress: [{from: [{ipBlock: {cidr: 172.16.0.0/28}}]}]}
+            """;
+        using var port = LoopbackPort.Reserve();
+        using var listener = new TcpListener(IPAddress.Loopback, port.Number);
+        listener.Start();
+        await PatchAsync(cluster, Configuration, "/webhooks/0/timeoutSeconds", "1");
+        await PatchAsync(cluster, Configuration, "/webhooks/0/clientConfig/url", $"\"https://{port.Address}/\"");
+
+        await WaitForRemedyAsync("webhook.hostNetwork=true");
+        (await cluster.Kubectl.ApplyAsync(Policy, None)).EnsureSuccess();
+        await WaitForRemedyAsync("konnectivity");
+
+        Task WaitForRemedyAsync(string remedy) =>
+            Eventually.TrueAsync(
+                async () =>
+                    (await RunAsync(cluster.KubeconfigPath, "check")).Output.Contains(remedy, StringComparison.Ordinal),
+                $"the check to mention {remedy}"
+            );
     }
 
     /// <summary>A quota denies a pod at admission, as a security context constraint of OpenShift does.</summary>
