@@ -70,6 +70,7 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
             await AssertRestartedWorkerAppliesCommitAsync();
             LogStep("volumes expanded and a listener removed after the worker was killed", started);
             await AssertBackupAndRestoreAreAppliedAndPrunedAsync();
+            await AssertMirrorIsAppliedAndPrunedAsync();
             await AssertResourcesArePrunedAsync();
             LogStep("all resources deleted", started);
             await AssertNothingWasForbiddenAsync(installation);
@@ -243,6 +244,26 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
         await Eventually.TrueAsync(
             async () => await KubectlAsync("get", "kafkabackups,kafkarestores", "--output", "name") == "",
             "the KafkaBackup and the KafkaRestore to be deleted",
+            WaitTimeout
+        );
+    }
+
+    /// <summary>Uses every permission for the kind. The mirror copies nothing.</summary>
+    private async Task AssertMirrorIsAppliedAndPrunedAsync()
+    {
+        await platform.PushAsync("mirror.yaml", TrialManifests.Mirror);
+        await Eventually.TrueAsync(
+            async () =>
+                (
+                    await KubectlAsync("get", "kafkamirrors", "--output", "jsonpath={.items[*].status.connectionError}")
+                ).Contains("missing", StringComparison.Ordinal),
+            "the KafkaMirror to report its missing source"
+        );
+
+        await platform.RemoveAsync("mirror.yaml");
+        await Eventually.TrueAsync(
+            async () => await KubectlAsync("get", "kafkamirrors", "--output", "name") == "",
+            "the KafkaMirror to be deleted",
             WaitTimeout
         );
     }

@@ -87,6 +87,18 @@ internal static class TrialManifests
 
         """;
 
+    /// <summary>A mirror whose source does not exist, so that it needs no second Kafka cluster.</summary>
+    public const string Mirror = """
+        apiVersion: gitopskafka.io/v1alpha1
+        kind: KafkaMirror
+        metadata: {name: trial, namespace: trial}
+        spec:
+          connectRef: {name: trial}
+          sourceRef: {name: missing}
+          topics: {include: [unused]}
+
+        """;
+
     /// <summary>A listener that needs Services and Ingresses.</summary>
     public const string IngressListener = """
             - name: outside

@@ -30,6 +30,7 @@ public abstract class ManifestTests(AdmissionApiServer server, ITestOutputHelper
         SmallManifests.All("old", "3.9.2", "zookeeper"),
         TrialManifests.All("1Gi", TrialManifests.IngressListener),
         TrialManifests.BackupAndRestore,
+        TrialManifests.Mirror,
         OrdersManifests.Topic("payments"),
     ];
 
