@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text.Json;
 using Confluent.Kafka;
 using GitOpsKafka.Platform.Events;
@@ -79,6 +80,7 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
             await InstallAsync(cluster, previous, events);
             var heads = await SaveAuditHeadsAsync(cluster, previous, events);
             var before = await DescribeKafkaAsync(cluster);
+            var credentials = await HashSecretsAsync(cluster);
             var client = new Kcat(
                 new ClientConfig { BootstrapServers = "orders-bootstrap.streaming.svc:9092" },
                 "orders.v1",
@@ -89,6 +91,8 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
             var written = await client.WriteWhileAsync(() => UpgradeAsync(cluster, events));
 
             Assert.Equal(before, await DescribeKafkaAsync(cluster));
+            Assert.Contains(credentials, line => line.StartsWith("shop/user.key ", StringComparison.Ordinal));
+            Assert.Empty(credentials.Except(await HashSecretsAsync(cluster), StringComparer.Ordinal));
             Assert.Equal(
                 written.Order(StringComparer.Ordinal),
                 (await client.ReadAsync(written.Count)).Order(StringComparer.Ordinal)
@@ -235,6 +239,14 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
             lines.Add($"{set.Name()} {set.Uid()} at {set.Status.UpdateRevision}");
         return lines;
     }
+
+    /// <summary>Returns a hash for each key of each Secret, so that a failure prints no credential.</summary>
+    private static async Task<List<string>> HashSecretsAsync(EmptyCluster cluster) =>
+        [
+            .. from secret in (await cluster.Kubernetes.CoreV1.ListNamespacedSecretAsync(Namespace)).Items
+            from entry in secret.Data
+            select $"{secret.Name()}/{entry.Key} {Convert.ToHexString(SHA256.HashData(entry.Value))}",
+        ];
 
     private static async Task AssertNoDriftWasReportedAsync(EmptyCluster cluster, string events)
     {
