@@ -20,15 +20,27 @@ public sealed class AdmissionPreview(Plan plan, ObservedState observed, DateTime
         && ManifestRisks.FindApply(change) is not null;
 
     /// <summary>
-    /// Returns the violations of a change. It is empty for a new resource, which the validation of its commit covers.
-    /// A blocked edit keeps its violations, because they apply as soon as the block ends.
+    /// Returns the violations of a change. A blocked edit keeps its violations, because they apply as soon as the block
+    /// ends.
     /// </summary>
     public ImmutableArray<Violation> Of(Change change)
     {
-        if ((change.Blocked is not null && !IsUpdateFromGit(change)) || FindLive(change.Key) is not { } old)
+        if (change.Blocked is not null && !IsUpdateFromGit(change))
             return [];
-        return RuleSet.Validate(new RuleInput(old, change.Desired?.Value, _related.Value) { Time = time }).Violations;
+        if (FindLive(change.Key) is { } old)
+            return Validate(old, change.Desired?.Value);
+        // The commit has validated a new resource, but possibly without the live parent that another source owns.
+        return change is { Operation: ChangeOperation.Create, Desired: { } created } && HasLiveParent(created)
+            ? Validate(null, created.Value).RemoveAll(violation => violation.Severity != Severity.Deny)
+            : [];
     }
+
+    private ImmutableArray<Violation> Validate(Resource? old, Resource? desired) =>
+        RuleSet.Validate(new RuleInput(old, desired, _related.Value) { Time = time }).Violations;
+
+    private bool HasLiveParent(DesiredResource desired) =>
+        ResourceKinds.ParentOf(desired.Manifest) is { } parent
+        && observed.Find(ResourceKinds.ObjectOf(parent)) is not null;
 
     /// <summary>
     /// Returns the live resource, or null if it does not exist or this version cannot parse it. In that case, the

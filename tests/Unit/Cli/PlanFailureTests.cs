@@ -58,6 +58,18 @@ public sealed class PlanFailureTests : IDisposable
     }
 
     [Fact]
+    public async Task New_topic_is_validated_against_a_cluster_that_is_not_in_the_input()
+    {
+        _harness.Write("topic.yaml", YamlText.Write(World.Topic(replicas: 5).Manifest.Json));
+        _harness.Kubernetes.Add(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()));
+
+        var result = await _harness.RunAsync(["plan", "topic.yaml", "--source", "platform", "--fail-on=denied"]);
+
+        Assert.Contains("the webhook will deny KafkaTopic/streaming/orders.v1: spec.replicationFactor", result.Error);
+        Assert.Equal(3, result.Code);
+    }
+
+    [Fact]
     public async Task Blocked_change_fails_the_plan()
     {
         var result = await PlanAsync(

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -55,6 +56,8 @@ internal static class RetentionRules
 
     private static IEnumerable<Finding> CheckRetentionNotReduced(KafkaTopic old, KafkaTopic topic, RuleInput input)
     {
+        if (topic.TryClusterKey().IsExternalCluster())
+            return CheckExternalRetention(old, topic);
         var cluster = input.Related.ClusterOf(topic);
         if (!CleanupPolicy.IncludesDelete(topic, cluster))
             return [];
@@ -73,6 +76,28 @@ internal static class RetentionRules
             Print.Bytes
         );
         return new[] { byAge, bySize }.OfType<Finding>();
+    }
+
+    /// <summary>An external cluster has unknown defaults, and keeps a setting that is removed.</summary>
+    private static IEnumerable<Finding> CheckExternalRetention(KafkaTopic old, KafkaTopic topic)
+    {
+        if (!CleanupPolicy.IncludesDelete(topic.Settings().IsSet(CleanupPolicy.Key) ? topic : old, cluster: null))
+            return [];
+        var wasCompactOnly = !CleanupPolicy.IncludesDelete(old, cluster: null);
+        return new[] { Check("retention.ms", Print.Duration), Check("retention.bytes", Print.Bytes) }.OfType<Finding>();
+
+        Finding? Check(string name, Func<long, string> format)
+        {
+            if ((topic.Settings().Number(name) ?? old.Settings().Number(name)) is not (>= 0 and { } after))
+                return null;
+            if ((wasCompactOnly ? Unlimited : old.Settings().Number(name)) is { } before)
+                return CheckReduction(name, before, after, format);
+            return Finding.Remark(
+                Settings.Path(name),
+                $"{name} had the unknown default of the external cluster, and all data beyond {format(after)} becomes "
+                    + "eligible for deletion"
+            );
+        }
     }
 
     private static Finding? CheckReduction(string name, long before, long after, Func<long, string> format) =>

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.RuleCase;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
@@ -30,7 +31,23 @@ internal static class InheritedRetentionCases
             "about 53% of stored data becomes eligible for deletion",
             Update(Orders.Set(("retention.ms", "1209600000")), Orders)
         ),
+        Warns(
+            "KT-26",
+            Update(External, External.Set(("retention.ms", "2592000000"))),
+            "retention.ms had the unknown default of the external cluster, and all data beyond 30d becomes eligible "
+                + "for deletion",
+            Update(External.Set(("retention.ms", "-1")), External)
+        ),
     ];
+
+    private static KafkaTopic External =>
+        Orders with
+        {
+            Spec = Orders.Spec with
+            {
+                ClusterRef = new ClusterRef { Kind = ExternalKafkaCluster.KindName, Name = "legacy" },
+            },
+        };
 
     /// <summary>A tiered topic that keeps records on the brokers for two hours, and longer in remote storage.</summary>
     private static KafkaTopic TwoHoursLocal =>
