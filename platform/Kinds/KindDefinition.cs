@@ -125,7 +125,16 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>
     /// Returns the risks that a comparison of two manifests shows, in addition to those of the effects. Default none.
     /// </summary>
-    internal virtual IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, ObservedState observed) => [];
+    internal virtual IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) => [];
+
+    /// <summary>Returns the risks of a resource that has no previous version. Default none.</summary>
+    internal virtual IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) => [];
+
+    /// <summary>
+    /// Returns the risks of an effect that depend on the state that it replaces, such as drift. Default none.
+    /// </summary>
+    /// <param name="resource">The desired resource or, for a deletion, the live resource.</param>
+    internal virtual IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) => [];
 
     /// <summary>
     /// Applies the checks that need other resources, which only a full plan observes. By default there are none.

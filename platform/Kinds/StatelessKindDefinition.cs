@@ -41,12 +41,23 @@ public abstract class StatelessKindDefinition<TResource>(string plural)
     /// <summary>Returns true, because the Kubernetes objects alone determine whether a change is blocked.</summary>
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) => true;
 
+    internal sealed override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context)
+    {
+        var hazards = RateSpec((TResource)previous, (TResource)desired);
+        return PodsOf((TResource)desired).Replicas == 0 && PodsOf((TResource)previous).Replicas > 0
+            ? hazards.Prepend(new Hazard(RiskClass.Availability, "the removal of all pods"))
+            : hazards;
+    }
+
     protected sealed override bool IsDeletionProtected(TResource resource) => PodsOf(resource).DeletionProtection;
 
     /// <summary>Returns no effects, because Kubernetes deletes the generated objects with their owner.</summary>
     protected override IEnumerable<Effect> PlanDeletion(TResource resource, ObservedState observed) => [];
 
     protected override string? GuardedNameOf(TResource resource) => null;
+
+    /// <summary>Returns the risks of changing the fields that only this kind has. May be empty.</summary>
+    protected abstract IEnumerable<Hazard> RateSpec(TResource previous, TResource resource);
 
     /// <summary>Returns the spec of the resource.</summary>
     protected abstract StatelessPods PodsOf(TResource resource);

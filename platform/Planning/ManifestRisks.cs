@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Planning;
 
@@ -13,31 +15,31 @@ public static class ManifestRisks
 {
     /// <summary>Returns the risks of replacing one valid version of a resource with another.</summary>
     public static IEnumerable<Hazard> Between(Resource previous, Resource desired, ObservedState observed) =>
-        Hazard.Combine(ResourceKinds.Of(desired).RateUpdate(previous, desired, observed));
+        Hazard.Combine(Between(previous, desired, new RiskContext(observed, Revision: null)));
 
-    /// <summary>Adds the risks of the new manifest to the effect that applies it.</summary>
+    /// <summary>
+    /// Adds the risks of the new manifest to the effect that applies it, and to each effect the risks that depend on
+    /// the state that it replaces.
+    /// </summary>
     /// <param name="predecessor">The resource that this plan hands over to the changed one; null if none.</param>
-    internal static Change Rate(Change change, Resource? predecessor, ObservedState observed)
+    internal static Change Rate(Change change, Resource? predecessor, RiskContext context)
     {
-        if (FindApply(change) is not { } apply || FindPrevious(change, predecessor, observed) is not { } previous)
+        if (change.Effects.IsEmpty || (change.Desired?.Value ?? context.FindLive(change.Key)) is not { } resource)
             return change;
-        return WithHazards(change, apply, [.. Between(previous, change.Desired!.Value, observed)]);
-    }
+        var kind = ResourceKinds.Of(resource);
+        var apply = FindApply(change);
+        var effects = change.Effects;
+        foreach (var (index, effect) in change.Effects.Index())
+        {
+            var hazards = ReferenceEquals(effect, apply)
+                ? RateManifest(change, predecessor, context)
+                : kind.RateEffect(effect, resource, context);
+            if (Hazard.Combine(hazards).ToImmutableArray() is { IsEmpty: false } combined)
+                effects = effects.SetItem(index, effect with { RatedHazards = combined });
+        }
 
-    internal static Change WithHazards(Change change, Effect effect, ImmutableArray<Hazard> hazards) =>
-        hazards.IsEmpty
-            ? change
-            : change with
-            {
-                Effects = change.Effects.Replace(
-                    effect,
-                    effect with
-                    {
-                        RatedHazards = hazards,
-                    },
-                    ReferenceEqualityComparer.Instance
-                ),
-            };
+        return effects == change.Effects ? change : change with { Effects = effects };
+    }
 
     /// <summary>Returns the version of the resource whose spec a change replaces, or null if there is none.</summary>
     internal static KubeObject? FindPreviousVersion(Change change, ObservedState observed)
@@ -45,6 +47,25 @@ public static class ManifestRisks
         if (FindApply(change) is null || observed.Find(ResourceKinds.ObjectOf(change.Key)) is not { } live)
             return null;
         return change.IsUnmanaged ? UnmanagedResources.LastApplied(live) : live;
+    }
+
+    private static IEnumerable<Hazard> RateManifest(Change change, Resource? predecessor, RiskContext context)
+    {
+        var desired = change.Desired!.Value;
+        if (FindPrevious(change, predecessor, context.Observed) is { } previous)
+            return Between(previous, desired, context);
+        return change.Operation == ChangeOperation.Create
+            ? ResourceKinds.Of(desired).RateCreation(desired, context)
+            : [];
+    }
+
+    private static IEnumerable<Hazard> Between(Resource previous, Resource desired, RiskContext context)
+    {
+        var kind = ResourceKinds.Of(desired);
+        var hazards = kind.RateUpdate(previous, desired, context);
+        return kind is IMultiTenantKind shared
+            ? hazards.Concat(TenantRisks.Between(shared.TenantsOf(previous), shared.TenantsOf(desired)))
+            : hazards;
     }
 
     /// <summary>A renamed resource replaces the spec of the resource that it takes over from.</summary>

@@ -63,6 +63,7 @@ public static class Planner
         var sourceBlock = Suspension.CheckSource(revision.Commit.Source, observed);
         var handovers = new Handovers(revision, observed);
         var deletions = Pruning.Plan(inventory, revision, observed, policy, handovers).ToList();
+        var risks = new RiskContext(observed, revision);
         var changes = desiredChanges
             .Concat(ownedElsewhere)
             .Concat(UnmanagedPlanning.Plan(inventory, revision.Commit, observed, policy, planResource))
@@ -71,7 +72,7 @@ public static class Planner
             .Concat(deletions)
             .Select(change => TenantPlanning.BlockEarlyRevocation(change, deletions, inventory, observed))
             .Select(change => ResourceKinds.Get(change.Key.Kind).CheckAgainstDeletions(change, deletions, observed))
-            .Select(change => ManifestRisks.Rate(change, handovers.PredecessorOf(change.Key), observed))
+            .Select(change => ManifestRisks.Rate(change, handovers.PredecessorOf(change.Key), risks))
             .Select(change => ResourceKinds.Get(change.Key.Kind).CheckInFullPlan(change, observed))
             .Select(change => Suspension.Apply(change, sourceBlock, observed))
             .Select(change => PolicyGate.Apply(change, policy))

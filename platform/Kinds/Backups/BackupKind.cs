@@ -36,7 +36,7 @@ public sealed class BackupKind : BackupPodsKind<KafkaBackup>
     public override ImmutableArray<ReferenceField> OtherReferences => [];
 
     public override DeletionPolicy Deletion { get; } =
-        new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: false);
+        new(RiskClass.Availability, ProtectionRule.General, NeedsTeardown: false);
 
     internal override IEnumerable<Rule> Rules =>
         [
@@ -52,6 +52,9 @@ public sealed class BackupKind : BackupPodsKind<KafkaBackup>
         IReadOnlyList<Change> deletions,
         ObservedState observed
     ) => BackupCoverage.BlockIfCheckpointIsPending(change, deletions, observed);
+
+    internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
+        BackupRisks.Between(((KafkaBackup)previous).Spec, ((KafkaBackup)desired).Spec);
 
     protected override bool IsDeletionProtected(KafkaBackup resource) => resource.Spec.DeletionProtection;
 

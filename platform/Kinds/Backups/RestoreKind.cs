@@ -56,5 +56,18 @@ public sealed class RestoreKind : BackupPodsKind<KafkaRestore>, IHoldingKind
     public IEnumerable<TopicClaim> ClaimsOf(Resource? manifest, Resource? live) =>
         RestoreClaims.Of((KafkaRestore?)manifest, (KafkaRestore?)live);
 
+    internal override IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) =>
+        BackupRisks.OfNew(((KafkaRestore)desired).Spec);
+
+    internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
+        ((KafkaRestore)previous).IsFinished
+            ? []
+            : BackupRisks.Between(((KafkaRestore)previous).Spec, ((KafkaRestore)desired).Spec);
+
+    internal override IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) =>
+        effect is Effect.DeleteObject delete && delete.Key.Type == Type
+            ? BackupRisks.OfDeletion((KafkaRestore)resource)
+            : [];
+
     protected override bool IsDeletionProtected(KafkaRestore resource) => false;
 }

@@ -189,8 +189,13 @@ public sealed class ClusterKind
     internal override Change CheckInFullPlan(Change change, ObservedState observed) =>
         UpgradeWaves.Apply(change, observed);
 
-    internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, ObservedState observed) =>
+    internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
         ClusterRisks.Between((KafkaCluster)previous, (KafkaCluster)desired);
+
+    internal override IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) =>
+        effect is ClusterEffect.Reconfigure reconfigure
+            ? ClusterRisks.Of(reconfigure, (KafkaCluster)resource, context)
+            : [];
 
     protected override bool IsDeletionProtected(KafkaCluster resource) => resource.Spec.DeletionProtection;
 

@@ -1,42 +1,39 @@
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
 
-/// <summary>Rates what a new manifest of a cluster means for its records and its clients. Pure.</summary>
+/// <summary>Rates what a change of a cluster means for its records and its clients. Pure.</summary>
 internal static class ClusterRisks
 {
-    private const string OffsetsRetention = "offsets.retention.minutes";
-
-    /// <summary>Kafka's default, which is 7 days.</summary>
-    private const string DefaultOffsetsRetention = "10080";
-
-    public static IEnumerable<Hazard> Between(KafkaCluster previous, KafkaCluster cluster) =>
-        RateConfig(previous.Spec, cluster.Spec)
+    public static IEnumerable<Hazard> Between(KafkaCluster previous, KafkaCluster cluster)
+    {
+        var settings = new SettingComparison(
+            SettingComparison.ConfigOf(previous.Spec.Config),
+            SettingComparison.ConfigOf(cluster.Spec.Config)
+        );
+        return BrokerSettingRisks
+            .Of(settings, previous.VersionOrNewest(), cluster.VersionOrNewest())
             .Concat(
                 FindLostAccess(previous.Spec, cluster.Spec).Select(cause => new Hazard(RiskClass.AccessLoss, cause))
             );
+    }
 
-    private static IEnumerable<Hazard> RateConfig(KafkaClusterSpec previous, KafkaClusterSpec spec)
+    /// <summary>Rates the correction of the values that were set directly in Kafka.</summary>
+    public static IEnumerable<Hazard> Of(ClusterEffect.Reconfigure effect, KafkaCluster cluster, RiskContext context)
     {
-        var before = CleanupChange.ConfigOf(previous.Config);
-        var after = CleanupChange.ConfigOf(spec.Config);
-        var defaults = new CleanupChange(SettingRisks.DefaultsOf(before), SettingRisks.DefaultsOf(after))
-        {
-            AreDefaults = true,
-        };
-        foreach (var hazard in Hazard.Combine(SettingRisks.Of(defaults)))
-            yield return hazard with
+        var live = context.FindLive(cluster.Key) as KafkaCluster ?? cluster;
+        var desired = SettingComparison.ConfigOf(cluster.Spec.Config);
+        var version = cluster.VersionOrNewest();
+        return from change in effect.Changes
+            where change.Before is not null && change.Before != live.Settings().Text(change.Name)
+            where BrokerSettingRisks.IsRated(change.Name)
+            let active = new Dictionary<string, string>(desired, StringComparer.Ordinal)
             {
-                Cause = $"the topic defaults {hazard.Cause}",
-            };
-
-        // A group whose offsets have expired starts at the end of each partition by default.
-        before.TryAdd(OffsetsRetention, DefaultOffsetsRetention);
-        after.TryAdd(OffsetsRetention, DefaultOffsetsRetention);
-        if (new CleanupChange(before, after).DescribeIfLowered(OffsetsRetention) is { } retention)
-            yield return new Hazard(RiskClass.SkippedRecords, retention);
+                [change.Name] = change.Before!,
+            }
+            from hazard in BrokerSettingRisks.Of(new SettingComparison(active, desired), version, version)
+            select hazard;
     }
 
     private static IEnumerable<string> FindLostAccess(KafkaClusterSpec previous, KafkaClusterSpec spec)
@@ -46,8 +43,8 @@ internal static class ClusterRisks
             var listener = ListenersOf(spec).FirstOrDefault(other => other.Name == old.Name);
             if (listener is null)
                 yield return $"the removal of listener {old.Name}";
-            else if (ConnectionOf(listener) != ConnectionOf(old))
-                yield return $"another port, type, TLS setting or authentication of listener {old.Name}";
+            else if (ListenerRisks.FindLostAccess(old, listener) is { } cause)
+                yield return $"{cause} of listener {old.Name}";
         }
 
         if (spec.Authorization is not { } authorization)
@@ -60,8 +57,4 @@ internal static class ClusterRisks
 
     private static IReadOnlyList<Listener> ListenersOf(KafkaClusterSpec spec) =>
         spec.Listeners.Count == 0 ? [Listener.Plain] : spec.Listeners;
-
-    /// <summary>Returns what the configuration of a client must match.</summary>
-    private static (int, ListenerType, bool, ListenerAuthenticationType?) ConnectionOf(Listener listener) =>
-        (listener.Port, listener.Type, listener.Tls, listener.Authentication?.Type);
 }

@@ -86,6 +86,9 @@ public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>, IHeldKi
         ObservedState observed
     ) => ConnectPlanning.Plan(difference, resource, observed);
 
+    protected override IEnumerable<Hazard> RateSpec(KafkaConnect previous, KafkaConnect resource) =>
+        ConnectRisks.Between(previous.Spec, resource.Spec);
+
     protected override StatelessPods PodsOf(KafkaConnect resource) => resource.Spec;
 
     protected override KafkaConnect WithPodCount(KafkaConnect resource, int replicas) =>

@@ -103,8 +103,13 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ParentOf(live) is { } parent && observed.Connectors.ContainsKey(parent);
 
-    internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, ObservedState observed) =>
+    internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
         ConnectorRisks.Between((KafkaConnector)previous, (KafkaConnector)desired);
+
+    internal override IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) =>
+        effect is ConnectorEffect.ConfigureConnector configure
+            ? ConnectorRisks.Of(configure, (KafkaConnector)resource, context.Observed)
+            : [];
 
     protected override bool IsDeletionProtected(KafkaConnector resource) => resource.Spec.DeletionProtection;
 

@@ -2,31 +2,47 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
-/// <summary>Rates what a new manifest of a connector means for the records that it copies. Pure.</summary>
+/// <summary>Rates what a change of a connector means for the records that it copies. Pure.</summary>
 internal static class ConnectorRisks
 {
-    /// <summary>The settings with which a connector passes over records.</summary>
-    private static readonly (string Key, string Value)[] SkippingSettings =
-    [
-        ("errors.tolerance", "all"),
-        ("consumer.override.auto.offset.reset", "latest"),
-    ];
-
     public static IEnumerable<Hazard> Between(KafkaConnector previous, KafkaConnector connector)
     {
-        if (previous.Spec.State == ConnectorState.Running && connector.Spec.State != ConnectorState.Running)
-            yield return new Hazard(RiskClass.Availability, $"the state {Print.EnumValue(connector.Spec.State)}");
-        foreach (var (key, value) in SkippingSettings)
+        foreach (var hazard in RateState(previous.Spec.State, connector.Spec.State))
+            yield return hazard;
+
+        var settings = new SettingComparison(ConnectorConfig.Of(previous), ConnectorConfig.Of(connector));
+        foreach (
+            var hazard in ConnectorSettingRisks.Of(
+                settings,
+                settings.ChangedKeys.Where(key => !connector.Preserves(key))
+            )
+        )
+            yield return hazard;
+
+        // Kafka Connect replaces the whole configuration, which drops a key that is no longer preserved.
+        foreach (var key in previous.Spec.PreservedConfig ?? [])
         {
-            if (Has(connector, key, value) && !Has(previous, key, value))
-                yield return new Hazard(RiskClass.SkippedRecords, $"{key}={value}");
+            if (!connector.Preserves(key) && !settings.After.ContainsKey(key))
+                yield return new Hazard(RiskClass.DataLoss, $"the removal of the only copy of {key}");
         }
     }
 
-    private static bool Has(KafkaConnector connector, string key, string value) =>
-        connector.Spec.Config.TryGetValue(key, out var setting)
-        && value.Equals(setting.Text.Trim(), StringComparison.OrdinalIgnoreCase);
+    /// <summary>Rates a new configuration against the one that Kafka Connect reports.</summary>
+    public static IEnumerable<Hazard> Of(
+        ConnectorEffect.ConfigureConnector effect,
+        KafkaConnector connector,
+        ObservedState observed
+    ) =>
+        observed.Connectors.GetValueOrDefault(connector.ConnectKey)?.GetValueOrDefault(effect.Connector) is { } view
+            ? ConnectorSettingRisks.Of(new SettingComparison(view.Config, effect.Config), effect.Changed)
+            : [];
+
+    public static IEnumerable<Hazard> RateState(ConnectorState previous, ConnectorState state) =>
+        previous == ConnectorState.Running && state != ConnectorState.Running
+            ? [new Hazard(RiskClass.Availability, $"the state {Print.EnumValue(state)}")]
+            : [];
 }

@@ -77,6 +77,9 @@ public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKin
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ParentOf(live) is { } parent && observed.ViewsOf<MirrorConnectorViews>().ContainsKey(parent);
 
+    internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
+        MirrorRisks.Between(((KafkaMirror)previous).Spec, ((KafkaMirror)desired).Spec);
+
     protected override bool IsDeletionProtected(KafkaMirror resource) => resource.Spec.DeletionProtection;
 
     private protected override Change? Plan(

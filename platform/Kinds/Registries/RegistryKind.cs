@@ -65,6 +65,11 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHel
         ObservedState observed
     ) => KarapacePlanning.Plan(difference, observed);
 
+    protected override IEnumerable<Hazard> RateSpec(SchemaRegistry previous, SchemaRegistry resource) =>
+        HttpServiceRisks
+            .Between(previous.Spec, previous.Spec.Port, resource.Spec, resource.Spec.Port)
+            .Concat(CompatibilityRisks.Between(previous.Spec.Compatibility, resource.Spec.Compatibility));
+
     protected override StatelessPods PodsOf(SchemaRegistry resource) => resource.Spec;
 
     protected override SchemaRegistry WithPodCount(SchemaRegistry resource, int replicas) =>

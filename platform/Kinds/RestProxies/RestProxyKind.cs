@@ -57,6 +57,9 @@ public sealed class RestProxyKind : StatelessKindDefinition<RestProxy>
         ObservedState observed
     ) => KarapacePlanning.Plan(difference, observed);
 
+    protected override IEnumerable<Hazard> RateSpec(RestProxy previous, RestProxy resource) =>
+        HttpServiceRisks.Between(previous.Spec, previous.Spec.Port, resource.Spec, resource.Spec.Port);
+
     protected override StatelessPods PodsOf(RestProxy resource) => resource.Spec;
 
     protected override RestProxy WithPodCount(RestProxy resource, int replicas) =>

@@ -107,6 +107,9 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
         ManifestErrorList errors
     ) => SchemaFiles.Inline(manifest, resolve, errors);
 
+    internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
+        CompatibilityRisks.Between(((Schema)previous).Spec.Compatibility, ((Schema)desired).Spec.Compatibility);
+
     protected override bool IsDeletionProtected(Schema resource) => resource.Spec.DeletionProtection;
 
     private protected override Change? Plan(ResourceDifference difference, Schema resource, ObservedState observed) =>

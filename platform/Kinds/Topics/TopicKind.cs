@@ -162,10 +162,13 @@ public sealed class TopicKind
             : ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
 
     internal override Change CheckInFullPlan(Change change, ObservedState observed) =>
-        KeptSettings.AddTo(TopicRisks.Rate(change, observed), observed, "config");
+        KeptSettings.AddTo(change, observed, "config");
 
-    internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, ObservedState observed) =>
-        TopicRisks.Between((KafkaTopic)previous, (KafkaTopic)desired, observed);
+    internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
+        TopicRisks.Between((KafkaTopic)previous, (KafkaTopic)desired, context);
+
+    internal override IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) =>
+        TopicRisks.Of(effect, (KafkaTopic)resource, context);
 
     protected override bool IsDeletionProtected(KafkaTopic resource) => resource.Spec.DeletionProtection;
 

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Topics;
@@ -13,35 +14,39 @@ namespace GitOpsKafka.Platform.Kinds.Topics;
 /// </summary>
 internal static class TopicRisks
 {
-    /// <summary>Rates the effect that changes the configuration, from what Kafka reports.</summary>
-    public static Change Rate(Change change, ObservedState observed)
-    {
-        if (
-            change is not { Desired.Value: KafkaTopic topic }
-            || change.Effects.OfType<TopicEffect.AlterTopicConfig>().FirstOrDefault() is not { } alter
-            || FindView(topic, observed) is not { } view
-        )
-            return change;
-        return ManifestRisks.WithHazards(change, alter, [.. RateConfig(topic, observed, view.Config, alter.Changes)]);
-    }
+    /// <summary>Rates an effect from what Kafka reports.</summary>
+    public static IEnumerable<Hazard> Of(Effect effect, KafkaTopic topic, RiskContext context) =>
+        effect switch
+        {
+            TopicEffect.AlterTopicConfig alter when FindView(topic, context.Observed) is { } view => RateConfig(
+                topic,
+                context,
+                view.Config,
+                alter.Changes
+            ),
+            TopicEffect.ChangeReplication { To: 1 } change => [SingleReplica(change.From)],
+            _ => [],
+        };
 
     /// <summary>Rates a new manifest, unless Kafka was observed and the effects therefore show its risks.</summary>
-    public static IEnumerable<Hazard> Between(KafkaTopic previous, KafkaTopic topic, ObservedState observed)
+    public static IEnumerable<Hazard> Between(KafkaTopic previous, KafkaTopic topic, RiskContext context)
     {
-        if (FindView(topic, observed) is not null)
+        if (FindView(topic, context.Observed) is not null)
             yield break;
-        if (topic.Spec.Partitions > previous.Spec.Partitions)
-            yield return new(
-                RiskClass.SkippedRecords,
-                $"partitions {previous.Spec.Partitions} → {topic.Spec.Partitions}"
-            );
-        if (topic.Spec.ReplicationFactor < previous.Spec.ReplicationFactor)
+        var partitions = previous.Spec.Partitions ?? previous.Status?.Partitions;
+        if (topic.Spec.Partitions > partitions)
+            yield return new(RiskClass.SkippedRecords, $"partitions {partitions} → {topic.Spec.Partitions}");
+        if (
+            (previous.Spec.ReplicationFactor ?? previous.Status?.ReplicationFactor) is { } factor
+            && topic.Spec.ReplicationFactor < factor
+        )
         {
-            var factors = $"{previous.Spec.ReplicationFactor} → {topic.Spec.ReplicationFactor}";
-            yield return new(RiskClass.Availability, $"replicationFactor {factors}");
+            yield return new(RiskClass.Availability, $"replicationFactor {factor} → {topic.Spec.ReplicationFactor}");
+            if (topic.Spec.ReplicationFactor == 1)
+                yield return SingleReplica(factor);
         }
 
-        var before = CleanupChange.ConfigOf(previous.Spec.Config);
+        var before = SettingComparison.ConfigOf(previous.Spec.Config);
         var changes = topic.Spec.Config.ToDictionary(
             setting => setting.Key,
             string? (setting) => setting.Value.Text,
@@ -55,38 +60,81 @@ internal static class TopicRisks
                 changes.TryAdd(key, null);
         }
 
-        foreach (var hazard in RateConfig(topic, observed, before, changes))
+        foreach (var hazard in RateConfig(topic, context, before, changes))
             yield return hazard;
     }
+
+    /// <summary>With one replica, the loss of a disk loses records.</summary>
+    private static Hazard SingleReplica(int factor) => new(RiskClass.DataLoss, $"replicationFactor {factor} → 1");
 
     private static TopicView? FindView(KafkaTopic topic, ObservedState observed) =>
         topic.ClusterKey.IsExternalCluster()
             ? ExternalTopicPlanning.StateOf(topic, observed)?.View
             : observed.Topics.GetValueOrDefault(topic.ClusterKey)?.GetValueOrDefault(topic.TopicName);
 
+    /// <summary>
+    /// Rates the topic with the defaults that the commit gives its cluster, and also with the current ones. Changes
+    /// have no order, so the topic can inherit the current defaults until the last broker has restarted.
+    /// </summary>
     /// <param name="changes">The new value of each key. Null removes the override.</param>
     private static IEnumerable<Hazard> RateConfig(
         KafkaTopic topic,
-        ObservedState observed,
+        RiskContext context,
         IReadOnlyDictionary<string, string> overrides,
         IReadOnlyDictionary<string, string?> changes
     )
     {
-        var defaults = new LiveRelatedResources(observed).Find(topic.ClusterKey) is KafkaCluster cluster
-            ? SettingRisks.DefaultsOf(CleanupChange.ConfigOf(cluster.Spec.Config))
-            : [];
-        var before = new Dictionary<string, string>(defaults, StringComparer.Ordinal);
-        foreach (var (key, value) in overrides)
-            before[key] = value;
-        var after = new Dictionary<string, string>(before, StringComparer.Ordinal);
+        var newOverrides = new Dictionary<string, string>(overrides, StringComparer.Ordinal);
         foreach (var (key, value) in changes)
         {
-            if ((value ?? defaults.GetValueOrDefault(key)) is { } effective)
-                after[key] = effective;
+            if (value is null)
+                newOverrides.Remove(key);
             else
-                after.Remove(key);
+                newOverrides[key] = value;
         }
 
-        return SettingRisks.Of(new CleanupChange(before, after));
+        // A change that leaves the configuration of the topic alone does not repeat the risks of its cluster.
+        if (!new SettingComparison(overrides, newOverrides).ChangedKeys.Any())
+            return [];
+
+        var cluster = context.FindCommitted(topic.ClusterKey);
+        var defaults = DefaultsOf(context.FindLive(topic.ClusterKey) ?? cluster);
+        var before = Overlay(defaults, overrides);
+        var interim = new SettingComparison(before, Overlay(defaults, newOverrides));
+        var committed = Overlay(DefaultsOf(cluster), newOverrides);
+        var hazards = Rate(topic, new SettingComparison(before, committed));
+        var transient = Hazard
+            .Combine(Rate(topic, interim))
+            .Where(hazard => !hazards.Exists(other => other.Risk == hazard.Risk))
+            .Select(hazard => hazard with { Cause = $"{hazard.Cause} until the cluster has its new defaults" });
+        return hazards.Concat(transient);
+    }
+
+    /// <summary>Kafka never requires more in-sync replicas than a topic has.</summary>
+    private static List<Hazard> Rate(KafkaTopic topic, SettingComparison settings)
+    {
+        if (topic.Spec.ReplicationFactor == 1)
+        {
+            var single = new Dictionary<string, string> { [TopicSettingRisks.MinInSyncReplicas] = "1" };
+            settings = new SettingComparison(Overlay(settings.Before, single), Overlay(settings.After, single));
+        }
+
+        return [.. TopicSettingRisks.Of(settings, areDefaults: false)];
+    }
+
+    private static IReadOnlyDictionary<string, string> DefaultsOf(Resource? parent) =>
+        parent is KafkaCluster cluster
+            ? TopicSettingRisks.DefaultsOf(SettingComparison.ConfigOf(cluster.Spec.Config), cluster.VersionOrNewest())
+            : TopicSettingRisks.AssumedDefaults;
+
+    private static Dictionary<string, string> Overlay(
+        IReadOnlyDictionary<string, string> defaults,
+        IReadOnlyDictionary<string, string> overrides
+    )
+    {
+        var effective = new Dictionary<string, string>(defaults, StringComparer.Ordinal);
+        foreach (var (key, value) in overrides)
+            effective[key] = value;
+        return effective;
     }
 }

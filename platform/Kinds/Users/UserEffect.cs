@@ -63,7 +63,7 @@ public abstract record UserEffect : Effect
         }
 
         public override RiskClass Risk =>
-            UserRisks.CountRestrictions(Added, Removed) > 0 ? RiskClass.AccessLoss : RiskClass.Safe;
+            AclRisks.CountRestrictions(Added, Removed, Added) > 0 ? RiskClass.AccessLoss : RiskClass.Safe;
     }
 
     /// <summary>Names what the finalizer of a deleted KafkaUser removes from Kafka.</summary>

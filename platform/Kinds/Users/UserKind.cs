@@ -98,8 +98,14 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
     internal override Change CheckInFullPlan(Change change, ObservedState observed) =>
         KeptSettings.AddTo(change, observed, "quotas");
 
-    internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, ObservedState observed) =>
-        UserRisks.Between((KafkaUser)previous, (KafkaUser)desired);
+    internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
+        UserRisks.Between((KafkaUser)previous, (KafkaUser)desired, context);
+
+    internal override IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) =>
+        UserRisks.OfNew((KafkaUser)desired, context);
+
+    internal override IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) =>
+        UserRisks.Of(effect, (KafkaUser)resource, context);
 
     protected override bool IsDeletionProtected(KafkaUser resource) => resource.Spec.DeletionProtection;
 

@@ -1,3 +1,7 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rules;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -5,25 +9,88 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
 
-/// <summary>Rates what a new manifest of a user means for its clients. Pure.</summary>
+/// <summary>Rates what a change of a user means for the clients of its cluster. Pure.</summary>
 internal static class UserRisks
 {
-    public static IEnumerable<Hazard> Between(KafkaUser previous, KafkaUser user)
+    private static readonly Hazard LowerQuota = new(RiskClass.Availability, "a lower quota");
+
+    public static IEnumerable<Hazard> Between(KafkaUser previous, KafkaUser user, RiskContext context)
     {
         var before = AclBinding.Of(previous).ToHashSet();
         var after = AclBinding.Of(user).ToHashSet();
-        if (CountRestrictions(after.Except(before), before.Except(after)) is > 0 and var count)
+        if (AclRisks.CountRestrictions(after.Except(before), before.Except(after), after) is > 0 and var count)
             yield return new Hazard(RiskClass.AccessLoss, Print.Count(count, "ACL change"));
+        foreach (var hazard in RateFirstAcl(after.Except(before), user, context))
+            yield return hazard;
         if (FindLostCredential(previous, user) is { } cause)
             yield return new Hazard(RiskClass.AccessLoss, cause);
         if (IsStricter(UserPlanning.ToLimits(previous.Spec.Quotas), UserPlanning.ToLimits(user.Spec.Quotas)))
-            yield return new Hazard(RiskClass.Availability, "a lower quota");
+            yield return LowerQuota;
     }
 
-    /// <summary>Counts the ACL changes that can deny a request that is allowed today.</summary>
-    public static int CountRestrictions(IEnumerable<AclBinding> added, IEnumerable<AclBinding> removed) =>
-        added.Count(acl => acl.Permission == AclPermission.Deny)
-        + removed.Count(acl => acl.Permission == AclPermission.Allow);
+    /// <summary>A user without a credential of its own is a principal whose clients may be running already.</summary>
+    public static IEnumerable<Hazard> OfNew(KafkaUser user, RiskContext context)
+    {
+        if (context.FindLive(user.ClusterKey) is null && !user.ClusterKey.IsExternalCluster())
+            return [];
+        if (user.Spec.Authentication is not { } authentication)
+            return Between(user with { Spec = user.Spec with { Acls = [], Quotas = null } }, user, context);
+
+        var hazards = RateFirstAcl(AclBinding.Of(user), user, context);
+        var replacesPassword =
+            authentication is { Type: ListenerAuthenticationType.ScramSha512, Password: null }
+            && FindView(user, context.Observed)?.Iterations is not null;
+        return replacesPassword
+            ? hazards.Append(new Hazard(RiskClass.AccessLoss, "the replacement of the password that Kafka has"))
+            : hazards;
+    }
+
+    /// <summary>Rates new quotas against those that Kafka reports.</summary>
+    public static IEnumerable<Hazard> Of(Effect effect, KafkaUser user, RiskContext context) =>
+        effect is UserEffect.SetQuotas quotas
+        && FindView(user, context.Observed) is { } view
+        && IsStricter(view.Quotas, quotas.Limits)
+            ? [LowerQuota]
+            : [];
+
+    /// <returns>Null if Kafka was not observed, or has nothing for the user.</returns>
+    private static UserView? FindView(KafkaUser user, ObservedState observed)
+    {
+        var view = user.ClusterKey.IsExternalCluster()
+            ? ExternalUserPlanning.StateOf(user, observed)?.Listing.Users.GetValueOrDefault(user.UserName)
+            : observed.Users.GetValueOrDefault(user.ClusterKey)?.GetValueOrDefault(user.UserName);
+        return view == UserView.None ? null : view;
+    }
+
+    /// <summary>
+    /// With <c>allow.everyone.if.no.acl.found</c>, the first ACL on a resource denies it to all other principals.
+    /// </summary>
+    private static IEnumerable<Hazard> RateFirstAcl(IEnumerable<AclBinding> added, KafkaUser user, RiskContext context)
+    {
+        var resources = added.Select(acl => acl.Resource).Distinct().ToList();
+        if (resources.Count == 0 || !MayAllowEveryone(context.FindLive(user.ClusterKey)))
+            yield break;
+        var guarded = new LiveRelatedResources(context.Observed)
+            .InAllNamespaces(KafkaUser.KindName)
+            .OfType<KafkaUser>()
+            .Where(other => other.ClusterKey == user.ClusterKey)
+            .SelectMany(AclBinding.Of)
+            .Select(acl => acl.Resource)
+            .ToHashSet();
+        if (resources.Find(resource => !guarded.Any(other => AclRisks.Includes(other, resource))) is { } open)
+        {
+            var cause = $"an ACL on {AclBinding.DescribeResource(open)}, which may be open to every client today";
+            yield return new Hazard(RiskClass.AccessLoss, cause);
+        }
+    }
+
+    private static bool MayAllowEveryone(Resource? parent) =>
+        parent switch
+        {
+            KafkaCluster cluster => TenantIsolationRules.AllowsEveryone(cluster),
+            ExternalKafkaCluster external => external.ChecksLockout(),
+            _ => false,
+        };
 
     private static string? FindLostCredential(KafkaUser previous, KafkaUser user)
     {

@@ -1,29 +1,39 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Resources;
+using static GitOpsKafka.Platform.Rules.KafkaSettings.SettingComparison;
 
 namespace GitOpsKafka.Platform.Rules.KafkaSettings;
 
 /// <summary>
 /// Decides whether a change of topic settings lets Kafka delete records sooner. A missing key has an unknown default,
-/// which may be any value. Immutable.
+/// which may be any value. Immutable. Source: <c>UnifiedLog.deleteOldSegments</c>, <c>LogSegment.shouldRoll</c> and
+/// <c>LogCleanerManager</c> of Kafka.
 /// </summary>
-/// <param name="before">The effective settings before the change.</param>
-/// <param name="after">The effective settings after the change.</param>
-internal sealed class CleanupChange(
-    IReadOnlyDictionary<string, string> before,
-    IReadOnlyDictionary<string, string> after
-)
+/// <param name="areDefaults">
+/// Whether these are the defaults of a cluster, whose topics can have any policy and retention.
+/// </param>
+internal sealed class CleanupChange(SettingComparison settings, bool areDefaults)
 {
-    private const string Policy = "cleanup.policy";
+    public const string Policy = "cleanup.policy";
+    public const string TimestampType = "message.timestamp.type";
+
+    private const string Compression = "compression.type";
+    private const string IndexBytes = "segment.index.bytes";
+    private const string IndexInterval = "index.interval.bytes";
+    private const string InternalSegmentBytes = "internal.segment.bytes";
     private const string RemoteStorage = "remote.storage.enable";
+    private const string RetentionBytes = "retention.bytes";
+    private const string SegmentBytes = "segment.bytes";
     private const string SegmentJitter = "segment.jitter.ms";
-    private const string TimestampType = "message.timestamp.type";
-    private const string UncleanElection = "unclean.leader.election.enable";
+    private const string SegmentMs = "segment.ms";
 
-    private static readonly string[] RetentionKeys = ["retention.ms", "retention.bytes"];
+    /// <summary>The size of an entry of the time index, which fills before the offset index.</summary>
+    private const int IndexEntryBytes = 12;
 
-    /// <summary>Kafka deletes and compacts only closed segments, so smaller ones release records sooner.</summary>
-    private static readonly string[] SegmentKeys = ["segment.ms", "segment.bytes", "segment.index.bytes"];
+    /// <summary>The level that zlib uses for its default, -1.</summary>
+    private const int DefaultGzipLevel = 6;
+
+    private static readonly string[] Codecs = ["gzip", "lz4", "zstd"];
+
+    private static readonly string[] RetentionKeys = ["retention.ms", RetentionBytes];
 
     private static readonly string[] CompactionKeys =
     [
@@ -33,96 +43,114 @@ internal sealed class CleanupChange(
         "min.compaction.lag.ms",
     ];
 
-    /// <summary>Whether these are the defaults of a cluster, whose topics can have any policy and retention.</summary>
-    public bool AreDefaults { get; init; }
+    /// <summary>The settings that this class rates.</summary>
+    public static IReadOnlyList<string> Keys { get; } =
+    [
+        .. RetentionKeys,
+        .. CompactionKeys,
+        .. Codecs.Select(LevelOf),
+        Compression,
+        IndexBytes,
+        IndexInterval,
+        InternalSegmentBytes,
+        Policy,
+        RemoteStorage,
+        SegmentBytes,
+        SegmentJitter,
+        SegmentMs,
+        TimestampType,
+    ];
 
-    /// <summary>Returns the values of <c>spec.config</c> as text.</summary>
-    public static Dictionary<string, string> ConfigOf(IReadOnlyDictionary<string, ConfigValue> config) =>
-        config.ToDictionary(entry => entry.Key, entry => entry.Value.Text, StringComparer.Ordinal);
+    /// <summary>Whether the topic may not be compacted before the change, and may be compacted after it.</summary>
+    public bool EnablesCompaction => settings.IsChanged(Policy) && Gains("compact");
 
-    /// <summary>Returns text such as <c>retention.ms 7d → 1h</c>, or null if no record is deleted sooner.</summary>
-    public string? DescribeLoss()
-    {
-        var keys = FindHarmfulKeys().Where(key => before.GetValueOrDefault(key) != after.GetValueOrDefault(key));
-        var changes = keys.Select(Describe).ToList();
-        return changes.Count == 0 ? null : string.Join(", ", changes);
-    }
+    /// <summary>Returns the changed settings that let Kafka delete records sooner. May be empty.</summary>
+    public IEnumerable<string> FindHarmfulKeys() => FindCandidates().Where(settings.IsChanged);
 
-    /// <summary>Returns a setting as <c>key before → after</c> if both values are known and it is lowered.</summary>
-    public string? DescribeIfLowered(string key) => Limit(after, key) < Limit(before, key) ? Describe(key) : null;
-
-    /// <summary>Returns a setting as <c>key before → after</c> if both values are known and it is raised.</summary>
-    public string? DescribeIfRaised(string key) => Limit(after, key) > Limit(before, key) ? Describe(key) : null;
+    private static string LevelOf(string codec) => $"compression.{codec}.level";
 
     /// <returns>Null if the policy is unknown.</returns>
     private static bool? HasPolicy(IReadOnlyDictionary<string, string> config, string policy) =>
-        config.GetValueOrDefault(Policy)?.Split(',', StringSplitOptions.TrimEntries).Contains(policy);
+        Items(config, Policy)?.Contains(policy, StringComparer.OrdinalIgnoreCase);
 
-    /// <returns>Null if the value is unknown. Kafka treats a negative number as no limit.</returns>
-    private static decimal? Limit(IReadOnlyDictionary<string, string> config, string key)
+    private static decimal? SegmentSize(IReadOnlyDictionary<string, string> config) =>
+        Limit(config, InternalSegmentBytes) ?? Limit(config, SegmentBytes);
+
+    private static decimal? Level(IReadOnlyDictionary<string, string> config, string codec)
     {
-        if (
-            !decimal.TryParse(
-                config.GetValueOrDefault(key),
-                NumberStyles.Float,
-                CultureInfo.InvariantCulture,
-                out var limit
-            )
-        )
-            return null;
-        return limit < 0 ? long.MaxValue : limit;
+        var level = Number(config, LevelOf(codec));
+        return codec == "gzip" && level < 0 ? DefaultGzipLevel : level;
     }
 
-    private static bool IsTrue(IReadOnlyDictionary<string, string> config, string key) =>
-        "true".Equals(config.GetValueOrDefault(key)?.Trim(), StringComparison.OrdinalIgnoreCase);
-
-    private static string Format(IReadOnlyDictionary<string, string> config, string key)
+    private IEnumerable<string> FindCandidates()
     {
-        if (!config.TryGetValue(key, out var text))
-            return "default";
-        return Limit(config, key) switch
-        {
-            >= long.MaxValue => "unlimited",
-            { } limit when key.EndsWith(".ms", StringComparison.Ordinal) => Print.Duration((long)limit),
-            { } limit when key.EndsWith(".bytes", StringComparison.Ordinal) => Print.Bytes((long)limit),
-            _ => key == TimestampType ? text : text.ToLowerInvariant(),
-        };
-    }
-
-    private string Describe(string key) => $"{key} {Format(before, key)} → {Format(after, key)}";
-
-    private IEnumerable<string> FindHarmfulKeys()
-    {
-        var hasRetention = AreDefaults || RetentionKeys.Any(key => Limit(after, key) is not >= long.MaxValue);
-        var deletes = AreDefaults || HasPolicy(after, "delete") != false;
-        var compacts = AreDefaults || HasPolicy(after, "compact") != false;
+        var after = settings.After;
+        var hasRetention = areDefaults || RetentionKeys.Any(key => Limit(after, key) is not >= long.MaxValue);
+        // RemoteLogManager applies the retention whatever the policy is.
+        var deletes = areDefaults || HasPolicy(after, "delete") != false || Has(after, RemoteStorage, "true");
+        var compacts = areDefaults || HasPolicy(after, "compact") != false;
         if (Gains("compact") || (Gains("delete") && hasRetention))
             yield return Policy;
 
-        var removesRecords = compacts || (deletes && hasRetention);
-        string[] limits =
+        string[] keys =
         [
-            .. deletes ? RetentionKeys : [],
-            .. compacts ? CompactionKeys : [],
-            .. removesRecords ? SegmentKeys : [],
+            .. deletes ? RetentionKeys.Where(MayFall) : [],
+            .. compacts ? CompactionKeys.Where(MayFall) : [],
+            .. compacts || (deletes && hasRetention) ? FindEarlierRolls() : [],
+            .. deletes && Limit(after, RetentionBytes) < long.MaxValue ? FindWeakerCompression() : [],
         ];
-        foreach (var key in limits.Where(MayFall))
+        foreach (var key in keys)
             yield return key;
 
-        // Kafka subtracts the jitter from segment.ms, and a producer's timestamps can be older than the broker's.
-        if (removesRecords && Limit(after, SegmentJitter) > (Limit(before, SegmentJitter) ?? 0))
-            yield return SegmentJitter;
-        if (removesRecords && before.GetValueOrDefault(TimestampType) is "LogAppendTime")
-            yield return TimestampType;
-
-        // Disabling tiered storage deletes the remote segments, and an unclean election truncates the log.
-        if (IsTrue(before, RemoteStorage) && !IsTrue(after, RemoteStorage))
+        // Disabling tiered storage deletes the remote segments.
+        if (Has(settings.Before, RemoteStorage, "true") && !Has(after, RemoteStorage, "true"))
             yield return RemoteStorage;
-        if (!IsTrue(before, UncleanElection) && IsTrue(after, UncleanElection))
-            yield return UncleanElection;
     }
 
-    private bool Gains(string policy) => HasPolicy(before, policy) != true && HasPolicy(after, policy) != false;
+    /// <summary>Kafka deletes and compacts only closed segments, so earlier rolls release records sooner.</summary>
+    private IEnumerable<string> FindEarlierRolls()
+    {
+        var (before, after) = settings;
+        if (MayFall(SegmentMs))
+            yield return SegmentMs;
+        if ((SegmentSize(after) ?? 0) < (SegmentSize(before) ?? long.MaxValue))
+        {
+            yield return SegmentBytes;
+            yield return InternalSegmentBytes;
+        }
 
-    private bool MayFall(string key) => (Limit(after, key) ?? 0) < (Limit(before, key) ?? long.MaxValue);
+        // A full index closes a segment too. That matters only if it can be full before the segment is.
+        var indexedBytes = (double?)Limit(after, IndexBytes) / IndexEntryBytes * (double?)Limit(after, IndexInterval);
+        var isIndexLargeEnough = !areDefaults && indexedBytes >= (double?)SegmentSize(after);
+        if (!isIndexLargeEnough && MayFall(IndexBytes))
+            yield return IndexBytes;
+        if (!isIndexLargeEnough && MayFall(IndexInterval))
+            yield return IndexInterval;
+
+        // Kafka subtracts the jitter from segment.ms, and a producer's timestamps can be older than the broker's.
+        if (Limit(after, SegmentJitter) > (Limit(before, SegmentJitter) ?? 0))
+            yield return SegmentJitter;
+        if (!Has(before, TimestampType, "CreateTime") && !Has(after, TimestampType, "LogAppendTime"))
+            yield return TimestampType;
+    }
+
+    /// <summary>If records take more space, fewer of them fit into <c>retention.bytes</c>.</summary>
+    private IEnumerable<string> FindWeakerCompression()
+    {
+        var (before, after) = settings;
+        // No other codec is expected to compress better than zstd.
+        if (!Has(before, Compression, "uncompressed") && !Has(after, Compression, "zstd"))
+            yield return Compression;
+        foreach (var codec in Codecs)
+        {
+            if (Has(after, Compression, codec) && Level(after, codec) < Level(before, codec))
+                yield return LevelOf(codec);
+        }
+    }
+
+    private bool Gains(string policy) =>
+        HasPolicy(settings.Before, policy) != true && HasPolicy(settings.After, policy) != false;
+
+    private bool MayFall(string key) =>
+        (Limit(settings.After, key) ?? 0) < (Limit(settings.Before, key) ?? long.MaxValue);
 }

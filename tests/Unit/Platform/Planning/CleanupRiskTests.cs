@@ -1,5 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;
@@ -8,6 +9,7 @@ namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 public sealed class CleanupRiskTests
 {
     private const string Compact = "cleanup.policy=compact";
+    private const string Sized = "retention.bytes=1073741824";
 
     /// <summary>The configuration before and after a commit, and the loss that the plan names.</summary>
     public static TheoryData<string, string, string?> TopicChanges { get; } =
@@ -40,6 +42,23 @@ public sealed class CleanupRiskTests
             { "message.timestamp.type=LogAppendTime", "", "message.timestamp.type LogAppendTime → CreateTime" },
             { "", "message.timestamp.type=LogAppendTime", null },
             { "", "compression.type=zstd", null },
+            { "", "compression.type=uncompressed", null },
+            { Sized, $"{Sized} compression.type=uncompressed", "compression.type producer → uncompressed" },
+            { Sized, $"{Sized} compression.type=zstd", null },
+            {
+                $"{Sized} compression.type=gzip",
+                $"{Sized} compression.type=gzip compression.gzip.level=1",
+                "compression.gzip.level -1 → 1"
+            },
+            { "", "internal.segment.bytes=1024", "internal.segment.bytes default → 1Ki" },
+            { "", "index.interval.bytes=64", "index.interval.bytes 4Ki → 64" },
+            { "", "index.interval.bytes=2048", null },
+            { "", "segment.index.bytes=5242880", null },
+            { "min.insync.replicas=2", "", "min.insync.replicas 2 → 1" },
+            { "min.insync.replicas=3", "min.insync.replicas=2", null },
+            { "flush.messages=1", "", "flush.messages 1 → unlimited" },
+            { "remote.storage.enable=true", "remote.storage.enable=true local.retention.ms=1000", null },
+            { "", "retention.local.target.ms=1000", "the unknown key retention.local.target.ms" },
         };
 
     [Theory]
@@ -87,6 +106,7 @@ public sealed class CleanupRiskTests
     [InlineData("log.retention.hours=24 log.retention.ms=-1", null)]
     [InlineData("log.cleaner.delete.retention.ms=0", "the topic defaults delete.retention.ms 1d → 0ms")]
     [InlineData("num.io.threads=16", null)]
+    [InlineData("log.retention.check.interval.ms=60000", null)]
     public void Lower_default_of_a_cluster_is_data_loss(string config, string? loss)
     {
         var world = new World().Has(World.Cluster()).HasNodesOf(World.Cluster());
@@ -94,6 +114,49 @@ public sealed class CleanupRiskTests
         var change = Assert.Single(world.HasInGit(World.Cluster(config: Json(config))).Plan().Changes);
 
         Assert.Equal((loss, loss is not null), (change.DataLoss, change.Risk == RiskClass.DataLoss));
+    }
+
+    [Theory]
+    [InlineData("log.cleaner.enable=false", "log.cleaner.enable false → true")]
+    [InlineData("log.cleaner.threads=0", "log.cleaner.threads 0 → 1")]
+    [InlineData("log.retention.check.interval.ms=86400000", "log.retention.check.interval.ms 1d → 5m")]
+    public void End_of_a_suspended_cleanup_is_data_loss(string config, string loss)
+    {
+        var live = World.Cluster(config: Json(config));
+        var world = new World().Has(live).HasNodesOf(live).HasInGit(World.Cluster());
+
+        Assert.Equal(loss, Assert.Single(world.Plan().Changes).DataLoss);
+    }
+
+    [Theory]
+    [InlineData("-1", "24", "retention.ms 14d → 1d")]
+    [InlineData("168", "720", "retention.ms 14d → 7d until the cluster has its new defaults")]
+    [InlineData("720", "1440", null)]
+    public void Topic_that_inherits_a_changing_default_is_compared_with_both_values(
+        string before,
+        string after,
+        string? loss
+    )
+    {
+        var world = new World()
+            .Has(World.Cluster(config: Json($"log.retention.hours={before}")))
+            .Has(World.Topic(config: Json("retention.ms=1209600000")))
+            .HasInGit(World.Cluster(config: Json($"log.retention.hours={after}")), World.Topic());
+
+        Assert.Equal(loss, TopicChange(world).DataLoss);
+        Assert.Equal(loss, TopicChange(world.HasTopic("orders.v1", 6, ("retention.ms", "1209600000"))).DataLoss);
+    }
+
+    [Fact]
+    public void Correction_of_a_retention_that_was_raised_on_the_brokers_is_data_loss()
+    {
+        var raised = new BrokerSetting(PerBroker: null, ClusterWide: "-1", Static: null);
+        var cluster = World.Cluster(config: Json("log.retention.ms=3600000"));
+        var world = new World().Has(cluster).HasNodesOf(cluster).HasInGit(cluster);
+
+        world.HasSetting("log.retention.ms", raised, raised, raised);
+
+        Assert.Equal("the topic defaults retention.ms unlimited → 1h", Assert.Single(world.Plan().Changes).DataLoss);
     }
 
     [Theory]

@@ -1,0 +1,32 @@
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Connect;
+
+/// <summary>Rates what a new manifest of a Connect cluster means for its connectors. Pure.</summary>
+internal static class ConnectRisks
+{
+    private const string OffsetReset = "consumer.auto.offset.reset";
+
+    private static readonly string[] Converters = ["header.converter", "key.converter", "value.converter"];
+
+    public static IEnumerable<Hazard> Between(KafkaConnectSpec previous, KafkaConnectSpec spec)
+    {
+        foreach (var plugin in previous.Plugins.ExceptBy(spec.Plugins.Select(kept => kept.Name), old => old.Name))
+            yield return new Hazard(RiskClass.Availability, $"the removal of plugin {plugin.Name}");
+        foreach (var secret in previous.Secrets.ExceptBy(spec.Secrets.Select(kept => kept.Name), old => old.Name))
+            yield return new Hazard(RiskClass.Availability, $"the removal of Secret {secret.Name}");
+        if (previous.BootstrapServers != spec.BootstrapServers || previous.UserRef != spec.UserRef)
+            yield return new Hazard(RiskClass.Availability, "another connection to Kafka");
+
+        var settings = new SettingComparison(
+            SettingComparison.ConfigOf(previous.Config),
+            SettingComparison.ConfigOf(spec.Config)
+        );
+        foreach (var key in Converters.Where(settings.IsChanged))
+            yield return new Hazard(RiskClass.Availability, $"a change of {key}");
+        if (ConnectorSettingRisks.SkipsOnReset(settings, OffsetReset))
+            yield return new Hazard(RiskClass.SkippedRecords, settings.Describe(OffsetReset));
+    }
+}

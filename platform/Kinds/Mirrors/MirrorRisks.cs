@@ -1,0 +1,37 @@
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Mirrors;
+
+/// <summary>Rates what a new manifest of a mirror means for the consumers of its target. Pure.</summary>
+internal static class MirrorRisks
+{
+    private const string OffsetReset = "consumer.auto.offset.reset";
+    private const string RequestSize = "producer.override.max.request.size";
+    private const string DefaultRequestSize = "1048576";
+
+    public static IEnumerable<Hazard> Between(KafkaMirrorSpec previous, KafkaMirrorSpec spec)
+    {
+        foreach (var hazard in ConnectorRisks.RateState(previous.State, spec.State))
+            yield return hazard;
+        if (AllowList.IsNarrowed(previous.Topics, spec.Topics))
+            yield return new Hazard(RiskClass.SkippedRecords, "fewer copied topics");
+        // After a failover, a group without offsets starts at the end by default.
+        if (AllowList.IsNarrowed(previous.Groups, spec.Groups))
+            yield return new Hazard(RiskClass.SkippedRecords, "fewer copied groups");
+
+        var settings = new SettingComparison(ConfigOf(previous), ConfigOf(spec));
+        if (ConnectorSettingRisks.SkipsOnReset(settings, OffsetReset))
+            yield return new Hazard(RiskClass.SkippedRecords, settings.Describe(OffsetReset));
+        if (settings.IsLowered(RequestSize))
+            yield return new Hazard(RiskClass.Availability, settings.Describe(RequestSize));
+    }
+
+    private static Dictionary<string, string> ConfigOf(KafkaMirrorSpec spec)
+    {
+        var config = SettingComparison.ConfigOf(spec.Config);
+        config.TryAdd(RequestSize, DefaultRequestSize);
+        return config;
+    }
+}

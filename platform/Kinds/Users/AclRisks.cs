@@ -1,0 +1,60 @@
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Platform.Kinds.Users;
+
+/// <summary>Finds the ACL changes that remove access. Pure. Source: StandardAuthorizerData of Kafka.</summary>
+internal static class AclRisks
+{
+    /// <summary>Counts the ACL changes that can deny a request that is allowed today.</summary>
+    /// <param name="remaining">ACLs that the user has afterward. One of them can replace a removed ACL.</param>
+    public static int CountRestrictions(
+        IEnumerable<AclBinding> added,
+        IEnumerable<AclBinding> removed,
+        IEnumerable<AclBinding> remaining
+    )
+    {
+        var count = added.Count(acl => acl.Permission == AclPermission.Deny);
+        var allowed = remaining.Where(acl => acl.Permission == AclPermission.Allow).ToLookup(acl => acl.Resource);
+        foreach (var lost in removed.Where(acl => acl.Permission == AclPermission.Allow).GroupBy(acl => acl.Resource))
+        {
+            var wider = allowed.Where(acls => Includes(acls.Key, lost.Key)).SelectMany(acls => acls).ToList();
+            count += lost.Count(acl => !wider.Exists(other => Implies(other, acl)));
+        }
+
+        return count;
+    }
+
+    /// <summary>Returns whether the first pattern matches every resource that the second one matches.</summary>
+    public static bool Includes(AclResource wide, AclResource narrow)
+    {
+        if (wide.Type != narrow.Type)
+            return false;
+        if (wide == narrow || IsWildcard(wide))
+            return true;
+        return wide.PatternType == AclPatternType.Prefixed
+            && !IsWildcard(narrow)
+            && narrow.Name!.StartsWith(wide.Name!, StringComparison.Ordinal);
+    }
+
+    private static bool IsWildcard(AclResource resource) =>
+        resource is { PatternType: AclPatternType.Literal, Name: AclBinding.Wildcard };
+
+    private static bool Implies(AclBinding wide, AclBinding narrow) =>
+        (wide.Host == AclBinding.Wildcard || wide.Host == narrow.Host)
+        && (
+            wide.Operation == narrow.Operation
+            || (wide.Operation, narrow.Operation)
+                is
+                    (AclOperation.All, _)
+                    or
+                    (
+                        AclOperation.Read
+                            or AclOperation.Write
+                            or AclOperation.Delete
+                            or AclOperation.Alter,
+                        AclOperation.Describe
+                    )
+                    or
+                    (AclOperation.AlterConfigs, AclOperation.DescribeConfigs)
+        );
+}

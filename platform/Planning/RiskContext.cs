@@ -1,0 +1,15 @@
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>What the rating of a change knows besides the changed resource. Immutable.</summary>
+/// <param name="Revision">The revision that is planned; null for a single write, as in the webhook.</param>
+internal sealed record RiskContext(ObservedState Observed, Revision? Revision)
+{
+    /// <returns>Null if the resource does not exist or is unreadable.</returns>
+    public Resource? FindLive(ResourceKey key) => new LiveRelatedResources(Observed).Find(key);
+
+    /// <summary>Returns the resource as it will be after the revision is applied, or null if it is unknown.</summary>
+    public Resource? FindCommitted(ResourceKey key) =>
+        Revision?.Resources.GetValueOrDefault(key)?.Value ?? FindLive(key);
+}
