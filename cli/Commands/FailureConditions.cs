@@ -23,6 +23,7 @@ internal static class FailureConditions
         ("restart", (plan, _) => HasRisk(plan, RiskClass.Restart)),
         ("warning", (_, notices) => notices.Warnings.Count > 0),
         ("unknown", (_, notices) => notices.Unknown.Count > 0),
+        ("unchecked", (_, notices) => notices.Unchecked.Count > 0),
     ];
 
     private static string Names => string.Join(", ", All.Select(condition => condition.Name));

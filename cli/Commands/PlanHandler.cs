@@ -52,6 +52,8 @@ internal sealed class PlanHandler(CliServices services)
             services.Console.Warn($"the webhook will deny {denial}");
         foreach (var rejection in notices.Rejections)
             services.Console.Warn($"Kafka will reject {rejection}");
+        foreach (var risk in notices.Unchecked)
+            services.Console.Note($"not checked: {risk}{(request.WithKafka ? "" : "; add --with-kafka")}");
         if (revision.Skipped > 0)
             services.Console.Note($"{Print.Count(revision.Skipped, "document")} skipped");
         if (IsPartial(request) && request.Prune is null)

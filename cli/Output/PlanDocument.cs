@@ -38,6 +38,9 @@ internal sealed record PlanDocument(
     /// <summary>The servers whose query failed, each with the cause.</summary>
     public IReadOnlyList<string> Unknown { get; init; } = [];
 
+    /// <summary>The risks that could not be rated, because they depend on a server that was not queried.</summary>
+    public IReadOnlyList<string> Unchecked { get; init; } = [];
+
     public static PlanDocument Of(Plan plan, Revision revision, PlanBackups backups, PlanNotices notices) =>
         new(
             plan.Id,
@@ -53,6 +56,7 @@ internal sealed record PlanDocument(
             Rejections = notices.Rejections,
             Warnings = notices.Warnings,
             Unknown = notices.Unknown,
+            Unchecked = notices.Unchecked,
             Outstanding = plan.Outstanding.Select(OutstandingEntry.Of),
         };
 

@@ -40,6 +40,7 @@ internal static class PlanMarkdown
             .. notices.Denials.Select(denial => $"- **The webhook will deny** {MarkdownText.Span(denial)}\n"),
             .. notices.Rejections.Select(rejection => $"- **Kafka will reject** {MarkdownText.Span(rejection)}\n"),
             .. changes.Where(change => LabelOf(change) is not null).Select(change => AttentionItem(change, describe)),
+            .. notices.Unchecked.Select(risk => $"- **Not checked:** {MarkdownText.Span(risk)}\n"),
             .. notices.Warnings.Select(warning => $"- **Warning:** {MarkdownText.Span(warning)}\n"),
         ];
         text.Append(Section("Needs attention", attention, attention.Count, "item", MaxAttentionBytes));

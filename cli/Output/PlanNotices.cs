@@ -19,6 +19,9 @@ internal sealed record PlanNotices(
     public IReadOnlyDictionary<ResourceKey, ChangePreview> Previews { get; init; } =
         new Dictionary<ResourceKey, ChangePreview>();
 
+    /// <summary>The risks that could not be rated, because they depend on a server that was not queried.</summary>
+    public IReadOnlyList<string> Unchecked { get; init; } = [];
+
     /// <summary>What Kafka will reject, sorted by resource.</summary>
     public IReadOnlyList<string> Rejections =>
         [
@@ -40,7 +43,10 @@ internal sealed record PlanNotices(
                 (change, violation) => (change.Key, Violation: violation)
             )
             .ToLookup(entry => entry.Violation.Severity, entry => $"{entry.Key}: {entry.Violation}");
-        return new PlanNotices([.. violations[Severity.Deny]], [.. violations[Severity.Warn]], unknown);
+        return new PlanNotices([.. violations[Severity.Deny]], [.. violations[Severity.Warn]], unknown)
+        {
+            Unchecked = [.. UncheckedChanges.Of(plan, revision, observed)],
+        };
     }
 
     /// <returns>Null unless the change can destroy records, and Kafka has counted them.</returns>

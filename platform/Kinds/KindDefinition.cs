@@ -64,6 +64,12 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>Whether a resource that violates the rules can be planned to show its effects. Default true.</summary>
     internal virtual bool CanPlanInvalid => true;
 
+    /// <summary>
+    /// What a new resource can destroy if its object already exists in the server, as a sentence without a period. Null
+    /// if it destroys nothing, which is the default.
+    /// </summary>
+    internal virtual string? AdoptionRisk => null;
+
     /// <summary>Returns which concurrency limit applies to a change with these deltas.</summary>
     public abstract ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas);
 

@@ -71,6 +71,8 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
             .. ConnectorLoopRules.All,
         ];
 
+    internal override string AdoptionRisk => "its configuration is replaced";
+
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
 
     public object? SelectView(Resource resource, ObservedState observed)

@@ -90,6 +90,8 @@ public sealed class TopicKind
             .. TieredStorageRules.All,
         ];
 
+    internal override string AdoptionRisk => "its new configuration can delete records";
+
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) =>
         deltas.Any(delta => delta.Path.EndsWith(".replicationFactor", StringComparison.Ordinal))
             ? ConcurrencyClass.DataMove

@@ -64,6 +64,8 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
             .. TenantUserRules.All,
         ];
 
+    internal override string AdoptionRisk => "its password, ACLs and quotas are replaced";
+
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 
     public object? SelectView(Resource resource, ObservedState observed)

@@ -57,6 +57,34 @@ public sealed class PlanFailureTests : IDisposable
         Assert.Equal(1, result.Code);
     }
 
+    [Theory]
+    [InlineData("text")]
+    [InlineData("markdown")]
+    [InlineData("json")]
+    public async Task New_topic_is_not_called_safe_without_Kafka(string format)
+    {
+        var result = await PlanAsync(
+            World.Topic("orders.v2", config: OneMinute),
+            "--prune=false",
+            "--fail-on=unchecked",
+            $"--output={format}"
+        );
+
+        Assert.Equal(3, result.Code);
+        Assert.Contains(
+            "may already have the object of a new KafkaTopic (orders.v2)",
+            format == "text" ? result.Error : result.Output
+        );
+    }
+
+    [Fact]
+    public async Task Update_of_a_topic_is_checked_without_Kafka()
+    {
+        var result = await PlanAsync(World.Topic(config: OneMinute), "--fail-on=unchecked");
+
+        Assert.Equal(1, result.Code);
+    }
+
     [Fact]
     public async Task New_topic_is_validated_against_a_cluster_that_is_not_in_the_input()
     {

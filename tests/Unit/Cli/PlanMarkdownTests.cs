@@ -64,6 +64,8 @@ public sealed class PlanMarkdownTests : IDisposable
                 "- **Blocked:** delete `KafkaTopic/streaming/orders.v1`",
                 "- **Data loss:** delete `KafkaTopic/streaming/removed`",
                 "- **Nodes restart:** update `KafkaCluster/streaming/orders`",
+                "- **Not checked:** `KafkaCluster/streaming/orders may already have the object of a new KafkaTopic "
+                    + "(added), in which case its new configuration can delete records`",
                 "<details><summary><code>! delete KafkaTopic/streaming/orders.v1</code> <b>Blocked</b></summary>",
                 "<details><summary><code>- delete KafkaTopic/streaming/removed</code> <b>Data loss</b></summary>",
                 "<details><summary><code>~ update KafkaCluster/streaming/orders</code> <b>Nodes restart</b></summary>",

@@ -1,0 +1,53 @@
+using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>
+/// Finds the changes whose risks depend on a server that was not observed. Rating them would make every new topic a
+/// data loss, and calling them safe would be a claim without evidence. Pure.
+/// </summary>
+public static class UncheckedChanges
+{
+    private const int MaxListedNames = 5;
+
+    /// <summary>Returns one sentence for each server and cause. May be empty.</summary>
+    public static IEnumerable<string> Of(Plan plan, Revision revision, ObservedState observed) =>
+        FindAdoptions(plan, observed).Concat(FindNewPermissions(plan, revision, observed));
+
+    private static IEnumerable<string> FindAdoptions(Plan plan, ObservedState observed) =>
+        from change in plan.Changes
+        where change is { Operation: ChangeOperation.Create, Desired.IsUnmanaged: false }
+        let kind = ResourceKinds.Get(change.Key.Kind)
+        where kind.AdoptionRisk is not null && !kind.IsServerObserved(change.Desired!.Manifest, observed)
+        let parent = kind.ParentOf(change.Desired!.Value)
+        where parent is not null && MayExist(parent, observed)
+        where !Declarations.FindOthers(change.Desired!.Value, observed).Any()
+        group change.Key by (Parent: parent, Kind: kind) into created
+        select $"{created.Key.Parent} may already have the object of a new {created.Key.Kind.Name} "
+            + $"({List([.. created])}), in which case {created.Key.Kind.AdoptionRisk}";
+
+    private static IEnumerable<string> FindNewPermissions(Plan plan, Revision revision, ObservedState observed) =>
+        from change in plan.Changes
+        where change.Blocked is null && ResourceKinds.Get(change.Key.Kind).MustPrecedeDependents(change, observed)
+        let count = revision.Resources.Values.Count(desired =>
+            ResourceKinds.ParentOf(desired.Manifest) == change.Key
+            && !ResourceKinds.Get(desired.Key.Kind).IsServerObserved(desired.Manifest, observed)
+        )
+        where count > 0
+        select $"the commit changes what {change.Key} allows, so GitOpsKafka may revert the drift of "
+            + Print.Count(count, "resource");
+
+    /// <summary>A server whose pods the plan creates is empty, but an external one is not.</summary>
+    private static bool MayExist(ResourceKey server, ObservedState observed) =>
+        ResourceKinds.Get(server.Kind) is not IWorkloadKind
+        || observed.Find(ResourceKinds.ObjectOf(server)) is not null;
+
+    private static string List(List<ResourceKey> keys)
+    {
+        var listed = string.Join(", ", keys.Take(MaxListedNames).Select(key => key.Name));
+        return keys.Count > MaxListedNames ? $"{listed} and {keys.Count - MaxListedNames} more" : listed;
+    }
+}
