@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Cli.Install;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -12,7 +13,8 @@ namespace GitOpsKafka.Cli.Run;
 
 /// <summary>
 /// Provides the <see cref="RepositoryConfigMap"/> while <c>run</c> is running, as an installation does. Without it, no
-/// command could see a rejected commit or reach the source. It never deletes an installation's ConfigMap.
+/// command could see a rejected commit or reach the source. It never deletes the ConfigMap of an installation or of
+/// another process.
 /// </summary>
 /// <param name="watchedNamespaces">The watched namespaces, separated by commas; null for all namespaces.</param>
 internal sealed class RepositoryStatusStore(IKubernetesApi api, CliConsole console, string? watchedNamespaces)
@@ -37,8 +39,10 @@ internal sealed class RepositoryStatusStore(IKubernetesApi api, CliConsole conso
 
         try
         {
-            if (await api.GetAsync(Key, cancellationToken) is null)
+            if (await api.GetAsync(Key, cancellationToken) is not { } live)
                 await CreateConfigMapAsync(cancellationToken);
+            else if (IsAbandoned(live))
+                await AdoptAsync(live, cancellationToken);
         }
         catch (KubernetesApiException failure)
         {
@@ -63,21 +67,34 @@ internal sealed class RepositoryStatusStore(IKubernetesApi api, CliConsole conso
         }
     }
 
+    private static bool IsDisposable(KubeObject live) =>
+        live.Annotation(MetadataKeys.RunBy) == RunProcess.Current && !Suspension.IsAnnotated(live) && IsFromRun(live);
+
+    /// <summary>Earlier releases did not record the process.</summary>
+    private static bool IsAbandoned(KubeObject live) =>
+        IsFromRun(live) && (live.Annotation(MetadataKeys.RunBy) is not { } process || RunProcess.HasExited(process));
+
     /// <summary>
     /// A create has the field manager of the user agent. Any tool that has installed or adopted the ConfigMap has left
     /// another one.
     /// </summary>
-    private static bool IsDisposable(KubeObject live)
+    private static bool IsFromRun(KubeObject live)
     {
         var entries = live.ToNode()["metadata"]!["managedFields"]?.AsArray() ?? [];
         var managers = entries.Select(entry => (string?)entry!["manager"] ?? "").ToList();
-        return !Suspension.IsAnnotated(live)
-            && managers.Contains(MetadataKeys.FieldManager)
+        return managers.Contains(MetadataKeys.FieldManager)
             && managers.TrueForAll(manager =>
                 manager is MetadataKeys.FieldManager or MetadataKeys.StatusManager
                 || manager.StartsWith(CliManagerPrefix, StringComparison.Ordinal)
             );
     }
+
+    private Task<KubeObject> AdoptAsync(KubeObject live, CancellationToken cancellationToken) =>
+        api.ApplyAsync(
+            live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = CreateAnnotations() }),
+            new ApplyOptions(MetadataKeys.FieldManager),
+            cancellationToken
+        );
 
     private async Task CreateConfigMapAsync(CancellationToken cancellationToken)
     {
@@ -86,6 +103,7 @@ internal sealed class RepositoryStatusStore(IKubernetesApi api, CliConsole conso
             ["name"] = Key.Name,
             ["namespace"] = Namespace,
             ["labels"] = new JsonObject { [MetadataKeys.Cluster] = RepositoryConfigMap.ClusterLabel },
+            ["annotations"] = CreateAnnotations(),
         };
         var configMap = Render(Key.Type, metadata);
         try
@@ -94,10 +112,26 @@ internal sealed class RepositoryStatusStore(IKubernetesApi api, CliConsole conso
         }
         catch (KubernetesApiException missing) when (missing.Status == HttpStatusCode.NotFound)
         {
-            var @namespace = Render(ResourceType.Namespaces, new JsonObject { ["name"] = Namespace });
-            await api.CreateAsync(@namespace, cancellationToken);
+            await api.CreateAsync(RenderNamespace(), cancellationToken);
             await api.CreateAsync(configMap, cancellationToken);
         }
+    }
+
+    private static JsonObject CreateAnnotations() => new() { [MetadataKeys.RunBy] = RunProcess.Current };
+
+    /// <summary>
+    /// Without these labels, <c>install</c> would take the namespace for the user's and omit its Pod Security labels,
+    /// and <c>uninstall</c> would not delete it.
+    /// </summary>
+    private static KubeObject RenderNamespace()
+    {
+        var metadata = new JsonObject
+        {
+            ["name"] = Namespace,
+            ["labels"] = new JsonObject { [MetadataKeys.Operator] = "true" },
+        };
+        InstallLabels.AddTo(metadata, Namespace);
+        return Render(ResourceType.Namespaces, metadata);
     }
 
     private static KubeObject Render(ResourceType type, JsonObject metadata) =>

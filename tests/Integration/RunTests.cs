@@ -1,6 +1,11 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Cli.Run;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Unit.Tracing;
+using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration;
 
@@ -116,10 +121,15 @@ public sealed class RunTests
         Assert.Contains("was rejected", reconcile.Output + reconcile.Error, StringComparison.Ordinal);
         Assert.Contains("RevisionRejected", (await CliAsync("status", "-A")).Output, StringComparison.Ordinal);
 
+        Assert.True(await ConfigMapOutlivesAnotherRunAsync(controlPlane), "the ConfigMap of a live process is kept");
+
         Assert.True(await run.StopAsync(None), run.Log);
         Assert.Equal(0, run.ExitCode);
         var left = await controlPlane.Kubectl.RunAsync(None, "get", "configmaps", "--namespace", "gitopskafka");
         Assert.DoesNotContain("gitopskafka-repository", left.EnsureSuccess().Output, StringComparison.Ordinal);
+        const string Labels = "--selector=gitopskafka.io/operator=true,app.kubernetes.io/managed-by=gitopskafka-cli";
+        Assert.Equal("namespace/gitopskafka", await controlPlane.Kubectl.GetAsync(None, "get", "ns", Labels, "-oname"));
+        await AssertOnlyAbandonedConfigMapsAreDeletedAsync(controlPlane);
 
         Task<ToolRun> CliAsync(params string[] arguments) =>
             ToolRun.RunAsync(
@@ -127,5 +137,51 @@ public sealed class RunTests
                 [Checkout.GetProgramPath("cli"), .. arguments, "--kubeconfig", controlPlane.KubeconfigPath],
                 None
             );
+    }
+
+    private static async Task AssertOnlyAbandonedConfigMapsAreDeletedAsync(ControlPlane controlPlane)
+    {
+        // Process IDs on Linux and macOS are far below this one.
+        const string Exited = "2000000000";
+        (string Annotations, bool IsKept)[] cases =
+        [
+            ("", false),
+            ($"gitopskafka.io/run-by: {Environment.MachineName}/{Exited}", false),
+            ($"gitopskafka.io/run-by: another-laptop/{Exited}", true),
+        ];
+        foreach (var (annotations, isKept) in cases)
+        {
+            var manifest = $$"""
+                apiVersion: v1
+                kind: ConfigMap
+                metadata:
+                  name: gitopskafka-repository
+                  namespace: gitopskafka
+                  labels: {gitopskafka.io/cluster: repository.gitopskafka}
+                  annotations: { {{annotations}} }
+                """;
+            string[] create = ["create", "--field-manager=gitopskafka", "-f", "-"];
+            (await controlPlane.Kubectl.RunAsync(manifest, None, create)).EnsureSuccess();
+
+            Assert.Equal((annotations, isKept), (annotations, await ConfigMapOutlivesAnotherRunAsync(controlPlane)));
+        }
+    }
+
+    /// <summary>Does what <c>run</c> does when it starts and stops, as the process of the test.</summary>
+    private static async Task<bool> ConfigMapOutlivesAnotherRunAsync(ControlPlane controlPlane)
+    {
+        using var api = new KubernetesHttpApi(
+            Options.Create(new KubernetesApiOptions { Kubeconfig = controlPlane.KubeconfigPath }),
+            TimeProvider.System,
+            new Random()
+        );
+        using var warnings = new StringWriter();
+        var store = new RepositoryStatusStore(api, new CliConsole(warnings, warnings), null);
+
+        await store.CreateAsync(None);
+        await store.DeleteAsync(None);
+
+        Assert.Equal("", warnings.ToString());
+        return await api.GetAsync(RepositoryConfigMap.KeyIn("gitopskafka"), None) is not null;
     }
 }

@@ -147,6 +147,11 @@ internal static class AnnotationsPage
         ["gitopskafka.io/rack", "Kafka pod", "The rack of the Kubernetes node that runs the pod."],
         ["gitopskafka.io/rejected-config", "ConfigMap of the brokers", "The configuration that Kafka last rejected."],
         [
+            "gitopskafka.io/run-by",
+            "ConfigMap `gitopskafka-repository`",
+            "The host name and process ID of the `gitopskafka run` process that deletes the ConfigMap when it stops.",
+        ],
+        [
             "gitopskafka.io/scaling",
             "KafkaCluster",
             "The lowest desired and the highest actual broker count, such as `3-5`, until partitions have "

@@ -1,0 +1,32 @@
+using System.Diagnostics;
+using System.Globalization;
+
+namespace GitOpsKafka.Cli.Run;
+
+/// <summary>Identifies a process of <c>gitopskafka run</c> as <c>HOST/PID</c>.</summary>
+internal static class RunProcess
+{
+    private static readonly string HostPrefix = $"{Environment.MachineName}/";
+
+    public static string Current { get; } = HostPrefix + Environment.ProcessId.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>Returns whether the process is known to have exited, which is unknown for another machine.</summary>
+    public static bool HasExited(string identity)
+    {
+        if (
+            !identity.StartsWith(HostPrefix, StringComparison.Ordinal)
+            || !int.TryParse(identity.AsSpan(HostPrefix.Length), CultureInfo.InvariantCulture, out var id)
+        )
+            return false;
+        try
+        {
+            using var process = Process.GetProcessById(id);
+            return false;
+        }
+        catch (ArgumentException)
+        {
+            // This is how .NET reports that no process has the ID.
+            return true;
+        }
+    }
+}
