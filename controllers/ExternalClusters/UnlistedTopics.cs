@@ -9,7 +9,7 @@ namespace GitOpsKafka.Controllers.ExternalClusters;
 /// </summary>
 internal static class UnlistedTopics
 {
-    /// <summary>Requests the expected topics that the listing lacks, and adds those that are unreadable.</summary>
+    /// <summary>Requests the expected topics that the listing lacks, and adds those that exist.</summary>
     public static async Task<TopicListing> AddAsync(
         IKafkaAdmin admin,
         TopicListing listing,
@@ -20,17 +20,20 @@ internal static class UnlistedTopics
         var unlisted = expected
             .Where(name => !listing.Topics.ContainsKey(name) && !listing.Unreadable.ContainsKey(name))
             .ToList();
-        var rejections = await Task.WhenAll(
-            unlisted.Select(name => FindRejectionAsync(admin, name, cancellationToken))
-        );
-        var unreadable = unlisted
-            .Zip(rejections)
-            .Where(topic => topic.Second is not null)
-            .Select(topic => KeyValuePair.Create(topic.First, topic.Second!));
-        return listing with { Unreadable = listing.Unreadable.SetItems(unreadable) };
+        var results = await Task.WhenAll(unlisted.Select(name => DescribeAsync(admin, name, cancellationToken)));
+        foreach (var (name, (view, rejection)) in unlisted.Zip(results))
+        {
+            // The broker that answered the listing may not have known the topic yet.
+            if (view is not null)
+                listing = listing with { Topics = listing.Topics.SetItem(name, view) };
+            if (rejection is not null)
+                listing = listing with { Unreadable = listing.Unreadable.SetItem(name, rejection) };
+        }
+
+        return listing;
     }
 
-    private static async Task<KafkaAdminException?> FindRejectionAsync(
+    private static async Task<(TopicView? View, KafkaAdminException? Rejection)> DescribeAsync(
         IKafkaAdmin admin,
         string topic,
         CancellationToken cancellationToken
@@ -38,12 +41,11 @@ internal static class UnlistedTopics
     {
         try
         {
-            await admin.DescribeTopicsAsync([topic], cancellationToken);
-            return null;
+            return ((await admin.DescribeTopicsAsync([topic], cancellationToken)).GetValueOrDefault(topic), null);
         }
         catch (KafkaAdminException rejection) when (rejection.IsRejection)
         {
-            return rejection;
+            return (null, rejection);
         }
     }
 }

@@ -105,9 +105,6 @@ public sealed class DeclaredObjects
         );
     }
 
-    private static string[] AddressesOf(string bootstrapServers) =>
-        bootstrapServers.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-
     private void Add(Resource resource)
     {
         switch (resource)
@@ -147,8 +144,8 @@ public sealed class DeclaredObjects
         resource.TryParentKey() is { } parent && _aliases.ContainsKey(parent) && _related.MayBeEntitled(resource);
 
     /// <summary>
-    /// Workers that connect by address reveal no cluster ID, and they may use another listener. So they also count if
-    /// they are in the namespace of the cluster resource.
+    /// Workers that connect by address reveal no cluster ID, so they count if they are in the namespace of the cluster
+    /// resource. The address is no evidence, because a tenant could name it to hide the topics of other teams.
     /// </summary>
     private bool UsesServer(KafkaConnect connect)
     {
@@ -156,13 +153,7 @@ public sealed class DeclaredObjects
         if (connect.Spec.ClusterRef is { } reference)
             return _aliases.ContainsKey(ResourceKey.Of(KafkaCluster.KindName, @namespace, reference.Name));
 
-        var addresses = AddressesOf(connect.Spec.BootstrapServers ?? "");
-        return _aliases
-            .Values.OfType<ExternalKafkaCluster>()
-            .Any(cluster =>
-                cluster.Metadata.Namespace == @namespace
-                || AddressesOf(cluster.Spec.Connection.BootstrapServers).Any(address => addresses.Contains(address))
-            );
+        return _aliases.Values.OfType<ExternalKafkaCluster>().Any(cluster => cluster.Metadata.Namespace == @namespace);
     }
 
     /// <summary>

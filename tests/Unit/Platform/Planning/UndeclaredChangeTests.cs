@@ -210,7 +210,7 @@ public sealed class UndeclaredChangeTests
     [Fact]
     public void Internal_topics_throttles_and_Connect_topics_are_not_reported()
     {
-        Apply("KafkaConnect/apps/etl", """ "bootstrapServers": "127.0.0.1:9092" """);
+        Apply("KafkaConnect/streaming/etl", """ "bootstrapServers": "127.0.0.1:9092" """);
         SetTopic("orders");
         Scan();
 
@@ -220,6 +220,17 @@ public sealed class UndeclaredChangeTests
         _users["*"] = User(Acl("gitopskafka-drill.orders") with { Permission = AclPermission.Deny });
 
         Assert.Empty(Scan());
+    }
+
+    [Fact]
+    public void Connect_in_another_namespace_cannot_hide_a_topic()
+    {
+        Apply("KafkaConnect/apps/etl", """ "bootstrapServers": "127.0.0.1:9092" """);
+        Scan();
+
+        SetTopic("etl-configs");
+
+        Assert.Contains("kafka.topics[etl-configs]", Assert.Single(Scan()));
     }
 
     [Fact]
