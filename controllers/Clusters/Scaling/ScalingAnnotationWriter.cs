@@ -15,7 +15,7 @@ internal sealed class ScalingAnnotationWriter(IKubernetesApi kubernetes)
 
     /// <param name="value">The value of the annotation; null to remove it when all data has been moved.</param>
     public Task WriteAsync(KubeObject live, string? value, CancellationToken cancellationToken) =>
-        ApplyAsync(live, BuildMetadata(MetadataKeys.Scaling, value), cancellationToken);
+        ApplyAsync(live, BuildMetadata(value), cancellationToken);
 
     /// <summary>
     /// Removes the annotation of a completed rebalance. If the resource has changed since, the annotation stays until
@@ -25,8 +25,11 @@ internal sealed class ScalingAnnotationWriter(IKubernetesApi kubernetes)
     public async Task CompleteRebalanceAsync(KubeObject live, CancellationToken cancellationToken)
     {
         // Only the field manager that owns the annotation can remove it. Applying a different value takes ownership,
-        // and signals to watchers that the rebalance is complete.
-        var metadata = BuildMetadata(MetadataKeys.Rebalance, "");
+        // and signals to watchers that the rebalance is complete. Both applies repeat the record of a scale-out that
+        // waited for a drain, because they would otherwise remove it.
+        var scaling = live.Annotation(MetadataKeys.Scaling);
+        var metadata = BuildMetadata(scaling);
+        (metadata["annotations"] ??= new JsonObject())[MetadataKeys.Rebalance] = "";
         metadata["resourceVersion"] = live.ResourceVersion;
         try
         {
@@ -37,12 +40,14 @@ internal sealed class ScalingAnnotationWriter(IKubernetesApi kubernetes)
             return;
         }
 
-        await ApplyAsync(live, BuildMetadata(MetadataKeys.Rebalance, null), cancellationToken);
+        await WriteAsync(live, scaling, cancellationToken);
     }
 
     private Task<KubeObject> ApplyAsync(KubeObject live, JsonObject metadata, CancellationToken cancellationToken) =>
         kubernetes.ApplyAsync(live.ToApplyPatch("metadata", metadata), Options, cancellationToken);
 
-    private static JsonObject BuildMetadata(string annotation, string? value) =>
-        value is null ? new JsonObject() : new JsonObject { ["annotations"] = new JsonObject { [annotation] = value } };
+    private static JsonObject BuildMetadata(string? scaling) =>
+        scaling is null
+            ? new JsonObject()
+            : new JsonObject { ["annotations"] = new JsonObject { [MetadataKeys.Scaling] = scaling } };
 }
