@@ -118,8 +118,9 @@ internal abstract class StatusLoop(
             Types.SelectMany(type => observed.OfType(type).Values),
             async live =>
             {
+                // On Kubernetes 1.20, a write from an outdated cache would remove a block that was just reported.
                 if (StatusOf(live, observed) is { } desired)
-                    isWritten &= await _writer.TryWriteAsync(live, desired, cancellationToken);
+                    isWritten &= await _writer.TryWriteIfUnchangedAsync(live, desired, cancellationToken);
             },
             cancellationToken
         );
