@@ -125,10 +125,11 @@ internal sealed class RunWaiter(
             );
         if (await run.Dependency.WaitAsync(wait, failure, liveParent, stoppingToken))
             return null;
-        // Without a parent the status already says ClusterNotFound, which the reconciler acts on.
-        return isParentMissing
-            ? new Outcome.Failed(health.Reason, health.Message, IsRetried: true)
-            : await GiveUpAsync(health.Reason, health.Message, stoppingToken);
+        if (!isParentMissing)
+            return await GiveUpAsync(health.Reason, health.Message, stoppingToken);
+        // The status already says ClusterNotFound, which the reconciler acts on. A parent may not lift a denial.
+        var message = failure is AdmissionDeniedException ? $"{health.Message}; {failure.Message}" : health.Message;
+        return new Outcome.Failed(health.Reason, message, IsRetried: true);
     }
 
     /// <summary>Fails the change after a deadline, and leaves the next attempt to the reconciler.</summary>

@@ -30,6 +30,7 @@ public sealed class UpdateRuleTests(OldAdmissionApiServer server, ITestOutputHel
     }
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Plan_Git_and_kubectl_report_the_same_warnings_and_denials()
     {
         Skip.If(server.SkipReason is not null, server.SkipReason);
