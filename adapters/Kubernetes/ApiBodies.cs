@@ -18,8 +18,8 @@ internal static class ApiBodies
         JsonMarshal.GetRawUtf8Value(ApiVersions.WithApiVersion(desired.Json, served)).ToArray();
 
     /// <summary>
-    /// Builds a status apply with only the identity and the status. The field manager would take ownership of any other
-    /// field.
+    /// Builds a status apply with only the identity, the precondition and the status. The field manager would take
+    /// ownership of any other field.
     /// </summary>
     public static byte[] ForStatus(KubeObject desired, ResourceType served) =>
         Write(writer =>
@@ -30,6 +30,8 @@ internal static class ApiBodies
             writer.WriteStartObject("metadata"u8);
             writer.WriteString("name"u8, desired.Key.Name);
             writer.WriteString("namespace"u8, desired.Key.Namespace);
+            if (desired.ResourceVersion.Length > 0)
+                writer.WriteString("resourceVersion"u8, desired.ResourceVersion);
             writer.WriteEndObject();
             writer.WritePropertyName("status"u8);
             if (desired.At("status") is { } status)

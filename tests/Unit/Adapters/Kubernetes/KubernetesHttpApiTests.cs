@@ -112,7 +112,7 @@ public sealed class KubernetesHttpApiTests
     }
 
     [Fact]
-    public async Task Status_apply_sends_only_the_identity_and_the_status()
+    public async Task Status_apply_sends_only_the_identity_the_precondition_and_the_status()
     {
         await using var server = await ApiServerFake.StartAsync((200, TopicText("orders", "6")));
         using var api = server.Connect();
@@ -123,7 +123,7 @@ public sealed class KubernetesHttpApiTests
         Assert.EndsWith("/kafkatopics/orders/status", request.Path);
         Assert.Equal("false", request.Query["force"]);
         Assert.Equal(
-            """{"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaTopic","metadata":{"name":"orders","namespace":"streaming"},"status":{"partitions":3}}""",
+            """{"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaTopic","metadata":{"name":"orders","namespace":"streaming","resourceVersion":"5"},"status":{"partitions":3}}""",
             request.Body
         );
     }
