@@ -36,11 +36,7 @@ internal sealed class PlanHandler(CliServices services)
             cancellationToken
         );
         plan = ExternalPreview.Refine(plan, revision, observed);
-        var notices = PlanNotices.Of(plan, revision, observed, unknown) with
-        {
-            Previews = previews,
-            Notes = notes,
-        };
+        var notices = PlanNotices.Of(plan, revision, observed, unknown) with { Previews = previews, Notes = notes };
         notices = notices with
         {
             Warnings = [.. notices.Warnings, .. ExternalPreview.FindDeferredRisks(plan, revision, observed)],
