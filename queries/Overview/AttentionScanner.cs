@@ -84,13 +84,15 @@ public sealed partial class AttentionScanner(LiveResources resources, AuditIndex
     /// <returns>Null if the finding describes normal progress.</returns>
     private AttentionType? Classify(ResourceEntry entry, StatusFinding finding, ChangeItem? blocked)
     {
-        if (finding.Reason == "Suspended")
+        // A suspension is an error only if it blocks a change, and it then counts as that block.
+        var isSuspension = finding.Reason == "Suspended";
+        if (isSuspension && finding.Level != StatusLevel.Error)
             return AttentionType.Suspended;
         // Each step of a rolling restart takes replicas offline.
         if (finding.Reason == "UnderReplicated" && entry.State.Name == "reconciling")
             return null;
         var isReasonOfBlock = blocked?.Remark?.EndsWith($"[{finding.Reason}]", StringComparison.Ordinal) == true;
-        if (finding.Condition == ReportedBlock.ConditionType || isReasonOfBlock)
+        if (finding.Condition == ReportedBlock.ConditionType || isReasonOfBlock || isSuspension)
         {
             var isDrift = finding.Reason == "DriftReportOnly" || blocked is { Cause: "drift" };
             return isDrift ? AttentionType.Drifted : AttentionType.Blocked;
