@@ -115,6 +115,7 @@ public sealed class OverviewTests : IAsyncLifetime
             Assert.Single(recent.QuerySelectorAll("#undeclared tbody tr")).TextContent,
             StringComparison.Ordinal
         );
+        Assert.Equal("Review the undeclared changes", recent.QuerySelector("#resources .empty-title")?.TextContent);
         Assert.DoesNotContain("bank.loans", ofTenant, StringComparison.Ordinal);
         Assert.Null(later.QuerySelector("#undeclared"));
         Assert.Equal(1, _index.Changes(Viewer.Unrestricted, new ChangeFilter(), 0, 10).Total);
