@@ -25,7 +25,10 @@ internal static class AuditLogAssertions
             .Select(known => known.Envelope)
             .ToList();
         Assert.Empty(AuditLogProjection.Of(events).Open);
-        Assert.Empty(events.Select(known => known.Data).OfType<PlatformEvent.ChangeFailed>());
+        // A restarted worker ends a deletion with this reason, and the reconciler requests it again.
+        Assert.All(events.Select(known => known.Data).OfType<PlatformEvent.ChangeFailed>(), failed =>
+            Assert.Equal("DeletionUnconfirmed", failed.Reason)
+        );
         Assert.Empty(events.Select(known => known.Data).OfType<PlatformEvent.DriftDetected>());
         AssertSameIdSameContent(events);
         return report;

@@ -138,8 +138,17 @@ internal sealed class CrashEnvironment : IAsyncDisposable
             )
         )
             return "the newest commit in the audit log";
-        var failed = events.Select(envelope => envelope.Data).OfType<PlatformEvent.ChangeFailed>().FirstOrDefault();
-        Assert.True(failed is null, $"{failed?.Resource} failed: {failed?.Message}");
+        foreach (var (index, envelope) in events.Index())
+        {
+            if (envelope.Data is not PlatformEvent.ChangeFailed failed)
+                continue;
+            // A restarted worker leaves a deletion to the reconciler, which must request it again.
+            Assert.True(failed.Reason == "DeletionUnconfirmed", $"{failed.Resource} failed: {failed.Message}");
+            var later = events.Skip(index).Select(next => next.Data).OfType<PlatformEvent.ChangeApplied>();
+            if (!later.Any(applied => applied.Resource == failed.Resource))
+                return $"the repeated deletion of {failed.Resource}";
+        }
+
         var open = AuditLogProjection.Of(events).Open;
         return open.IsEmpty ? null : $"the outcome of {open[0].Resource} ({open[0].ChangeId})";
     }
