@@ -10,6 +10,7 @@ namespace GitOpsKafka.Tests.Integration.Crashes;
 internal sealed class PlatformScenario(CrashEnvironment environment, PodCreationCounter pods, BrokerTopicReader kafka)
 {
     private readonly SortedDictionary<string, ExpectedTopic> _topics = new(StringComparer.Ordinal);
+    private readonly List<string> _deletedTopics = [];
     private readonly SortedDictionary<string, int> _podCreations = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _topicIds = new(StringComparer.Ordinal);
     private int _brokers = 3;
@@ -93,6 +94,7 @@ internal sealed class PlatformScenario(CrashEnvironment environment, PodCreation
     {
         _topics.Remove(name);
         _topicIds.Remove(name);
+        _deletedTopics.Add(name);
         return environment.PushAsync(
             new Dictionary<string, string?> { [$"topics/{name}.yaml"] = null },
             $"Delete {name}"
@@ -124,6 +126,14 @@ internal sealed class PlatformScenario(CrashEnvironment environment, PodCreation
         {
             if (await FindPendingTopicAsync(name, desired) is { } pending)
                 return pending;
+        }
+
+        // A deletion is requested only after another poll, so the audit log may not have it yet.
+        foreach (var name in _deletedTopics.Except(_topics.Keys))
+        {
+            var live = await environment.GetAsync($"apis/gitopskafka.io/v1alpha1 kafkatopics/{name}");
+            if (Matches(live, _ => true) || await kafka.FindAsync(name) is not null)
+                return $"the deletion of topic {name}";
         }
 
         return await environment.FindPendingEventAsync();
