@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.PortForwarding;
@@ -45,15 +46,18 @@ public sealed class ConnectApis(
         MaxResponseContentBufferSize = MaxResponseBytes,
     };
 
+    private readonly ConcurrentDictionary<ResourceKey, ReferenceHistory> _histories = new();
+
     public IConnectApi For(ResourceKey connect)
     {
+        var history = _histories.GetOrAdd(connect, _ => new ReferenceHistory());
         if (external is not null && connect.IsExternalService())
-            return ExternalConnect.Create(external, connect, options.Value.Timeout);
+            return ExternalConnect.Create(external, connect, options.Value.Timeout, history);
 
         var url = options.Value.Bootstrap.TryGetValue(connect.ToString(), out var configuredUrl)
             ? configuredUrl
             : ConnectRenderer.UrlOf(connect);
-        return new ConnectHttpApi(_http, new Uri(url), connect.ToString(), options.Value.Timeout);
+        return new ConnectHttpApi(_http, new Uri(url), connect.ToString(), options.Value.Timeout) { History = history };
     }
 
     public void Dispose() => _http.Dispose();

@@ -26,6 +26,9 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
     /// <summary>The <see cref="KafkaAdminException.Reason"/> of a request that timed out.</summary>
     public string? TimeoutReason { get; init; }
 
+    /// <summary>The history that the clients of one Connect cluster share.</summary>
+    public ReferenceHistory History { get; init; } = new();
+
     public Task ProbeAsync(CancellationToken cancellationToken) =>
         RequestAsync(HttpMethod.Get, "connectors", null, ConnectResponses.ReadConnectorNames, cancellationToken);
 
@@ -42,10 +45,10 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
             ConnectResponses.ReadConnectorNames,
             cancellationToken
         );
-        if (names.All(connectors.ContainsKey))
-            return connectors;
-        var withoutStatus = await ListAsync("expand=info", cancellationToken);
-        return withoutStatus.SetItems(connectors);
+        if (!names.All(connectors.ContainsKey))
+            connectors = (await ListAsync("expand=info", cancellationToken)).SetItems(connectors);
+        History.Update(connectors);
+        return connectors;
     }
 
     public Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken) =>
@@ -109,7 +112,14 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
     private Task<ImmutableSortedDictionary<string, ConnectorView>> ListAsync(
         string query,
         CancellationToken cancellationToken
-    ) => RequestAsync(HttpMethod.Get, $"connectors?{query}", null, ConnectResponses.ReadConnectors, cancellationToken);
+    ) =>
+        RequestAsync(
+            HttpMethod.Get,
+            $"connectors?{query}",
+            null,
+            json => ConnectResponses.ReadConnectors(json, History),
+            cancellationToken
+        );
 
     private static string PathOf(string connector) => $"connectors/{PathSegment.Of(connector)}";
 
@@ -150,7 +160,7 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
             using var response = await http.SendAsync(request, deadline.Token);
             var content = await response.Content.ReadAsByteArrayAsync(deadline.Token);
             if (!response.IsSuccessStatusCode)
-                throw ConnectResponses.ToException(connect, response.StatusCode, content);
+                throw ConnectResponses.ToException(connect, response.StatusCode, content, ConfigOf(path, body));
             return read(content.Length == 0 ? default : JsonElement.Parse(content));
         }
         catch (Exception failure)
@@ -171,6 +181,19 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
             };
         }
     }
+
+    /// <summary>Returns the configuration that the error of a request can quote, or null if it is unknown.</summary>
+    private static IReadOnlyDictionary<string, string>? ConfigOf(string path, object? body) =>
+        body switch
+        {
+            IReadOnlyDictionary<string, string> config => config,
+            Dictionary<string, object> connector => connector.GetValueOrDefault("config")
+                as IReadOnlyDictionary<string, string>,
+
+            // A list of connectors or plugins resolves no reference.
+            null when !path.Contains('/') => ImmutableDictionary<string, string>.Empty,
+            _ => null,
+        };
 
     /// <summary>
     /// Returns whether the failure means that Connect did not respond. This includes a malformed response from a proxy.

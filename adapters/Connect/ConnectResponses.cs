@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Observation;
@@ -11,25 +10,21 @@ using GitOpsKafka.Platform.Ports;
 namespace GitOpsKafka.Adapters.Connect;
 
 /// <summary>Parses responses of the Kafka Connect REST API. Pure.</summary>
-internal static partial class ConnectResponses
+internal static class ConnectResponses
 {
-    private const int MaxMessageLength = 500;
-
-    /// <summary>
-    /// The number of characters that are scanned for passwords. The Connect workers can return text of any length, and
-    /// the scan time grows quadratically with it.
-    /// </summary>
-    private const int MaxScannedLength = 4096;
-
     /// <summary>Parses the configuration and the status of each connector.</summary>
     /// <param name="json">
     /// The response to <c>GET /connectors?expand=info&amp;expand=status</c>, with or without the status.
     /// </param>
-    public static ImmutableSortedDictionary<string, ConnectorView> ReadConnectors(JsonElement json) =>
+    /// <param name="history">The connectors that had references earlier; null if there are none.</param>
+    public static ImmutableSortedDictionary<string, ConnectorView> ReadConnectors(
+        JsonElement json,
+        ReferenceHistory? history = null
+    ) =>
         json.EnumerateObject()
             .ToImmutableSortedDictionary(
                 entry => entry.Name,
-                entry => ReadConnector(entry.Value),
+                entry => ReadConnector(entry.Value, hadReferences: history?.Contains(entry.Name) == true),
                 StringComparer.Ordinal
             );
 
@@ -69,8 +64,20 @@ internal static partial class ConnectResponses
     /// Converts an error response to an exception. A 4xx status is a permanent rejection, except for 404, 408, 409 and
     /// 429: a conflict means that the Connect workers are rebalancing, and a missing connector may exist soon.
     /// </summary>
-    public static KafkaAdminException ToException(string connect, HttpStatusCode status, byte[] content)
+    /// <param name="config">
+    /// The configuration that the message can quote. Null if that is a stored configuration, which may have references.
+    /// </param>
+    public static KafkaAdminException ToException(
+        string connect,
+        HttpStatusCode status,
+        byte[] content,
+        IReadOnlyDictionary<string, string>? config
+    )
     {
+        var text = ReadErrorMessage(content);
+        var message = config is null
+            ? ConnectErrorText.Withhold(text, ImmutableDictionary<string, string>.Empty)
+            : ConnectErrorText.OfMessage(text, config);
         var isRejection =
             (int)status is >= 400 and < 500
             && status
@@ -80,16 +87,13 @@ internal static partial class ConnectResponses
                     or HttpStatusCode.RequestTimeout
                     or HttpStatusCode.TooManyRequests
                 );
-        return new KafkaAdminException(
-            isRejection,
-            $"the workers of {connect} returned HTTP {(int)status}: {ReadErrorMessage(content)}"
-        )
+        return new KafkaAdminException(isRejection, $"the workers of {connect} returned HTTP {(int)status}: {message}")
         {
             Code = (int)status,
         };
     }
 
-    private static ConnectorView ReadConnector(JsonElement json)
+    private static ConnectorView ReadConnector(JsonElement json, bool hadReferences)
     {
         var config = json.GetProperty("info")
             .GetProperty("config")
@@ -102,64 +106,52 @@ internal static partial class ConnectResponses
         if (!json.TryGetProperty("status", out var status))
             return new ConnectorView(config, "UNASSIGNED", []);
         var connector = status.GetProperty("connector");
+        var state = ReadString(connector, "state") ?? "";
+
+        // Only a running connector passes a new configuration to its tasks.
+        var tasks = status
+            .GetProperty("tasks")
+            .EnumerateArray()
+            .Select(task => ReadTask(task, config, mayBeOutdated: hadReferences || state != "RUNNING"));
         return new ConnectorView(
             config,
-            ReadString(connector, "state") ?? "",
-            [.. status.GetProperty("tasks").EnumerateArray().Select(ReadTask).OrderBy(task => task.Id)],
-            SummarizeTrace(ReadString(connector, "trace"))
+            state,
+            [.. tasks.OrderBy(task => task.Id)],
+            ReadTrace(connector, config, hadReferences)
         );
     }
 
-    private static ConnectorTask ReadTask(JsonElement json) =>
+    private static ConnectorTask ReadTask(
+        JsonElement json,
+        IReadOnlyDictionary<string, string> config,
+        bool mayBeOutdated
+    ) =>
         new()
         {
             Id = json.GetProperty("id").GetInt32(),
             State = ReadString(json, "state") ?? "",
             Worker = ReadString(json, "worker_id"),
-            Error = SummarizeTrace(ReadString(json, "trace")),
+            Error = ReadTrace(json, config, mayBeOutdated),
         };
+
+    private static string? ReadTrace(
+        JsonElement json,
+        IReadOnlyDictionary<string, string> config,
+        bool mayBeOutdated
+    ) => ReadString(json, "trace") is { } trace ? ConnectErrorText.OfTrace(trace, config, mayBeOutdated) : null;
 
     private static string ReadErrorMessage(byte[] content)
     {
         try
         {
-            return RedactAndTruncate(ReadString(JsonElement.Parse(content), "message") ?? "");
+            return ReadString(JsonElement.Parse(content), "message") ?? "";
         }
         catch (JsonException)
         {
             // A proxy responded instead of Connect, so the plain text is the message.
-            return RedactAndTruncate(Encoding.UTF8.GetString(content));
+            return Encoding.UTF8.GetString(content);
         }
     }
-
-    /// <summary>
-    /// Returns the first line of a stack trace and its root cause. The first line alone is not useful, because tasks
-    /// wrap every failure in the same generic exception.
-    /// </summary>
-    private static string? SummarizeTrace(string? trace)
-    {
-        if (trace is null)
-            return null;
-        var lines = trace.Split('\n');
-        return Array.FindLast(lines, line => line.StartsWith("Caused by: ", StringComparison.Ordinal)) is { } cause
-            ? $"{RedactAndTruncate(lines[0].Trim())} {RedactAndTruncate(cause.Trim())}"
-            : RedactAndTruncate(lines[0].Trim());
-    }
-
-    private static string RedactAndTruncate(string text)
-    {
-        // The cut may split a password in a URL. The appended "@" makes the pattern match the part before the cut.
-        var redacted = PasswordPattern()
-            .Replace(text.Length <= MaxScannedLength ? text : $"{text[..MaxScannedLength]}@", "<redacted>");
-        return redacted.Length <= MaxMessageLength ? redacted : redacted[..MaxMessageLength] + "…";
-    }
-
-    /// <summary>
-    /// Matches passwords in URLs. Connect exceptions quote configuration values with their Secret references resolved,
-    /// and these messages are copied to the status and to events.
-    /// </summary>
-    [GeneratedRegex(@"(?<=://[^/@:\s]*:)\S+(?=@)|(?<=password=)[^&;\s]+", RegexOptions.IgnoreCase)]
-    private static partial Regex PasswordPattern();
 
     private static string? ReadString(JsonElement owner, string name) =>
         owner.ValueKind == JsonValueKind.Object

@@ -11,15 +11,26 @@ public static class ExternalConnect
     /// <summary>Creates a client without Kubernetes. The caller owns <paramref name="http"/>.</summary>
     /// <param name="timeout">The timeout of a read.</param>
     public static IConnectApi Create(ExternalHttpClient http, TimeSpan timeout) =>
-        Create(http.SendAsync, http.Connection.ToString(), timeout);
+        Create(http.SendAsync, http.Connection.ToString(), timeout, new ReferenceHistory());
 
     /// <summary>Creates a client for a live ExternalKafkaConnect.</summary>
-    internal static IConnectApi Create(ExternalServiceClients clients, ResourceKey connect, TimeSpan timeout) =>
-        Create(clients.CreateSender(connect, request => request.Method != HttpMethod.Get), connect.ToString(), timeout);
+    internal static IConnectApi Create(
+        ExternalServiceClients clients,
+        ResourceKey connect,
+        TimeSpan timeout,
+        ReferenceHistory history
+    ) =>
+        Create(
+            clients.CreateSender(connect, request => request.Method != HttpMethod.Get),
+            connect.ToString(),
+            timeout,
+            history
+        );
 
-    private static ConnectHttpApi Create(HttpSender send, string name, TimeSpan timeout) =>
+    private static ConnectHttpApi Create(HttpSender send, string name, TimeSpan timeout, ReferenceHistory history) =>
         new(ExternalRequests.CreateClient(send, Timeout.InfiniteTimeSpan), ExternalRequests.BaseAddress, name, timeout)
         {
             TimeoutReason = ServiceReasons.ServerUnreachable,
+            History = history,
         };
 }

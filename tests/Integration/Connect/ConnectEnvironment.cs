@@ -26,6 +26,9 @@ namespace GitOpsKafka.Tests.Integration.Connect;
 /// </summary>
 internal sealed class ConnectEnvironment : IAsyncDisposable
 {
+    /// <summary>The value of <c>${secrets:post:password}</c>.</summary>
+    public const string Password = "open sesame 4711";
+
     private static readonly ResourceKey Shop = ResourceKey.Of(KafkaConnect.KindName, "streaming", "shop");
 
     private readonly SimulatedKubernetes _api = new(TimeProvider.System, new Random(1));
@@ -75,6 +78,7 @@ internal sealed class ConnectEnvironment : IAsyncDisposable
             """
         );
         environment._pod.MountSecret("post", "topic", "parcels");
+        environment._pod.MountSecret("post", "password", Password);
         await environment._pod.StartAsync(
             kafka,
             await environment.GetAsync(new ObjectKey(ResourceType.ConfigMaps, "streaming", "shop-connect-config")),

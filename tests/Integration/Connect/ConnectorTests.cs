@@ -151,4 +151,34 @@ public sealed class ConnectorTests(SharedConnect sharedConnect) : IClassFixture<
             ).IsConditionTrue("Stalled")
         );
     }
+
+    [SkippableTheory]
+    [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
+    [Trait("Category", "Soak")]
+    public async Task Errors_name_the_setting_but_not_its_resolved_value(string version)
+    {
+        var skipReason = TestDependencies.Current.KafkaVersionSkipReason(version);
+        Skip.If(skipReason is not null, skipReason);
+        var environment = await sharedConnect.GetAsync(version);
+
+        var rejection = await Assert.ThrowsAsync<KafkaAdminException>(() =>
+            environment.CreateConnectorAsync("seals", Spec("batch.size"))
+        );
+        await environment.CreateConnectorAsync("seals", Spec("producer.override.acks"));
+        var failure = await Eventually.GetAsync(
+            async () =>
+                (await environment.ConnectApi.DescribeConnectorsAsync(default)).GetValueOrDefault("seals")?.Failure,
+            "the task to fail"
+        );
+
+        Assert.Contains("invalid value of batch.size: Not a number", rejection.Message);
+        Assert.Contains("ConfigException: invalid value of producer.override.acks", failure);
+        Assert.DoesNotContain(ConnectEnvironment.Password, $"{rejection} {failure}");
+
+        static string Spec(string key) =>
+            $$"""
+                {"connectRef": {"name": "shop"}, "class": "FileStreamSource",
+                 "config": {"file": "/dev/null", "topic": "letters", "{{key}}": "${secrets:post:password}"} }
+                """;
+    }
 }

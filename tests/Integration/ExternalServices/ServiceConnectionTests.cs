@@ -31,7 +31,7 @@ public sealed class ServiceConnectionTests : IAsyncLifetime, IDisposable
     public ServiceConnectionTests() =>
         _clients = new ExternalServiceClients(_api, Options.Create(new KafkaAdminOptions()), TimeProvider.System);
 
-    private IConnectApi Connect => ExternalConnect.Create(_clients, Key, Timeout);
+    private IConnectApi Connect => ExternalConnect.Create(_clients, Key, Timeout, new ReferenceHistory());
 
     private ISchemaRegistry Registry => ExternalRegistry.Create(_clients, Key, Timeout);
 

@@ -63,7 +63,8 @@ public sealed class ConnectResponsesTests
         var rejection = ConnectResponses.ToException(
             $"{Shop}",
             HttpStatusCode.BadRequest,
-            Encoding.UTF8.GetBytes($$"""{"message": "no route to {{message}}"}""")
+            Encoding.UTF8.GetBytes($$"""{"message": "no route to {{message}}"}"""),
+            new Dictionary<string, string>()
         );
 
         Assert.Equal(
@@ -83,7 +84,8 @@ public sealed class ConnectResponsesTests
         var rejection = ConnectResponses.ToException(
             $"{Shop}",
             status,
-            Encoding.UTF8.GetBytes("""{"error_code": 400, "message": "Connector config is invalid"}""")
+            Encoding.UTF8.GetBytes("""{"error_code": 400, "message": "Connector config is invalid"}"""),
+            new Dictionary<string, string>()
         );
 
         Assert.Equal(
