@@ -5,6 +5,7 @@ using System.Text.Json;
 using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 
@@ -29,8 +30,7 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
     /// <summary>The history that the clients of one Connect cluster share.</summary>
     public ReferenceHistory History { get; init; } = new();
 
-    public Task ProbeAsync(CancellationToken cancellationToken) =>
-        RequestAsync(HttpMethod.Get, "connectors", null, ConnectResponses.ReadConnectorNames, cancellationToken);
+    public Task ProbeAsync(CancellationToken cancellationToken) => ListNamesAsync(cancellationToken);
 
     /// <summary>Connect leaves a connector without a status out of any list that expands the status.</summary>
     public async Task<ImmutableSortedDictionary<string, ConnectorView>> DescribeConnectorsAsync(
@@ -38,13 +38,7 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
     )
     {
         var connectors = await ListAsync("expand=info&expand=status", cancellationToken);
-        var names = await RequestAsync(
-            HttpMethod.Get,
-            "connectors",
-            null,
-            ConnectResponses.ReadConnectorNames,
-            cancellationToken
-        );
+        var names = await ListNamesAsync(cancellationToken);
         if (!names.All(connectors.ContainsKey))
             connectors = (await ListAsync("expand=info", cancellationToken)).SetItems(connectors);
         History.Update(connectors);
@@ -107,7 +101,17 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
         {
             return false;
         }
+        catch (KafkaAdminException rejection) when (rejection.IsRejection && HasAmbiguousName(PathOf(name)))
+        {
+            // Connect rejects the URL even if the connector does not exist.
+            if ((await ListNamesAsync(cancellationToken)).Contains(name))
+                throw;
+            return false;
+        }
     }
+
+    private Task<ImmutableArray<string>> ListNamesAsync(CancellationToken cancellationToken) =>
+        RequestAsync(HttpMethod.Get, "connectors", null, ConnectResponses.ReadConnectorNames, cancellationToken);
 
     private Task<ImmutableSortedDictionary<string, ConnectorView>> ListAsync(
         string query,
@@ -159,9 +163,20 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
         {
             using var response = await http.SendAsync(request, deadline.Token);
             var content = await response.Content.ReadAsByteArrayAsync(deadline.Token);
+            if (
+                response.StatusCode == HttpStatusCode.BadRequest
+                && HasAmbiguousName(path)
+                && !ConnectResponses.IsFromConnect(content)
+            )
+                throw RejectName();
             if (!response.IsSuccessStatusCode)
                 throw ConnectResponses.ToException(connect, response.StatusCode, content, ConfigOf(path, body));
             return read(content.Length == 0 ? default : JsonElement.Parse(content));
+        }
+        catch (KafkaAdminException failure)
+            when (failure.Reason == ServiceReasons.UnexpectedResponse && HasAmbiguousName(path))
+        {
+            throw RejectName();
         }
         catch (Exception failure)
             when (IsMissingResponse(failure)
@@ -181,6 +196,23 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
             };
         }
     }
+
+    /// <summary>
+    /// Returns whether a path has an encoded slash, percent sign or backslash. The web server of Kafka Connect 4
+    /// rejects such a path, although Connect accepts the name in the request that creates the connector.
+    /// </summary>
+    private static bool HasAmbiguousName(string path) =>
+        path.Contains("%2F", StringComparison.Ordinal)
+        || path.Contains("%25", StringComparison.Ordinal)
+        || path.Contains("%5C", StringComparison.Ordinal);
+
+    private KafkaAdminException RejectName() =>
+        new(
+            isRejection: true,
+            $"the workers of {connect} reject URLs for a connector whose name contains /, % or \\, so it cannot be "
+                + "changed or deleted through the REST API; remove it from the config topic as described in "
+                + "docs/guides/kafka-connect.md, and use another name"
+        );
 
     /// <summary>Returns the configuration that the error of a request can quote, or null if it is unknown.</summary>
     private static IReadOnlyDictionary<string, string>? ConfigOf(string path, object? body) =>

@@ -93,6 +93,9 @@ internal static class ConnectResponses
         };
     }
 
+    /// <summary>Returns whether an error response is from Connect itself, and not from its web server.</summary>
+    public static bool IsFromConnect(byte[] content) => content.AsSpan().IndexOf("\"error_code\""u8) >= 0;
+
     private static ConnectorView ReadConnector(JsonElement json, bool hadReferences)
     {
         var config = json.GetProperty("info")

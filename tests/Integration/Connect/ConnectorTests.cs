@@ -181,4 +181,25 @@ public sealed class ConnectorTests(SharedConnect sharedConnect) : IClassFixture<
                  "config": {"file": "/dev/null", "topic": "letters", "{{key}}": "${secrets:post:password}"} }
                 """;
     }
+
+    [SkippableTheory]
+    [InlineData("shop/orders")]
+    [InlineData("100%")]
+    [InlineData(@"shop\orders")]
+    public async Task Name_that_Connect_rejects_in_a_URL_is_reported_as_the_cause(string name)
+    {
+        var skipReason = TestDependencies.Current.KafkaVersionSkipReason("4.3.1");
+        Skip.If(skipReason is not null, skipReason);
+        var api = (await sharedConnect.GetAsync("4.3.1")).ConnectApi;
+        var config = new Dictionary<string, string> { ["connector.class"] = "FileStreamSource", ["topic"] = "letters" };
+
+        Assert.False(await api.DeleteConnectorAsync(name, default));
+        await api.CreateConnectorAsync(name, ConnectorState.Stopped, config, default);
+
+        var change = await Assert.ThrowsAsync<KafkaAdminException>(() =>
+            api.ConfigureConnectorAsync(name, config, default)
+        );
+        var deletion = await Assert.ThrowsAsync<KafkaAdminException>(() => api.DeleteConnectorAsync(name, default));
+        Assert.All([change, deletion], failure => Assert.Contains("whose name contains /, % or", failure.Message));
+    }
 }

@@ -5,7 +5,7 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
 
-/// <summary>CT-01, CT-02, CT-09, CT-11 and CT-13: validates the spec fields of a KafkaConnector.</summary>
+/// <summary>CT-01, CT-02, CT-09, CT-11, CT-13 and CT-14: validates the spec fields of a KafkaConnector.</summary>
 internal static class ConnectorFieldRules
 {
     private const int MaxRecommendedTasks = 100;
@@ -82,6 +82,14 @@ internal static class ConnectorFieldRules
             "The key cannot both keep the value in Kafka Connect and get the value of the manifest.",
             CheckPreservedKeys
         ),
+        Rule.State<KafkaConnector>(
+            "CT-14",
+            Severity.Warn,
+            "The connector name can be part of a URL",
+            "Kafka Connect 4 creates a connector whose name has a slash, a percent sign or a backslash, "
+                + "but rejects every request to change or delete it.",
+            CheckNameFitsUrl
+        ),
     ];
 
     private static FieldPath ConnectorNamePath => FieldPath.Spec.Field("connectorName");
@@ -118,6 +126,17 @@ internal static class ConnectorFieldRules
                     "is always set from a field of the spec; remove it"
                 );
         }
+    }
+
+    private static IEnumerable<Finding> CheckNameFitsUrl(KafkaConnector connector, RuleInput input)
+    {
+        var name = connector.ConnectorName;
+        if (name is "." or ".." || name.AsSpan().ContainsAny('/', '%', '\\'))
+            yield return Finding.Remark(
+                ConnectorNamePath,
+                $"Kafka Connect 4 cannot change or delete a connector named {Print.Value(name)}; "
+                    + "choose a name without /, % and \\ that is not . or .."
+            );
     }
 
     private static CelConstraint ForbidConfigKey(string setting, string field) =>

@@ -54,6 +54,13 @@ internal static class ConnectorCases
             "tasksMax 101 exceeds the recommended maximum of 100 per connector",
             Create(WithTasksMax(100))
         ),
+        Warns(
+            "CT-14",
+            Create(OrdersOut with { Spec = OrdersOut.Spec with { ConnectorName = "shop/orders" } }),
+            "Kafka Connect 4 cannot change or delete a connector named \"shop/orders\"; "
+                + "choose a name without /, % and \\ that is not . or ..",
+            Create(OrdersOut with { Spec = OrdersOut.Spec with { ConnectorName = "shop orders" } })
+        ),
         Denies(
             "CT-03",
             Create(OrdersOut.Set(("topics.regex", "orders.*"))),
