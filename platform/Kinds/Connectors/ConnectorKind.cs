@@ -108,6 +108,9 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
         ConnectorRisks.Between((KafkaConnector)previous, (KafkaConnector)desired);
 
+    internal override IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) =>
+        ConnectorRenames.Rate((KafkaConnector)desired, context);
+
     internal override IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) =>
         effect is ConnectorEffect.ConfigureConnector configure
             ? ConnectorRisks.Of(configure, (KafkaConnector)resource, context.Observed)
