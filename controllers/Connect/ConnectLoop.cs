@@ -73,6 +73,13 @@ internal sealed class ConnectLoop(
                 && workers.At("status", "readyReplicas") is not null
             )
                 await QueryWorkersAsync(live, connect, workers, observed, cancellationToken);
+            else
+                await connectors.ReportOutageAsync(
+                    connect.Key,
+                    $"{connect.Key} has no ready worker",
+                    observed,
+                    cancellationToken
+                );
         }
         catch (KafkaAdminException exception)
         {

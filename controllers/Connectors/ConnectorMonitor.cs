@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Kinds.Connectors;
@@ -34,29 +35,45 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
         CancellationToken cancellationToken
     )
     {
-        var liveConnectors = observed
-            .OfType(ResourceKinds.Connectors)
-            .Values.Where(live => !live.IsTerminating && ResourceKinds.ParentOf(live) == connect)
-            // Only the change that ends a hold may replace it in the status.
-            .Where(live => Hold.ReportedBy(live) is null)
-            .ToList();
-        if (liveConnectors.Count == 0)
+        var connectors = FindConnectors(connect, observed).ToList();
+        if (connectors.Count == 0)
             return;
-        var external = connect.IsExternalService() ? observed.FindExternalService(connect) : null;
-        var views = await api.DescribeConnectorsAsync(cancellationToken);
-        foreach (var live in liveConnectors)
+        ImmutableSortedDictionary<string, ConnectorView> views;
+        try
         {
-            // Skip a connector that differs from its resource. The reconciler detects that drift and requests a change.
-            if (
-                ResourceJson.TryRead<KafkaConnector>(live.Json) is { } connector
-                && (
-                    external?.Admits(connector, observed)
-                    ?? (!connect.IsExternalService() && live.Key.Namespace == connect.Namespace)
-                )
-                && views.GetValueOrDefault(connector.ConnectorName) is { } view
-                && ConnectorConfig.IsApplied(connector, view)
-            )
+            views = await api.DescribeConnectorsAsync(cancellationToken);
+        }
+        catch (KafkaAdminException failure)
+        {
+            await ReportOutageAsync(connect, failure.Message, observed, cancellationToken);
+            throw;
+        }
+
+        var external = connect.IsExternalService() ? observed.FindExternalService(connect) : null;
+        foreach (var (live, connector) in connectors)
+        {
+            // The reconciler requests a change for a connector that differs from its resource. Only the change that
+            // ends a hold may replace the hold in the status.
+            var view = views.GetValueOrDefault(connector.ConnectorName);
+            if (view is not null && ConnectorConfig.IsApplied(connector, view) && Hold.ReportedBy(live) is null)
                 await ReconcileAsync(live, WithAllowedRestarts(connector, external), view, api, cancellationToken);
+            else if (ConnectorOutages.After(live, connector, view, time.GetUtcNow()) is { } recovered)
+                await _writer.TryWriteIfUnchangedAsync(live, recovered, cancellationToken);
+        }
+    }
+
+    /// <summary>Reports that the state of the connectors of a Connect cluster is unknown.</summary>
+    public async Task ReportOutageAsync(
+        ResourceKey connect,
+        string cause,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var (live, connector) in FindConnectors(connect, observed))
+        {
+            if (ConnectorOutages.During(live, connector, cause, time.GetUtcNow()) is { } unknown)
+                await _writer.TryWriteIfUnchangedAsync(live, unknown, cancellationToken);
         }
     }
 
@@ -82,6 +99,28 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
             && (restarts == 0 || TimeSinceTransition(live) > BackoffAfter(restarts))
             && await RestartAsync(connector, restarts + 1, api, cancellationToken);
         return (isRestarted ? restarts + 1 : restarts, willRestart, isRestarted);
+    }
+
+    /// <summary>Returns the readable connectors that may use a Connect cluster.</summary>
+    private static IEnumerable<(KubeObject Live, KafkaConnector Connector)> FindConnectors(
+        ResourceKey connect,
+        ObservedState observed
+    )
+    {
+        var external = connect.IsExternalService() ? observed.FindExternalService(connect) : null;
+        foreach (var live in observed.OfType(ResourceKinds.Connectors).Values)
+        {
+            if (
+                !live.IsTerminating
+                && ResourceKinds.ParentOf(live) == connect
+                && ResourceJson.TryRead<KafkaConnector>(live.Json) is { } connector
+                && (
+                    external?.Admits(connector, observed)
+                    ?? (!connect.IsExternalService() && live.Key.Namespace == connect.Namespace)
+                )
+            )
+                yield return (live, connector);
+        }
     }
 
     private async Task ReconcileAsync(

@@ -27,7 +27,9 @@ internal sealed class ExternalConnectLoop(
     private async Task MonitorAsync(ResourceKey connect, CancellationToken cancellationToken)
     {
         var api = connects.For(connect);
-        await api.ProbeAsync(cancellationToken);
+
+        // The monitor runs first, so that it also reports a failure in the status of each connector.
         await connectors.ReconcileAsync(connect, api, new ObservedState(caches.Observe()), cancellationToken);
+        await api.ProbeAsync(cancellationToken);
     }
 }

@@ -21,6 +21,11 @@ internal static class ReconcileProgress
     public const string TasksNotReady = "TasksNotReady";
 
     /// <summary>
+    /// The reason of Reconciling for a connector while no worker is active: it runs, but has generated no tasks.
+    /// </summary>
+    public const string NoTasks = "NoTasks";
+
+    /// <summary>
     /// The reason of Reconciling for a mirror while no worker is active: its source, or a credential, is not usable.
     /// </summary>
     public const string ConnectionNotReady = "ConnectionNotReady";
@@ -97,6 +102,7 @@ internal static class ReconcileProgress
             is not (
                 NodesNotReady
                 or TasksNotReady
+                or NoTasks
                 or ConnectionNotReady
                 or ClusterNotFound
                 or NotMadeYet

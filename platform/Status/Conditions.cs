@@ -95,6 +95,7 @@ public static class Conditions
                 (FailedAttempt.ConditionType, "True"),
             ],
             Health.Retrying => [("Ready", "False"), ("Reconciling", "True")],
+            Health.Unknown => [("Ready", "Unknown")],
             Health.Stalled => [("Ready", "False"), ("Stalled", "True")],
             _ => throw new System.Diagnostics.UnreachableException(),
         };

@@ -20,6 +20,9 @@ public abstract record Health(string Reason, string Message)
         public bool IsRetryPending { get; init; }
     }
 
+    /// <summary>The state of the resource could not be read from its server.</summary>
+    public sealed record Unknown(string Reason, string Message) : Health(Reason, Message);
+
     /// <summary>The resource cannot progress without a user action or a new commit.</summary>
     public sealed record Stalled(string Reason, string Message) : Health(Reason, Message);
 }

@@ -29,6 +29,9 @@ public sealed class SimulatedConnect : IConnectApi
     /// <summary>The message with which new connectors are rejected with status 400; null to accept them.</summary>
     public string? Rejection { get; set; }
 
+    /// <summary>Whether all requests fail, even if a pod is ready.</summary>
+    public bool IsUnreachable { get; set; }
+
     public Task ProbeAsync(CancellationToken cancellationToken) => DescribeConnectorsAsync(cancellationToken);
 
     public Task<ImmutableSortedDictionary<string, ConnectorView>> DescribeConnectorsAsync(
@@ -99,6 +102,13 @@ public sealed class SimulatedConnect : IConnectApi
             );
     }
 
+    /// <summary>Leaves the connector running without tasks, as if it could not generate them.</summary>
+    public void RemoveTasks(string name)
+    {
+        lock (_lock)
+            _connectors = _connectors.SetItem(name, _connectors[name] with { Tasks = [] });
+    }
+
     private ConnectorView NewView(IReadOnlyDictionary<string, string> config, ConnectorState state) =>
         Rejection is null
             ? View(config, state)
@@ -121,7 +131,7 @@ public sealed class SimulatedConnect : IConnectApi
 
     private Task<T> RespondAsync<T>(Func<T> call)
     {
-        if (!_isUp())
+        if (IsUnreachable || !_isUp())
             return Task.FromException<T>(
                 new KafkaAdminException(isRejection: false, $"the workers of {_key} did not respond: no pod is ready")
             );

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Connectors.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -13,6 +14,22 @@ public static class ConnectorStatus
 {
     /// <summary>The reason of a connector that has failed and is not restarted automatically.</summary>
     public const string ConnectorFailed = nameof(ConnectorFailed);
+
+    internal const string ConnectorReady = nameof(ConnectorReady);
+
+    /// <summary>How long a running connector may take to generate its tasks, which includes a rebalance.</summary>
+    private static readonly TimeSpan TaskGenerationGrace = TimeSpan.FromMinutes(1);
+
+    /// <summary>
+    /// MirrorMaker's connectors have no tasks while no topic or group matches, or while they are disabled. Source:
+    /// their <c>taskConfigs</c> methods.
+    /// </summary>
+    private static readonly ConnectorPlugin[] IdlePlugins =
+    [
+        new() { Class = "org.apache.kafka.connect.mirror.MirrorSourceConnector" },
+        new() { Class = "org.apache.kafka.connect.mirror.MirrorCheckpointConnector" },
+        new() { Class = "org.apache.kafka.connect.mirror.MirrorHeartbeatConnector" },
+    ];
 
     /// <summary>
     /// Returns the status with updated conditions. It keeps the last reported state of the connector and its tasks.
@@ -40,7 +57,18 @@ public static class ConnectorStatus
         int restarts,
         bool willRestart,
         DateTimeOffset now
-    ) => FromView(live, view, HealthOf(Redact(live, view), willRestart), restarts, now);
+    )
+    {
+        var health =
+            LacksTasks(view) && IsTaskGenerationOverdue(live, now)
+                ? new Health.Retrying(
+                    ReconcileProgress.NoTasks,
+                    "the connector is running, but it has generated no tasks and copies no records; "
+                        + "Kafka Connect reports the cause only in the log of its worker"
+                )
+                : HealthOf(Redact(live, view), willRestart);
+        return FromView(live, view, health, restarts, now);
+    }
 
     /// <summary>
     /// Returns the status after a restart whose result is not known yet. If the connector fails again immediately, the
@@ -58,8 +86,31 @@ public static class ConnectorStatus
     public static KafkaConnectorStatus? WithoutConnect(KubeObject live, ObservedState observed, DateTimeOffset now) =>
         MissingParent.HealthOf(live, observed) is { } health
         && ResourceJson.TryRead<KafkaConnector>(live.Json) is not null
-            ? Of(live, health, now)
+            ? ConnectorOutages.WithUnknownState(Of(live, health, now))
             : null;
+
+    /// <summary>A connector whose attempts to generate tasks fail stays RUNNING, and Connect keeps retrying.</summary>
+    private static bool LacksTasks(ConnectorView view) =>
+        view is { TargetState: ConnectorState.Running, Tasks.IsEmpty: true }
+        && !Array.Exists(IdlePlugins, plugin =>
+            plugin.MatchesName(view.Config.GetValueOrDefault("connector.class", ""))
+        );
+
+    private static bool IsTaskGenerationOverdue(KubeObject live, DateTimeOffset now)
+    {
+        var conditions = ResourceJson.TryRead<KafkaConnector>(live.Json)?.Status?.Conditions ?? [];
+        return conditions.Any(condition =>
+            condition.Type == "Ready"
+            && condition.ObservedGeneration == live.Generation
+            && (
+                condition.Reason == ReconcileProgress.NoTasks
+                || (
+                    condition.Reason == ReconcileProgress.TasksNotReady
+                    && now - condition.LastTransitionTime > TaskGenerationGrace
+                )
+            )
+        );
+    }
 
     private static ConnectorView Redact(KubeObject live, ConnectorView view) =>
         PreservedConfig.HideInErrors(LiveRelatedResources.Read(live) as KafkaConnector, view);
@@ -100,8 +151,12 @@ public static class ConnectorStatus
                     $"{failure}; to restart the connector, set annotation {NodeAnnotations.RestartReason} "
                         + "to a new value"
                 ),
+            _ when LacksTasks(view) => new Health.Progressing(
+                ReconcileProgress.TasksNotReady,
+                "the connector is running, but it has no tasks yet"
+            ),
             { IsSettled: true } => new Health.Ready(
-                "ConnectorReady",
+                ConnectorReady,
                 $"the connector is {view.State.ToLowerInvariant()} with {Print.Count(view.Tasks.Length, "task")}"
             ),
             _ => new Health.Progressing(

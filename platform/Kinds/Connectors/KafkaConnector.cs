@@ -93,7 +93,8 @@ public sealed record AutoRestart
 public sealed record KafkaConnectorStatus : ResourceStatus
 {
     [Description(
-        "Connector state that Kafka Connect reports: RUNNING, PAUSED, STOPPED, FAILED, " + "UNASSIGNED or RESTARTING."
+        "Connector state that Kafka Connect reports: RUNNING, PAUSED, STOPPED, FAILED, UNASSIGNED or RESTARTING. "
+            + "UNKNOWN if Kafka Connect does not respond."
     )]
     public string? State { get; init; }
 

@@ -166,6 +166,65 @@ public sealed class ExternalConnectorTests : ServiceScenario
             Assert.NotNull(await FindAsync(granted));
         });
 
+    [Fact]
+    public void Connector_without_tasks_is_not_ready_and_causes_no_request() =>
+        Platform.Run(async () =>
+        {
+            await CommitAsync(Service(Legacy), Connector(Export));
+            var requests = EventsOf<PlatformEvent.ChangeRequested>(Export).Count();
+
+            Connect.RemoveTasks(Export.Name);
+            await Platform.WaitAsync(seconds: 45);
+            await AssertReasonAsync(Export, "Ready", "TasksNotReady");
+            await Platform.WaitAsync(minutes: 6);
+            await AssertReasonAsync(Export, "Ready", "NoTasks");
+
+            await Connect.SetStateAsync(Export.Name, ConnectorState.Running, default);
+            await Platform.WaitAsync(minutes: 1);
+            await AssertReasonAsync(Export, "Ready", "ConnectorReady");
+            Assert.Equal(requests, EventsOf<PlatformEvent.ChangeRequested>(Export).Count());
+        });
+
+    /// <summary>No change refreshes the status of a connector whose drift is only reported.</summary>
+    [Fact]
+    public void Status_is_unknown_during_an_outage_and_recovers_even_with_drift() =>
+        Platform.Run(async () =>
+        {
+            await WriteDirectlyAsync("orders");
+            await CommitAsync(Service(Legacy, "mode: Observe"), Connector(Export, Preserved));
+            await WriteDirectlyAsync("manual");
+            var requests = EventsOf<PlatformEvent.ChangeRequested>(Export).Count();
+
+            Connect.IsUnreachable = true;
+            await Platform.WaitAsync(seconds: 45);
+            await AssertReasonAsync(Export, "Ready", "ConnectUnreachable");
+            Assert.DoesNotContain("RUNNING", $"{(await Platform.FindAsync(Export))!.At("status")}");
+
+            Connect.IsUnreachable = false;
+            await Platform.WaitAsync(minutes: 2);
+            await AssertReasonAsync(Export, "Ready", "ConnectorReady");
+            await AssertReasonAsync(Export, "Blocked", "DriftReportOnly");
+            Assert.Equal(requests, EventsOf<PlatformEvent.ChangeRequested>(Export).Count());
+        });
+
+    [Fact]
+    public void Outage_neither_adopts_a_connector_nor_hides_its_rejection() =>
+        Platform.Run(async () =>
+        {
+            Connect.Rejection = "no such table";
+            await WriteDirectlyAsync("orders");
+            await CommitAsync(Service(Legacy), Connector(Export), Connector(Other));
+
+            Connect.IsUnreachable = true;
+            await Platform.WaitAsync(seconds: 45);
+            Connect.IsUnreachable = false;
+            await Platform.WaitAsync(minutes: 2);
+
+            await AssertReasonAsync(Export, "Blocked", "UndeclaredConfig");
+            await AssertReasonAsync(Other, "Stalled", "RefusedByKafka");
+            Assert.Equal(Password, (await FindAsync(Export))!.Config["db.login"]);
+        });
+
     private static string Connector(ResourceKey key, string spec = "", string table = "orders") =>
         Manifest(
             key,

@@ -83,6 +83,17 @@ internal static class ReasonsPage
         ],
         ["ConnectorNotTaken", "The Connect workers have not applied the connector configuration yet.", "Wait."],
         [
+            "ConnectUnreachable",
+            "Kafka Connect does not respond, so the state of the connector is unknown.",
+            "Check the KafkaConnect or ExternalKafkaConnect. The status recovers when it responds.",
+        ],
+        [
+            "NoTasks",
+            "The connector has been running for a minute without tasks, so it copies no records.",
+            "Search the log of the Connect workers for `Failed to reconfigure connector's tasks`, and check that the "
+                + "connector selects any tables or files.",
+        ],
+        [
             "ConnectRollingOut",
             "Kafka Connect rejected the connector during a rolling restart.",
             "Wait. GitOpsKafka retries until the restart has finished.",

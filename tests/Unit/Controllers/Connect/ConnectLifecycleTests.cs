@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Kinds.Connectors;
@@ -154,6 +155,51 @@ public sealed class ConnectLifecycleTests
             Assert.Equal("http://shop-connect-api.streaming.svc:8083", live.At("status", "url")?.GetString());
             Assert.Equal(1, live.At("status", "connectorPlugins")?.GetArrayLength());
         });
+
+    [Fact]
+    public void Connector_is_unknown_while_no_Connect_worker_exists() =>
+        _fixture.Run(async () =>
+        {
+            await _fixture.ApplyAsync(World.Connect());
+            await _fixture.ApplyAsync(World.Connector());
+            await _fixture.RunWithLoopsAsync(async () =>
+            {
+                await _fixture.DeleteAsync(ConnectRenderer.StatefulSetKeyOf(World.Connect().Key));
+                await _fixture.WaitAsync(12);
+                var live = (await _fixture.FindAsync(ConnectFixture.Connector))!;
+                Assert.True(live.IsCondition("Ready", "Unknown"));
+                Assert.Equal("UNKNOWN", live.At("status", "state")?.GetString());
+
+                await _fixture.ApplyAsync(World.Connect());
+                await _fixture.WaitAsync(12);
+                Assert.True((await _fixture.FindAsync(ConnectFixture.Connector))!.IsConditionTrue("Ready"));
+            });
+        });
+
+    [Theory]
+    [InlineData("org.apache.kafka.connect.mirror.MirrorCheckpointConnector", "RUNNING", true)]
+    [InlineData("MirrorSource", "RUNNING", true)]
+    [InlineData("FileStreamSource", "PAUSED", true)]
+    [InlineData("FileStreamSource", "STOPPED", true)]
+    [InlineData("FileStreamSource", "RUNNING", false)]
+    public void Connector_without_tasks_is_ready_only_if_it_needs_none(string plugin, string state, bool isReady)
+    {
+        var view = new ConnectorView(
+            ImmutableSortedDictionary<string, string>.Empty.Add("connector.class", plugin),
+            state,
+            []
+        );
+
+        var status = ConnectorStatus.FromView(
+            World.Connector().Manifest,
+            view,
+            0,
+            willRestart: false,
+            DateTimeOffset.UnixEpoch
+        );
+
+        Assert.Equal(isReady ? "True" : "Unknown", status.Conditions[0].Status);
+    }
 
     private async Task<ConnectorView> DescribeConnectorAsync() =>
         (await _fixture.ConnectCluster.DescribeConnectorsAsync(default))["letters"];

@@ -1,0 +1,103 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.Connectors;
+
+/// <summary>
+/// Computes the status of a KafkaConnector while its Connect cluster does not respond, and afterward. The conditions of
+/// a pending or rejected change are kept, because the reconciler decides from them what to request. Pure.
+/// </summary>
+public static class ConnectorOutages
+{
+    /// <summary>The reason of a Ready condition that cannot be refreshed.</summary>
+    public const string ConnectUnreachable = nameof(ConnectUnreachable);
+
+    /// <summary>The state of a connector or a task that cannot be refreshed. Kafka Connect never reports it.</summary>
+    public const string UnknownState = "UNKNOWN";
+
+    /// <summary>Returns the health of a connector whose state cannot be read.</summary>
+    public static Health HealthOf(string cause) =>
+        new Health.Unknown(ConnectUnreachable, $"the state in Kafka Connect is unknown: {cause}");
+
+    /// <summary>Returns the status during an outage, or null if it reports no state yet.</summary>
+    public static KafkaConnectorStatus? During(
+        KubeObject live,
+        KafkaConnector connector,
+        string cause,
+        DateTimeOffset now
+    )
+    {
+        if (connector.Status is not { State: not null } previous)
+            return null;
+        var next = ReportsOnlyState(live, previous)
+            ? ConnectorStatus.Of(live, HealthOf(cause), now)
+            : WithOwnConditions(previous);
+        return WithUnknownState(next);
+    }
+
+    /// <summary>
+    /// Returns the status of a connector that differs from its resource, which is otherwise not refreshed. Returns null
+    /// unless an outage has left its state unknown.
+    /// </summary>
+    /// <param name="view">Null if the connector does not exist.</param>
+    public static KafkaConnectorStatus? After(
+        KubeObject live,
+        KafkaConnector connector,
+        ConnectorView? view,
+        DateTimeOffset now
+    )
+    {
+        if (connector.Status is not { State: UnknownState } previous)
+            return null;
+        if (view is null)
+        {
+            var missing = new Health.Retrying(
+                ReconcileProgress.TasksNotReady,
+                $"connector {connector.ConnectorName} does not exist in Kafka Connect"
+            );
+            return ReportsOnlyState(live, previous) ? ConnectorStatus.Of(live, missing, now) with { Tasks = [] } : null;
+        }
+
+        var current = ConnectorStatus.FromView(live, view, previous.Restarts, willRestart: false, now);
+        return ReportsOnlyState(live, previous)
+            ? current
+            : WithOwnConditions(previous) with
+            {
+                State = current.State,
+                Tasks = current.Tasks,
+            };
+    }
+
+    /// <summary>A missing state stays missing, because a state marks a connector as adopted.</summary>
+    internal static KafkaConnectorStatus WithUnknownState(KafkaConnectorStatus status) =>
+        status with
+        {
+            State = status.State is null ? null : UnknownState,
+            Tasks = [.. status.Tasks.Select(task => new ConnectorTask { Id = task.Id, State = UnknownState })],
+        };
+
+    /// <summary>Returns whether the conditions describe the tasks of the current spec, and not a change.</summary>
+    private static bool ReportsOnlyState(KubeObject live, KafkaConnectorStatus status) =>
+        status.ObservedGeneration == live.Generation
+        && status.Conditions.FirstOrDefault(condition => condition.Type == "Ready")?.Reason
+            is ConnectorStatus.ConnectorReady
+                or ConnectorStatus.ConnectorFailed
+                or ReconcileProgress.TasksNotReady
+                or ReconcileProgress.NoTasks
+                or ConnectUnreachable;
+
+    /// <summary>The other conditions, such as that of a blocked change, have their own writers.</summary>
+    private static KafkaConnectorStatus WithOwnConditions(KafkaConnectorStatus status) =>
+        status with
+        {
+            Conditions =
+            [
+                .. status.Conditions.Where(condition =>
+                    condition.Type is "Ready" or "Reconciling" or "Stalled" or FailedAttempt.ConditionType
+                ),
+            ],
+        };
+}
