@@ -17,9 +17,11 @@ internal sealed class PlainConnect : IAsyncDisposable
     private readonly LoopbackPort _port = LoopbackPort.Reserve();
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
     private readonly string _group = $"plain-connect-{Guid.NewGuid():N}";
-    private readonly ChildProcess _process;
+    private readonly Func<ChildProcess> _start;
+    private ChildProcess _process;
 
-    public PlainConnect(KafkaBroker broker)
+    /// <param name="plugins">A folder with further classes, or null.</param>
+    public PlainConnect(KafkaBroker broker, string? plugins = null)
     {
         _http.BaseAddress = Url;
         var login = Convert.ToBase64String(Encoding.UTF8.GetBytes($"{User}:{Password}"));
@@ -29,25 +31,41 @@ internal sealed class PlainConnect : IAsyncDisposable
             "KafkaConnect { org.apache.kafka.connect.rest.basic.auth.extension.PropertyFileLoginModule required "
                 + $"file=\"{Write("users", $"{User}={Password}")}\"; }};"
         );
-        _process = ChildProcess.Start(
-            "plain connect",
-            broker.Distribution.Java,
-            [
-                "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
-                $"-Djava.security.auth.login.config={jaas}",
-                "-cp",
-                Path.Combine(broker.Distribution.Home, "libs", "*"),
-                "org.apache.kafka.connect.cli.ConnectDistributed",
-                Write("worker.properties", WorkerConfig(broker)),
-            ],
-            _folder.File("connect.log")
-        );
+        _start = () =>
+            ChildProcess.Start(
+                "plain connect",
+                broker.Distribution.Java,
+                [
+                    "-Xmx256m",
+                    "-XX:TieredStopAtLevel=1",
+                    $"-Djava.security.auth.login.config={jaas}",
+                    "-cp",
+                    Path.Combine(broker.Distribution.Home, "libs", "*") + (plugins is null ? "" : $":{plugins}"),
+                    "org.apache.kafka.connect.cli.ConnectDistributed",
+                    Write("worker.properties", WorkerConfig(broker)),
+                ],
+                _folder.File("connect.log")
+            );
+        _process = _start();
     }
 
     public Uri Url => new($"http://{_port.Address}");
 
     public Task WaitUntilReadyAsync() => _process.WaitUntilAsync(IsReadyAsync, TimeSpan.FromMinutes(4), default);
+
+    public Task KillAsync() => _process.KillAsync();
+
+    /// <summary>Starts the worker again after <see cref="KillAsync"/>.</summary>
+    public async Task RestartAsync()
+    {
+        await _process.DisposeAsync();
+        _process = _start();
+        await WaitUntilReadyAsync();
+    }
+
+    /// <summary>Returns the status of a connector as Connect reports it, with its stack traces.</summary>
+    public Task<string> GetStatusAsync(string name) =>
+        _http.GetStringAsync(new Uri($"connectors/{name}/status", UriKind.Relative));
 
     /// <summary>Writes a file that the worker can read, and returns its path.</summary>
     public string Write(string name, string text)
@@ -91,6 +109,7 @@ internal sealed class PlainConnect : IAsyncDisposable
             status.storage.partitions=1
             key.converter=org.apache.kafka.connect.storage.StringConverter
             value.converter=org.apache.kafka.connect.storage.StringConverter
+            scheduled.rebalance.max.delay.ms=0
             plugin.discovery=service_load
             config.providers=file
             config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider
