@@ -41,9 +41,9 @@ internal sealed class GitSourceRunner(
     public async Task RunAsync(KubeObject live, CancellationToken stoppingToken, CancellationToken cancellationToken)
     {
         var source = ResourceJson.Read<GitSource>(live.Json);
-        var reporter = Create<SourceStatusReporter>(live);
         if (Validate(source) is { } reason)
         {
+            var reporter = Create<SourceStatusReporter>(live);
             // Report repeatedly, because the API server may have been unavailable. An unchanged status is not written
             // again.
             while (true)
@@ -66,6 +66,27 @@ internal sealed class GitSourceRunner(
             AccessProvider = new SourceAccess(source, kubernetes).ReadAsync,
             ReadSlots = _readSlots,
         };
+        try
+        {
+            await ReconcileAsync(live, repository, sequence, cancellationToken);
+        }
+        finally
+        {
+            repository.KeepsCopy = stoppingToken.IsCancellationRequested;
+        }
+    }
+
+    /// <summary>Polls the repository of a GitSource, plans its revisions and reports its status until canceled.</summary>
+    /// <param name="sequence">The sequence with which the repository numbers its commits.</param>
+    public async Task ReconcileAsync(
+        KubeObject live,
+        IDesiredSource repository,
+        RevisionSequence sequence,
+        CancellationToken cancellationToken
+    )
+    {
+        var source = ResourceJson.Read<GitSource>(live.Json);
+        var reporter = Create<SourceStatusReporter>(live);
         var tracker = Create<RevisionTracker>(
             repository,
             sequence,
@@ -99,7 +120,6 @@ internal sealed class GitSourceRunner(
         finally
         {
             tracker.Sources.Remove(tracker);
-            repository.KeepsCopy = stoppingToken.IsCancellationRequested;
         }
     }
 

@@ -32,6 +32,8 @@ internal sealed class SimulatedUsers(SimulatedQuotas quotas)
     public bool Accepts(string user, string password) =>
         _passwords.TryGetValue(user, out var credential) && credential.Text == password;
 
+    public string? PasswordOf(string user) => _passwords.TryGetValue(user, out var credential) ? credential.Text : null;
+
     public bool SetPassword(string user, Password password, int iterations)
     {
         if (iterations is < 4096 or > 16_384)

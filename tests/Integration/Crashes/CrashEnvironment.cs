@@ -28,6 +28,8 @@ internal sealed class CrashEnvironment : IAsyncDisposable
 
     public CrashServers Servers => _servers;
 
+    public GitRepository Repository => _repository;
+
     public TestAuditLog AuditLog => new(_servers.Kafka.BootstrapServers, $"changes.{Name}");
 
     /// <summary>Additional arguments of the processes that are created from now on.</summary>
@@ -53,20 +55,27 @@ internal sealed class CrashEnvironment : IAsyncDisposable
     }
 
     /// <summary>Creates a reconciler process without starting it.</summary>
-    public ProductProcess CreateReconciler(string? killAt = null) =>
+    public ProductProcess CreateReconciler(string? killAt = null, params string[] arguments) =>
         CreateProcess(
             "reconciler",
             "reconciler",
             killAt,
-            "--repository",
-            _repository.HttpsUrl,
-            "--ca-file",
-            _servers.Git.CaFile,
-            "--poll-interval",
-            "00:00:01",
-            "--cache-directory",
-            _folder.CreateFolder("git-cache")
+            [
+                "--repository",
+                _repository.HttpsUrl,
+                "--ca-file",
+                _servers.Git.CaFile,
+                "--poll-interval",
+                "00:00:01",
+                "--cache-directory",
+                _folder.CreateFolder("git-cache"),
+                .. arguments,
+            ]
         );
+
+    /// <summary>Moves a spool or the Git cache away, which unlike a deletion cannot race with a write.</summary>
+    public void LoseFolder(string name) =>
+        Directory.Move(_folder.CreateFolder(name), _folder.File($"lost-{Guid.NewGuid():n}"));
 
     /// <summary>Creates a worker process without starting it.</summary>
     /// <param name="name">The worker's name in the audit log. Each name has its own spool.</param>

@@ -196,7 +196,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
         bug == InjectedBug.LostOutcome ? new LossyPublisher(publisher) : publisher;
 
     /// <summary>Runs the loops concurrently and stops all of them when one ends, as the host does.</summary>
-    private static async Task RunLoopsAsync(
+    public static async Task RunLoopsAsync(
         CancellationToken cancellationToken,
         params Func<CancellationToken, Task>[] loops
     )

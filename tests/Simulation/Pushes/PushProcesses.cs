@@ -1,0 +1,193 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Adapters.Leases;
+using GitOpsKafka.Controllers.Clusters;
+using GitOpsKafka.Controllers.Connectors;
+using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Controllers.ExternalServices;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Topics;
+using GitOpsKafka.Controllers.Users;
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Reconciler;
+using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Loop;
+using GitOpsKafka.Reconciler.Sources;
+using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Simulation.Pushes.Model;
+using GitOpsKafka.Worker;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Hosting.Internal;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Tests.Simulation.Pushes;
+
+/// <summary>
+/// Assembles a reconciler that reads real repositories, and a worker with the loops that can delete something. Services
+/// are registered as factories, because the container compiles an instance on the thread pool when it is resolved twice.
+/// </summary>
+internal sealed class PushProcesses(SimulationEnvironment environment, SimulatedSpool spool, Random random)
+{
+    private TrackedSources? _sources;
+
+    public required string PlatformRepository { get; init; }
+
+    public required string TeamRepository { get; init; }
+
+    public required string CacheDirectory { get; init; }
+
+    public required bool HasLeaderElection { get; init; }
+
+    /// <summary>Receives each head that the reconciler has read.</summary>
+    public required Action<Revision> OnRead { get; init; }
+
+    /// <summary>Called before and after each destructive call to a server.</summary>
+    public required Action OnDeletion { get; init; }
+
+    public void NotifyPush()
+    {
+        foreach (var source in _sources?.All ?? [])
+            source.Trigger.Signal();
+    }
+
+    public async Task RunWorkerAsync(ProcessIncarnation incarnation, CancellationToken cancellationToken)
+    {
+        await using var provider = CreateCommonServices(incarnation, "worker", environment.EventLog)
+            .AddSingleton(_ => new WorkerName("worker-0"))
+            .AddChangeHandling()
+            .AddSingleton(services => new ProgressDeadlineFactory(
+                environment.Clock,
+                services.GetRequiredService<WatchCaches>(),
+                SimulationEnvironment.ForkRandom(random)
+            ))
+            .BuildServiceProvider();
+        await provider.GetRequiredService<DeletionCheck>().StartAsync(cancellationToken);
+        var pump = new SimulatedEventPump(
+            environment.EventLog,
+            environment.Clock,
+            environment.Trace,
+            signalsSuperseded: true,
+            provider.GetRequiredService<ChangeHandler>().HandleAsync,
+            provider.GetRequiredService<BlockReporter>().ReportAsync
+        );
+        environment.Recorder.Pump = pump;
+        await SimulatedProcesses.RunLoopsAsync(
+            cancellationToken,
+            provider.GetRequiredService<WatchCaches>().RunAsync,
+            provider.GetRequiredService<ClusterStatusLoop>().RunAsync,
+            provider.GetRequiredService<MissingParentLoop>().RunAsync,
+            provider.GetRequiredService<DelayLoop>().RunAsync,
+            provider.GetRequiredService<TopicRemovalLoop>().RunAsync,
+            provider.GetRequiredService<UserRemovalLoop>().RunAsync,
+            provider.GetRequiredService<UserSecretLoop>().RunAsync,
+            provider.GetRequiredService<ConnectorRemovalLoop>().RunAsync,
+            provider.GetRequiredService<ExternalRegistryLoop>().RunAsync,
+            provider.GetRequiredService<ExternalConnectLoop>().RunAsync,
+            provider.GetRequiredService<SubjectRetryLoop>().RunAsync,
+            provider.GetRequiredService<ConnectorRetryLoop>().RunAsync,
+            pump.RunAsync
+        );
+    }
+
+    public async Task RunReconcilerAsync(ProcessIncarnation incarnation, CancellationToken cancellationToken)
+    {
+        var settings = new Dictionary<string, string?>
+        {
+            ["Git:Url"] = PlatformRepository,
+            ["Git:Name"] = Snapshot.PlatformSource,
+            ["Git:Path"] = Snapshot.PlatformSource,
+            ["Git:PollInterval"] = "00:00:30",
+            ["Git:CacheDirectory"] = CacheDirectory,
+        };
+        // With a fixed identity, a restarted process takes over its Lease. Frequent renewals would only cost time.
+        var election = new LeaderElectionOptions
+        {
+            Enabled = HasLeaderElection,
+            Namespace = "gitopskafka",
+            Identity = "reconciler-0",
+            LeaseDuration = TimeSpan.FromMinutes(10),
+        };
+        await using var provider = CreateCommonServices(incarnation, "reconciler", spool)
+            .AddReconciler(new ConfigurationBuilder().AddInMemoryCollection(settings).Build())
+            .AddSingleton<IDesiredSource>(services =>
+                Block(services.GetRequiredService<GitDesiredSource<ManifestFile>>())
+            )
+            .AddSingleton(_ => Options.Create(election))
+            .AddSingleton<IHostApplicationLifetime, ApplicationLifetime>()
+            .AddSingleton<LeaderElection>()
+            .AddSingleton<Leadership>()
+            .BuildServiceProvider();
+        _sources = provider.GetRequiredService<TrackedSources>();
+        await SimulatedProcesses.RunLoopsAsync(
+            cancellationToken,
+            provider.GetRequiredService<WatchCaches>().RunAsync,
+            token => provider.GetRequiredService<Leadership>().RunAsync(LeadAsync, token)
+        );
+
+        Task LeadAsync(CancellationToken leaderToken) =>
+            SimulatedProcesses.RunLoopsAsync(
+                leaderToken,
+                provider.GetRequiredService<ReconcileLoop>().RunAsync,
+                provider.GetRequiredService<OwnRepositoryReporter>().RunAsync,
+                token => TrackTeamSourceAsync(provider, token)
+            );
+    }
+
+    /// <summary>Tracks the GitSource once it exists, with a repository on the disk in place of its URL.</summary>
+    private async Task TrackTeamSourceAsync(IServiceProvider provider, CancellationToken cancellationToken)
+    {
+        var caches = provider.GetRequiredService<WatchCaches>();
+        await caches.WaitForSyncAsync(cancellationToken);
+        var cache = caches.Of(ResourceKinds.Sources);
+        while (cache.Snapshot.IsEmpty)
+            await cache.WaitForChangeAsync(cache.Version, cancellationToken);
+        var live = cache.Snapshot.Values.Single();
+        var shared = provider.GetRequiredService<IOptions<GitSourceOptions>>().Value;
+        var options = SourceSettings.ToGitOptions(ResourceJson.Read<GitSource>(live.Json), shared);
+        options.Url = TeamRepository;
+        var sequence = new RevisionSequence();
+        using var repository = new GitDesiredSource<ManifestFile>(
+            Options.Create(options),
+            SourceSettings.CreateReading(shared.Namespace, caches),
+            sequence,
+            environment.Clock,
+            provider.GetRequiredService<ILogger<GitDesiredSource<ManifestFile>>>()
+        );
+        await provider
+            .GetRequiredService<GitSourceRunner>()
+            .ReconcileAsync(live, Block(repository), sequence, cancellationToken);
+    }
+
+    private BlockingSource Block(IDesiredSource source) =>
+        new(source, environment.Clock, SimulationEnvironment.ForkRandom(random), OnRead);
+
+    private IServiceCollection CreateCommonServices(
+        ProcessIncarnation incarnation,
+        string process,
+        IEventPublisher publisher
+    )
+    {
+        var logs = new TraceLoggerFactory(environment.Trace, process);
+        var kubernetes = new FaultyKubernetes(environment.Kubernetes, environment.KubernetesFaults, incarnation);
+        var kafka = DeletionProbe.Wrap<IKafkaAdminProvider>(environment.Kafka, OnDeletion);
+        var cacheRandom = SimulationEnvironment.ForkRandom(random);
+        return new ServiceCollection()
+            .AddMetrics()
+            .AddSingleton<TimeProvider>(_ => environment.Clock)
+            .AddSingleton<ILoggerFactory>(_ => logs)
+            .AddSingleton(typeof(ILogger<>), typeof(Logger<>))
+            .AddSingleton<IKubernetesApi>(_ => kubernetes)
+            .AddSingleton<IKafkaAdminProvider>(_ => new FaultyKafka(kafka, environment.KafkaFaults, incarnation))
+            .AddSingleton<IEventPublisher>(_ => new FaultyPublisher(publisher, environment.BusFaults, incarnation))
+            .AddSingleton(_ => DeletionProbe.Wrap<IConnectApiProvider>(environment.Connects, OnDeletion))
+            .AddSingleton<IBackupApi>(_ => environment.Backups)
+            .AddSingleton(_ => new WatchCaches(WatchScope.All(null), kubernetes, environment.Clock, cacheRandom, logs));
+    }
+}
