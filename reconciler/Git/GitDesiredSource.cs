@@ -179,6 +179,12 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
 
         try
         {
+            if (_copy is { HasLostLock: true })
+            {
+                _copy.Dispose();
+                _copy = null;
+            }
+
             _copy ??= LocalCopy.Acquire(_options.CacheDirectory, _url);
             if (_copy.HasTooManyPacks)
                 _copy.Discard();

@@ -22,6 +22,12 @@ internal sealed class LocalCopy : IDisposable
 
     public string Directory { get; }
 
+    /// <summary>
+    /// Whether the lock file was deleted with the cache directory. Another source may have created a file with the same
+    /// name since, which has a later time.
+    /// </summary>
+    public bool HasLostLock => File.GetLastWriteTimeUtc(_lock.Name) != File.GetLastWriteTimeUtc(_lock.SafeFileHandle);
+
     /// <summary>Whether fetches have left so many packs that a new copy would be faster to read.</summary>
     public bool HasTooManyPacks => Packs().Skip(MaxPacks).Any();
 
