@@ -9,13 +9,14 @@ namespace GitOpsKafka.Reconciler.Loop;
 internal sealed class DeletionConfirmation(RevisionTracker own)
 {
     private Dictionary<RevisionTracker, long>? _awaitedPolls;
+    private Dictionary<RevisionTracker, Revision?> _headsBefore = [];
     private Revision? _revision;
 
     /// <summary>
     /// Returns whether all sources have completed the requested polls, and ends the request if so. Call it before the
     /// state for a plan is read, so that the plan includes their results.
     /// </summary>
-    /// <returns>The revision whose deletions are confirmed; null if there is none.</returns>
+    /// <returns>The revision whose deletions are confirmed; null if there is none, or a head has moved.</returns>
     public Revision? TakeConfirmed()
     {
         if (_awaitedPolls is not { } awaited)
@@ -25,7 +26,8 @@ internal sealed class DeletionConfirmation(RevisionTracker own)
         if (healthy.Any(source => source.CompletedPolls < awaited.GetValueOrDefault(source)))
             return null;
         _awaitedPolls = null;
-        return _revision;
+        // The polls are not simultaneous. Only heads that two rounds have read are known to have existed together.
+        return _headsBefore.All(head => ReferenceEquals(head.Key.Current, head.Value)) ? _revision : null;
     }
 
     /// <summary>Requests the polls for the deletions of a revision, unless they are already in progress.</summary>
@@ -34,6 +36,7 @@ internal sealed class DeletionConfirmation(RevisionTracker own)
         if (_awaitedPolls is not null && ReferenceEquals(revision, _revision))
             return;
         _revision = revision;
+        _headsBefore = own.Sources.All.ToDictionary(source => source, source => source.Current);
         _awaitedPolls = own.Sources.All.ToDictionary(source => source, source => source.RequestPoll());
     }
 }
