@@ -45,6 +45,18 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
         return connectors;
     }
 
+    public Task<ImmutableArray<ConnectorConfigError>> ValidateConnectorAsync(
+        IReadOnlyDictionary<string, string> config,
+        CancellationToken cancellationToken
+    ) =>
+        RequestAsync(
+            HttpMethod.Put,
+            $"connector-plugins/{PathSegment.Of(config["connector.class"])}/config/validate",
+            config,
+            json => ValidationResponse.ReadErrors(json, config),
+            cancellationToken
+        );
+
     public Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken) =>
         RequestAsync(
             HttpMethod.Get,

@@ -19,13 +19,7 @@ public static class ExternalConnect
         ResourceKey connect,
         TimeSpan timeout,
         ReferenceHistory history
-    ) =>
-        Create(
-            clients.CreateSender(connect, request => request.Method != HttpMethod.Get),
-            connect.ToString(),
-            timeout,
-            history
-        );
+    ) => Create(clients.CreateSender(connect, IsWrite), connect.ToString(), timeout, history);
 
     private static ConnectHttpApi Create(HttpSender send, string name, TimeSpan timeout, ReferenceHistory history) =>
         new(ExternalRequests.CreateClient(send, Timeout.InfiniteTimeSpan), ExternalRequests.BaseAddress, name, timeout)
@@ -33,4 +27,9 @@ public static class ExternalConnect
             TimeoutReason = ServiceReasons.ServerUnreachable,
             History = history,
         };
+
+    /// <summary>The validation of a configuration is a <c>PUT</c> request, but Connect stores nothing.</summary>
+    private static bool IsWrite(HttpRequestMessage request) =>
+        request.Method != HttpMethod.Get
+        && request.RequestUri!.Segments is not ["/", "connector-plugins/", _, "config/", "validate"];
 }

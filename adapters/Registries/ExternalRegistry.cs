@@ -57,8 +57,11 @@ public static class ExternalRegistry
         return new RegistryClient(calls) { HiddenSubjectReason = ExternalReasons.PermissionDenied };
     }
 
-    /// <summary><c>POST /subjects/NAME</c> only looks up a schema.</summary>
+    /// <summary><c>POST /subjects/NAME</c> only looks up a schema, and <c>POST /compatibility</c> tests one.</summary>
     private static bool IsWrite(HttpRequestMessage request) =>
         request.Method != HttpMethod.Get
-        && !(request.Method == HttpMethod.Post && request.RequestUri!.Segments is ["/", "subjects/", _]);
+        && !(
+            request.Method == HttpMethod.Post
+            && request.RequestUri!.Segments is ["/", "subjects/", _] or ["/", "compatibility/", ..]
+        );
 }

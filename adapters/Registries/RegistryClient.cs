@@ -20,6 +20,8 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
     /// </summary>
     public string? HiddenSubjectReason { get; init; }
 
+    public IRegistryQueries Queries { get; } = new RegistryQueries(calls);
+
     public Task ProbeAsync(CancellationToken cancellationToken) => ListSubjectsAsync("?limit=1", cancellationToken);
 
     /// <summary>Returns the names of the subjects that are not deleted.</summary>

@@ -3,6 +3,7 @@ using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Controllers.Observation;
 
 namespace GitOpsKafka.Cli.Commands;
 
@@ -64,12 +65,17 @@ internal static class PlanCommand
         var withKafka = CommonOptions.Flag(
             "--with-kafka",
             "Also query the Kafka clusters, schema registries and Connect clusters for their live topics, "
-                + "schemas and connectors."
+                + "schemas and connectors, and let them validate the changes."
         );
         var trustStorage = CommonOptions.Flag(
             RestorePreviewer.TrustFlag,
             "Preview a new KafkaRestore even if no live resource uses its storage. This sends the credentials that "
                 + "the manifest references to the server that it names, so use it only for reviewed manifests."
+        );
+        var trustConnectors = CommonOptions.Flag(
+            PreviewContext.TrustFlag,
+            "With --with-kafka, let Kafka Connect validate connectors together with their secrets. A plugin can send "
+                + "them to the server that the manifest names, so use it only for reviewed manifests."
         );
         var failOn = FailureConditions.CreateOption();
         var servers = new ServerAddressOption();
@@ -91,6 +97,7 @@ internal static class PlanCommand
             source,
             withKafka,
             trustStorage,
+            trustConnectors,
             failOn,
             output,
         };
@@ -118,6 +125,7 @@ internal static class PlanCommand
                     )
                     {
                         TrustsRestoreStorage = parsed.GetValue(trustStorage),
+                        TrustsConnectorConfig = parsed.GetValue(trustConnectors),
                         FailOn = FailureConditions.Parse(parsed.GetValue(failOn), parsed.GetValue(withKafka)),
                         PortForward = portForward.Read(parsed),
                         Helm = helm.Read(parsed),

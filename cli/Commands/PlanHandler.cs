@@ -36,7 +36,7 @@ internal sealed class PlanHandler(CliServices services)
             cancellationToken
         );
         plan = ExternalPreview.Refine(plan, revision, observed);
-        var notices = PlanNotices.Of(plan, revision, observed, unknown) with { Previews = previews, Notes = notes };
+        var notices = PlanNotices.Of(plan, revision, observed, unknown, previews) with { Notes = notes };
         notices = notices with
         {
             Warnings = [.. notices.Warnings, .. ExternalPreview.FindDeferredRisks(plan, revision, observed)],
@@ -46,8 +46,8 @@ internal sealed class PlanHandler(CliServices services)
             services.Console.Warn(warning);
         foreach (var denial in notices.Denials)
             services.Console.Warn($"the webhook will deny {denial}");
-        foreach (var rejection in notices.Rejections)
-            services.Console.Warn($"Kafka will reject {rejection}");
+        foreach (var (server, rejection) in notices.Rejections)
+            services.Console.Warn($"{server} will reject {rejection}");
         foreach (var risk in notices.Unchecked)
             services.Console.Note($"not checked: {risk}{(request.WithKafka ? "" : "; add --with-kafka")}");
         if (revision.Skipped > 0)
@@ -234,16 +234,19 @@ internal sealed class PlanHandler(CliServices services)
         using var connectsOwner = connects as IDisposable;
         var kafka = services.Kafka(kubernetes, routes);
         using var kafkaOwner = kafka as IDisposable;
-        var reader = new ViewReader(services.Observers(kafka, connects), OnFailure);
+        var reader = new ViewReader(services.Observers(kafka, connects), OnFailure)
+        {
+            Desired = revision.Resources.Values,
+        };
         observed = await reader.AddViewsAsync(observed, cancellationToken);
         var draft = Planner.Preview(revision, observed, policy);
         observed = await reader.AddPreviewStateAsync(observed, draft, cancellationToken);
         var plan = Planner.Preview(revision, observed, policy);
-        return new Planned(
-            plan,
-            observed,
-            await reader.PreviewChangesAsync(plan, services.Time.GetUtcNow(), cancellationToken)
-        );
+        var context = new PreviewContext(plan, observed, services.Time.GetUtcNow())
+        {
+            TrustsConnectorConfig = request.TrustsConnectorConfig,
+        };
+        return new Planned(plan, observed, await reader.PreviewChangesAsync(context, cancellationToken));
 
         void OnFailure(ResourceKey server, KafkaAdminException failure)
         {

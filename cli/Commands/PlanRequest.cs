@@ -29,6 +29,9 @@ internal sealed record PlanRequest(
     /// <summary>Whether the preview of a restore may send Secrets to a store that only a manifest names.</summary>
     public bool TrustsRestoreStorage { get; init; }
 
+    /// <summary>Whether Kafka Connect may validate the configuration of a connector with its secrets.</summary>
+    public bool TrustsConnectorConfig { get; init; }
+
     /// <summary>The names of the <see cref="FailureConditions"/> that fail the command.</summary>
     public IReadOnlyList<string> FailOn { get; init; } = [];
 

@@ -29,7 +29,7 @@ internal sealed record PlanDocument(
     /// <summary>What the admission webhook will deny.</summary>
     public IReadOnlyList<string> Denials { get; init; } = [];
 
-    /// <summary>What Kafka will reject.</summary>
+    /// <summary>What Kafka, a registry or Kafka Connect will reject.</summary>
     public IReadOnlyList<string> Rejections { get; init; } = [];
 
     /// <summary>The warnings of the rules for the resources that the plan changes.</summary>
@@ -38,7 +38,7 @@ internal sealed record PlanDocument(
     /// <summary>The servers whose query failed, each with the cause.</summary>
     public IReadOnlyList<string> Unknown { get; init; } = [];
 
-    /// <summary>The risks that could not be rated, because they depend on a server that was not queried.</summary>
+    /// <summary>The risks and the rejections that the plan cannot rule out without the response of a server.</summary>
     public IReadOnlyList<string> Unchecked { get; init; } = [];
 
     public static PlanDocument Of(Plan plan, Revision revision, PlanBackups backups, PlanNotices notices) =>
@@ -47,13 +47,20 @@ internal sealed record PlanDocument(
             revision.Commit.Source,
             revision.Commit.Sha,
             notices.Summarize(plan),
-            plan.Changes.Select(change => Entry.Of(change, backups) with { Records = notices.RecordsOf(change) })
+            plan.Changes.Select(change =>
+                Entry.Of(change, backups) with
+                {
+                    Records = notices.RecordsOf(change),
+                    Validation = notices.ValidationOf(change),
+                    Note = notices.RemarkOf(change),
+                }
+            )
         )
         {
             Skipped = revision.Skipped,
             Notes = notices.Notes,
             Denials = notices.Denials,
-            Rejections = notices.Rejections,
+            Rejections = [.. notices.Rejections.Select(rejection => rejection.Text)],
             Warnings = notices.Warnings,
             Unknown = notices.Unknown,
             Unchecked = notices.Unchecked,
@@ -94,6 +101,12 @@ internal sealed record PlanDocument(
 
         /// <summary>The records that the change can destroy; null unless Kafka has counted them.</summary>
         public RecordsAtRisk? Records { get; init; }
+
+        /// <summary>Whether the change is <c>rejected</c> by its server or <c>unchecked</c>; otherwise null.</summary>
+        public string? Validation { get; init; }
+
+        /// <summary>A consequence of the change that its effects do not show; null if there is none.</summary>
+        public string? Note { get; init; }
 
         /// <summary>The backup of each topic that the change deletes; null if it deletes none.</summary>
         public IEnumerable<TopicCoverage>? Backups { get; init; }

@@ -38,8 +38,14 @@ internal static class PlanMarkdown
             .. notices.Notes.Select(note => $"- **Note:** {MarkdownText.Span(note)}\n"),
             .. notices.Unknown.Select(server => $"- **Unknown:** {MarkdownText.Span(server)}\n"),
             .. notices.Denials.Select(denial => $"- **The webhook will deny** {MarkdownText.Span(denial)}\n"),
-            .. notices.Rejections.Select(rejection => $"- **Kafka will reject** {MarkdownText.Span(rejection)}\n"),
+            .. notices.Rejections.Select(rejection =>
+                $"- **{Capitalize(rejection.Server)} will reject** {MarkdownText.Span(rejection.Text)}\n"
+            ),
             .. changes.Where(change => LabelOf(change) is not null).Select(change => AttentionItem(change, describe)),
+            .. from change in changes
+            let remark = notices.RemarkOf(change)
+            where remark is not null && LabelOf(change) is null
+            select $"- **Note:** {MarkdownText.Span($"{change.Key}: {remark}")}\n",
             .. notices.Unchecked.Select(risk => $"- **Not checked:** {MarkdownText.Span(risk)}\n"),
             .. notices.Warnings.Select(warning => $"- **Warning:** {MarkdownText.Span(warning)}\n"),
         ];

@@ -19,22 +19,28 @@ internal sealed record PlanNotices(
     public IReadOnlyDictionary<ResourceKey, ChangePreview> Previews { get; init; } =
         new Dictionary<ResourceKey, ChangePreview>();
 
-    /// <summary>The risks that could not be rated, because they depend on a server that was not queried.</summary>
+    /// <summary>The risks and the rejections that the plan cannot rule out without the response of a server.</summary>
     public IReadOnlyList<string> Unchecked { get; init; } = [];
 
-    /// <summary>What Kafka will reject, sorted by resource.</summary>
-    public IReadOnlyList<string> Rejections =>
+    /// <summary>What the servers will reject, sorted by resource.</summary>
+    public IReadOnlyList<(string Server, string Text)> Rejections =>
         [
             .. from entry in Previews
             where entry.Value.Rejection is not null
             orderby entry.Key
-            select $"{entry.Key}: {entry.Value.Rejection}",
+            select (entry.Value.Server, $"{entry.Key}: {entry.Value.Rejection}"),
         ];
 
     /// <summary>What limits the plan as a whole. A note meets no condition of <c>--fail-on</c>.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    public static PlanNotices Of(Plan plan, Revision revision, ObservedState observed, IReadOnlyList<string> unknown)
+    public static PlanNotices Of(
+        Plan plan,
+        Revision revision,
+        ObservedState observed,
+        IReadOnlyList<string> unknown,
+        IReadOnlyDictionary<ResourceKey, ChangePreview> previews
+    )
     {
         var admission = new AdmissionPreview(plan, observed, revision.Commit.Time);
         var violations = plan
@@ -43,17 +49,52 @@ internal sealed record PlanNotices(
                 (change, violation) => (change.Key, Violation: violation)
             )
             .ToLookup(entry => entry.Violation.Severity, entry => $"{entry.Key}: {entry.Violation}");
+        var unvalidated = plan.Changes.Where(change =>
+            !previews.ContainsKey(change.Key) && UncheckedChanges.NeedsValidation(change)
+        );
+        var inconclusive =
+            from entry in previews
+            where entry.Value.Unchecked is not null
+            orderby entry.Key
+            select $"{entry.Key}: {entry.Value.Unchecked}";
         return new PlanNotices([.. violations[Severity.Deny]], [.. violations[Severity.Warn]], unknown)
         {
-            Unchecked = [.. UncheckedChanges.Of(plan, revision, observed)],
+            Previews = previews,
+            Unchecked =
+            [
+                .. UncheckedChanges.Of(plan, revision, observed),
+                .. UncheckedChanges.DescribeUnvalidated(unvalidated),
+                .. inconclusive,
+            ],
         };
     }
 
     /// <returns>Null unless the change can destroy records, and Kafka has counted them.</returns>
     public RecordsAtRisk? RecordsOf(Change change) => Previews.GetValueOrDefault(change.Key)?.Records;
 
+    /// <returns>Null unless the change has a consequence that its effects do not show.</returns>
+    public string? RemarkOf(Change change) => Previews.GetValueOrDefault(change.Key)?.Remark;
+
+    /// <returns>Null unless the server will reject the change, or has not shown that it accepts the change.</returns>
+    public string? ValidationOf(Change change) =>
+        Previews.GetValueOrDefault(change.Key) switch
+        {
+            { Rejection: not null } => "rejected",
+            { Unchecked: not null } => "unchecked",
+            null when UncheckedChanges.NeedsValidation(change) => "unchecked",
+            _ => null,
+        };
+
     /// <summary>Returns the lines that follow a change in the text form. May be empty.</summary>
-    public IEnumerable<string> Describe(Change change) => RecordsOf(change) is { } records ? [records.Describe()] : [];
+    public IEnumerable<string> Describe(Change change)
+    {
+        if (RecordsOf(change) is { } records)
+            yield return records.Describe();
+        if (ValidationOf(change) is { } validation)
+            yield return $"validation: {validation}";
+        if (RemarkOf(change) is { } remark)
+            yield return $"note: {remark}";
+    }
 
     /// <summary>Returns the summary of a plan, which does not claim a match with a state that is unknown.</summary>
     public string Summarize(Plan plan)

@@ -28,6 +28,13 @@ internal class ConnectorObserver(IConnectApiProvider connects)
             .Where(server => server.Kind == ServerType.Kind)
             .Distinct();
 
+    public override Task<ChangePreview?> PreviewChangeAsync(
+        ResourceKey server,
+        Change change,
+        PreviewContext context,
+        CancellationToken cancellationToken
+    ) => ConnectorPreview.OfAsync(connects.For(server), change, context, cancellationToken);
+
     public override Task<ImmutableSortedDictionary<string, ConnectorView>> ObserveAsync(
         ResourceKey server,
         CancellationToken cancellationToken

@@ -17,6 +17,8 @@ internal sealed class ExternalTopicObserver(IKafkaAdminProvider kafka) : KindObs
 
     public override ResourceType ServerType => ResourceKinds.ExternalClusters;
 
+    public override int MaxConcurrentPreviews => TopicPreview.MaxConcurrent;
+
     public override Task ProbeAsync(ResourceKey server, CancellationToken cancellationToken) =>
         kafka.For(server).DescribeClusterAsync(cancellationToken);
 
@@ -26,9 +28,9 @@ internal sealed class ExternalTopicObserver(IKafkaAdminProvider kafka) : KindObs
     public override Task<ChangePreview?> PreviewChangeAsync(
         ResourceKey server,
         Change change,
-        DateTimeOffset now,
+        PreviewContext context,
         CancellationToken cancellationToken
-    ) => TopicPreview.OfAsync(kafka.For(server), change, now, cancellationToken);
+    ) => TopicPreview.OfAsync(kafka.For(server), change, context.Now, cancellationToken);
 
     /// <summary>
     /// Also requests the declared topics that Kafka did not list. It lists no topic on which the Describe permission is

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Controllers.Schemas;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Schemas;
@@ -89,6 +90,13 @@ internal sealed class ExternalSubjectObserver(IKafkaAdminProvider kafka) : KindO
             await AddAsync(listing, schema.RegistryKey, [schema], cancellationToken)
         );
     }
+
+    public override Task<ChangePreview?> PreviewChangeAsync(
+        ResourceKey server,
+        Change change,
+        PreviewContext context,
+        CancellationToken cancellationToken
+    ) => SubjectPreview.OfAsync(kafka.ForRegistry(server), server, change, context, cancellationToken);
 
     private IEnumerable<Schema> SchemasOf(ResourceKey server, ObservedState live)
     {

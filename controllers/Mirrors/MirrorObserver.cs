@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Mirrors;
@@ -17,6 +18,17 @@ internal sealed class MirrorObserver(IConnectApiProvider connects) : KindObserve
 
     public override IEnumerable<ResourceKey> FindServers(ObservedState live) =>
         live.OfType(Type).Values.Select(ResourceKinds.ParentOf).OfType<ResourceKey>().Distinct();
+
+    /// <summary>The connectors of a new mirror are not planned until a worker has created its Secret.</summary>
+    public override Task<ChangePreview?> PreviewChangeAsync(
+        ResourceKey server,
+        Change change,
+        PreviewContext context,
+        CancellationToken cancellationToken
+    ) =>
+        MirrorStatus.Read(context.Observed.Find(ResourceKinds.ObjectOf(change.Key))).Connection is null
+            ? Task.FromResult<ChangePreview?>(null)
+            : ConnectorPreview.OfAsync(connects.For(server), change, context, cancellationToken);
 
     public override async Task<MirrorConnectorViews> ObserveAsync(
         ResourceKey server,

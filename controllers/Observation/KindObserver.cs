@@ -21,6 +21,12 @@ public abstract class KindObserver
     /// <summary>The kind whose resources are the servers: the parent kind, or the observed kind itself.</summary>
     public abstract ResourceType ServerType { get; }
 
+    /// <summary>How many changes are previewed concurrently on one server. The default suits HTTP servers.</summary>
+    public virtual int MaxConcurrentPreviews => 4;
+
+    /// <summary>Whether a server may accept after its rollout what it rejects now. Default true.</summary>
+    public virtual bool MayAcceptAfterRollout => true;
+
     /// <summary>Returns the servers that can have a view, in any order and without duplicates.</summary>
     public virtual IEnumerable<ResourceKey> FindServers(ObservedState live) =>
         live.OfType(ServerType).Keys.Select(ResourceKinds.ResourceOf);
@@ -40,11 +46,10 @@ public abstract class KindObserver
     ) => Task.FromResult(observed);
 
     /// <summary>Queries the server about one change, without writing. Default null, which reports nothing.</summary>
-    /// <param name="now">The time at which the change is assumed to be applied.</param>
     public virtual Task<ChangePreview?> PreviewChangeAsync(
         ResourceKey server,
         Change change,
-        DateTimeOffset now,
+        PreviewContext context,
         CancellationToken cancellationToken
     ) => Task.FromResult<ChangePreview?>(null);
 

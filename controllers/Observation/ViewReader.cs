@@ -10,17 +10,18 @@ namespace GitOpsKafka.Controllers.Observation;
 /// </param>
 public sealed class ViewReader(IEnumerable<KindObserver> observers, Action<ResourceKey, KafkaAdminException> onFailure)
 {
-    private const int MaxConcurrentPreviews = 32;
-
     private readonly HashSet<ResourceKey> _observed = [];
     private readonly HashSet<ResourceKey> _failed = [];
+
+    /// <summary>The desired resources. Their live servers are queried even if no live resource uses them yet.</summary>
+    public IEnumerable<DesiredResource> Desired { get; init; } = [];
 
     /// <summary>Adds the views of every server that responds.</summary>
     public async Task<ObservedState> AddViewsAsync(ObservedState observed, CancellationToken cancellationToken)
     {
         foreach (var observer in observers)
         {
-            foreach (var server in observer.FindServers(observed).Where(server => !_failed.Contains(server)).Order())
+            foreach (var server in FindServers(observer, observed).Where(server => !_failed.Contains(server)).Order())
             {
                 try
                 {
@@ -72,15 +73,15 @@ public sealed class ViewReader(IEnumerable<KindObserver> observers, Action<Resou
     }
 
     /// <summary>
-    /// Queries the servers about the changes of a plan, except for drift that is only reported. A server that the plan
-    /// rolls out reports no rejections, because it could accept afterward what it rejects now.
+    /// Queries the servers about the changes of a plan, except for drift that is only reported. The rejection
+    /// by a server that the plan rolls out counts as unchecked, because the server may accept the change afterward.
     /// </summary>
     public async Task<IReadOnlyDictionary<ResourceKey, ChangePreview>> PreviewChangesAsync(
-        Plan plan,
-        DateTimeOffset now,
+        PreviewContext context,
         CancellationToken cancellationToken
     )
     {
+        var plan = context.Plan;
         var changing = plan
             .Changes.Where(change => change.Operation != ChangeOperation.Delete)
             .Select(change => change.Key)
@@ -105,13 +106,14 @@ public sealed class ViewReader(IEnumerable<KindObserver> observers, Action<Resou
                 continue;
             try
             {
-                foreach (var batch in group.Chunk(MaxConcurrentPreviews))
+                foreach (var batch in group.Chunk(observer.MaxConcurrentPreviews))
                 {
                     var results = await Task.WhenAll(
-                        batch.Select(change => observer.PreviewChangeAsync(server, change, now, cancellationToken))
+                        batch.Select(change => observer.PreviewChangeAsync(server, change, context, cancellationToken))
                     );
                     foreach (var (change, preview) in batch.Zip(results).Where(pair => pair.Second is not null))
-                        previews[change.Key] = IsRolledOut(server) ? preview! with { Rejection = null } : preview!;
+                        previews[change.Key] =
+                            observer.MayAcceptAfterRollout && IsRolledOut(server) ? Defer(preview!, server) : preview!;
                 }
             }
             catch (KafkaAdminException failure)
@@ -126,4 +128,23 @@ public sealed class ViewReader(IEnumerable<KindObserver> observers, Action<Resou
         bool IsRolledOut(ResourceKey server) =>
             changing.Contains(server) && !Dependencies.IsAppliedInParent(server.Kind);
     }
+
+    private static ChangePreview Defer(ChangePreview preview, ResourceKey server) =>
+        preview.Rejection is null
+            ? preview
+            : preview with
+            {
+                Rejection = null,
+                Unchecked = $"this plan also changes {server}, which rejects the change for now: {preview.Rejection}",
+            };
+
+    private IEnumerable<ResourceKey> FindServers(KindObserver observer, ObservedState observed) =>
+        Desired
+            .Where(desired => desired.Manifest.Key.Type == observer.Type)
+            .Select(desired => ResourceKinds.ParentOf(desired.Manifest))
+            .OfType<ResourceKey>()
+            .Where(server =>
+                server.Kind == observer.ServerType.Kind && observed.Find(ResourceKinds.ObjectOf(server)) is not null
+            )
+            .Union(observer.FindServers(observed));
 }

@@ -22,6 +22,9 @@ internal sealed class SchemaObserver(IKafkaAdminProvider kafka) : KindObserver<R
 
     public override ResourceType ServerType => ResourceKinds.Registries;
 
+    /// <summary>Only the default compatibility level matters, and the preview takes it from the plan.</summary>
+    public override bool MayAcceptAfterRollout => false;
+
     /// <summary>Only registries that have a ready pod are polled.</summary>
     public override bool ShouldPoll(KubeObject server, ObservedState live) =>
         server.At("status", "readyReplicas")?.GetInt32() > 0;
@@ -39,6 +42,13 @@ internal sealed class SchemaObserver(IKafkaAdminProvider kafka) : KindObserver<R
         var view = await kafka.ForRegistry(refresh.Server).DescribeAsync(SelectSubjects(refresh), cancellationToken);
         return previous is null ? view : view with { Levels = previous.Levels.SetItems(view.Levels) };
     }
+
+    public override Task<ChangePreview?> PreviewChangeAsync(
+        ResourceKey server,
+        Change change,
+        PreviewContext context,
+        CancellationToken cancellationToken
+    ) => SubjectPreview.OfAsync(kafka.ForRegistry(server), server, change, context, cancellationToken);
 
     private string[] SelectSubjects(ViewRefresh refresh)
     {

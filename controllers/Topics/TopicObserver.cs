@@ -19,6 +19,8 @@ internal sealed class TopicObserver(IKafkaAdminProvider kafka)
 
     public override ResourceType ServerType => ResourceKinds.Clusters;
 
+    public override int MaxConcurrentPreviews => TopicPreview.MaxConcurrent;
+
     public override Task<ImmutableSortedDictionary<string, TopicView>> ObserveAsync(
         ResourceKey server,
         CancellationToken cancellationToken
@@ -27,9 +29,9 @@ internal sealed class TopicObserver(IKafkaAdminProvider kafka)
     public override Task<ChangePreview?> PreviewChangeAsync(
         ResourceKey server,
         Change change,
-        DateTimeOffset now,
+        PreviewContext context,
         CancellationToken cancellationToken
-    ) => TopicPreview.OfAsync(kafka.For(server), change, now, cancellationToken);
+    ) => TopicPreview.OfAsync(kafka.For(server), change, context.Now, cancellationToken);
 
     public override Task<ObservedState> AddPreviewStateAsync(
         ObservedState observed,

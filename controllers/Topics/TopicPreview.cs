@@ -10,6 +10,9 @@ namespace GitOpsKafka.Controllers.Topics;
 /// <summary>Finds out whether Kafka would accept the change of a topic, and how many records are at risk.</summary>
 internal static class TopicPreview
 {
+    /// <summary>A Kafka client has many requests in progress on one connection.</summary>
+    public const int MaxConcurrent = 32;
+
     private const string Retention = "retention.ms";
 
     /// <summary>Kafka's error for too few brokers. A worker retries it, because a broker may be restarting.</summary>

@@ -19,6 +19,11 @@ internal sealed class RecordedConnects(IConnectApiProvider inner, WriteRecorder 
             CancellationToken cancellationToken
         ) => inner.DescribeConnectorsAsync(cancellationToken);
 
+        public Task<ImmutableArray<ConnectorConfigError>> ValidateConnectorAsync(
+            IReadOnlyDictionary<string, string> config,
+            CancellationToken cancellationToken
+        ) => inner.ValidateConnectorAsync(config, cancellationToken);
+
         public Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken) =>
             inner.DescribePluginsAsync(cancellationToken);
 

@@ -118,6 +118,12 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     internal abstract bool IsServerObserved(KubeObject live, ObservedState observed);
 
     /// <summary>
+    /// Returns whether only the server can tell if it accepts a change. Without a view of the server, the change has
+    /// only the deltas of its manifest. Default false.
+    /// </summary>
+    internal virtual bool NeedsValidation(Change change) => false;
+
+    /// <summary>
     /// Returns whether a block that this kind planned may still apply, although the current plan does not contain it.
     /// Default false.
     /// </summary>

@@ -17,6 +17,27 @@ public static class UncheckedChanges
     public static IEnumerable<string> Of(Plan plan, Revision revision, ObservedState observed) =>
         FindAdoptions(plan, observed).Concat(FindNewPermissions(plan, revision, observed));
 
+    /// <summary>Returns whether a change will be applied, and only its server can tell if it accepts it.</summary>
+    public static bool NeedsValidation(Change change) =>
+        (change.Blocked is null || OrderingBlocks.Contain(change.Blocked))
+        && !change.IsUnmanaged
+        && ResourceKinds.Get(change.Key.Kind).NeedsValidation(change);
+
+    /// <summary>Returns one sentence for each server and kind. May be empty.</summary>
+    /// <param name="changes">The changes that <see cref="NeedsValidation"/> selects, but no server has seen.</param>
+    public static IEnumerable<string> DescribeUnvalidated(IEnumerable<Change> changes) =>
+        from change in changes
+        let parent = ResourceKinds.Get(change.Key.Kind).ParentOf(change.Key.Namespace, change.Manifest)
+        group change.Key by (Parent: parent, change.Key.Kind) into changed
+        select $"{changed.Key.Parent} may reject the change of a {changed.Key.Kind} ({List([.. changed])})";
+
+    /// <summary>Returns whether a change creates a resource, or edits one of these fields of its spec.</summary>
+    internal static bool SetsSpec(Change change, params string[] fields) =>
+        change.Operation == ChangeOperation.Create
+        || change.Deltas.Any(delta =>
+            delta.Path.Split('.', '[') is ["spec", var field, ..] && fields.Contains(field, StringComparer.Ordinal)
+        );
+
     private static IEnumerable<string> FindAdoptions(Plan plan, ObservedState observed) =>
         from change in plan.Changes
         where change is { Operation: ChangeOperation.Create, Desired.IsUnmanaged: false }

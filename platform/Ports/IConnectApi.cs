@@ -18,6 +18,17 @@ public interface IConnectApi
     /// <summary>Returns the installed plugins of all types, in one request.</summary>
     Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken);
 
+    /// <summary>
+    /// Validates a configuration without storing it. Connect resolves its references, and the plugin may connect to
+    /// the servers that it names.
+    /// </summary>
+    /// <param name="config">Must contain <c>connector.class</c>.</param>
+    /// <returns>The errors; empty if the configuration is valid.</returns>
+    Task<ImmutableArray<ConnectorConfigError>> ValidateConnectorAsync(
+        IReadOnlyDictionary<string, string> config,
+        CancellationToken cancellationToken
+    );
+
     /// <summary>Returns the positions that a connector has stored. Kafka Connect 3.5 added this request.</summary>
     Task<ImmutableArray<ConnectorOffset>> DescribeOffsetsAsync(string name, CancellationToken cancellationToken);
 

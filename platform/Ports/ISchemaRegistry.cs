@@ -14,6 +14,9 @@ public interface ISchemaRegistry
     /// <summary>The value of <see cref="KafkaAdminException.Server"/> for errors from a registry.</summary>
     const string Server = "Registry";
 
+    /// <summary>Previews changes. Null if the client cannot do that, so that a plan lists them as unchecked.</summary>
+    IRegistryQueries? Queries => null;
+
     /// <summary>
     /// Describes all subjects. It takes three requests regardless of the number of subjects, plus one for each subject
     /// whose compatibility level is requested.

@@ -38,6 +38,14 @@ public sealed class SimulatedConnect : IConnectApi
         CancellationToken cancellationToken
     ) => RespondAsync(() => _connectors);
 
+    public Task<ImmutableArray<ConnectorConfigError>> ValidateConnectorAsync(
+        IReadOnlyDictionary<string, string> config,
+        CancellationToken cancellationToken
+    ) =>
+        RespondAsync<ImmutableArray<ConnectorConfigError>>(() =>
+            Rejection is null ? [] : [new ConnectorConfigError("connector.class", Rejection)]
+        );
+
     public Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken) =>
         RespondAsync(() =>
             ImmutableArray.Create(

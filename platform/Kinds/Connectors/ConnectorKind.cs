@@ -73,6 +73,10 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
 
     internal override string AdoptionRisk => "its configuration is replaced";
 
+    internal override bool NeedsValidation(Change change) =>
+        change.Effects.Any(effect => effect is ConnectorEffect.CreateConnector or ConnectorEffect.ConfigureConnector)
+        || UncheckedChanges.SetsSpec(change, "class", "config", "preservedConfig", "tasksMax");
+
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
 
     public object? SelectView(Resource resource, ObservedState observed)

@@ -66,6 +66,10 @@ public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKin
 
     internal override IEnumerable<Rule> Rules => [.. MirrorFieldRules.All, .. MirrorReferenceRules.All];
 
+    internal override bool NeedsValidation(Change change) =>
+        change.Effects.Any(effect => effect is ConnectorEffect.CreateConnector or ConnectorEffect.ConfigureConnector)
+        || UncheckedChanges.SetsSpec(change, "config", "topics", "groups", "replicationFactor", "tasksMax");
+
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
 
     public object? SelectView(Resource resource, ObservedState observed) =>

@@ -64,6 +64,10 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
             .. SchemaSourceRules.All,
         ];
 
+    internal override bool NeedsValidation(Change change) =>
+        change.Effects.Any(effect => effect is SchemaEffect.RegisterSchema or SchemaEffect.DeleteSubject)
+        || UncheckedChanges.SetsSpec(change, "schema", "type", "references");
+
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
 
     public object? SelectView(Resource resource, ObservedState observed)

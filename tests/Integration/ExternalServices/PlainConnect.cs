@@ -13,6 +13,9 @@ internal sealed class PlainConnect : IAsyncDisposable
     public const string User = "gitops";
     public const string Password = "connect-login-815";
 
+    private const string LoginConfig =
+        "rest.extension.classes=org.apache.kafka.connect.rest.basic.auth.extension.BasicAuthSecurityRestExtension";
+
     private readonly TempFolder _folder = new("plain-connect");
     private readonly LoopbackPort _port = LoopbackPort.Reserve();
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
@@ -21,7 +24,7 @@ internal sealed class PlainConnect : IAsyncDisposable
     private ChildProcess _process;
 
     /// <param name="plugins">A folder with further classes, or null.</param>
-    public PlainConnect(KafkaBroker broker, string? plugins = null)
+    public PlainConnect(KafkaBroker broker, string? plugins = null, bool requiresLogin = true)
     {
         _http.BaseAddress = Url;
         var login = Convert.ToBase64String(Encoding.UTF8.GetBytes($"{User}:{Password}"));
@@ -42,7 +45,7 @@ internal sealed class PlainConnect : IAsyncDisposable
                     "-cp",
                     Path.Combine(broker.Distribution.Home, "libs", "*") + (plugins is null ? "" : $":{plugins}"),
                     "org.apache.kafka.connect.cli.ConnectDistributed",
-                    Write("worker.properties", WorkerConfig(broker)),
+                    Write("worker.properties", WorkerConfig(broker) + (requiresLogin ? LoginConfig : "")),
                 ],
                 _folder.File("connect.log")
             );
@@ -113,7 +116,7 @@ internal sealed class PlainConnect : IAsyncDisposable
             plugin.discovery=service_load
             config.providers=file
             config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider
-            rest.extension.classes=org.apache.kafka.connect.rest.basic.auth.extension.BasicAuthSecurityRestExtension
+
             """;
 
     private async Task<bool> IsReadyAsync(CancellationToken cancellationToken)

@@ -22,6 +22,11 @@ internal sealed class LocalizedConnect(IConnectApi inner, string localFolder) : 
 
     public Task ProbeAsync(CancellationToken cancellationToken) => inner.ProbeAsync(cancellationToken);
 
+    public Task<ImmutableArray<ConnectorConfigError>> ValidateConnectorAsync(
+        IReadOnlyDictionary<string, string> config,
+        CancellationToken cancellationToken
+    ) => inner.ValidateConnectorAsync(Localize(config), cancellationToken);
+
     public Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken) =>
         inner.DescribePluginsAsync(cancellationToken);
 

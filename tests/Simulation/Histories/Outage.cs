@@ -92,6 +92,11 @@ internal sealed class Outage(IKafkaAdminProvider kafka, IConnectApiProvider conn
 
         public Task ProbeAsync(CancellationToken cancellationToken) => DescribeConnectorsAsync(cancellationToken);
 
+        public Task<ImmutableArray<ConnectorConfigError>> ValidateConnectorAsync(
+            IReadOnlyDictionary<string, string> config,
+            CancellationToken cancellationToken
+        ) => outage.ReadAsync(key, () => inner.ValidateConnectorAsync(config, cancellationToken));
+
         public Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken) =>
             outage.ReadAsync(key, () => inner.DescribePluginsAsync(cancellationToken));
 

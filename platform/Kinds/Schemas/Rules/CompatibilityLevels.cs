@@ -35,7 +35,8 @@ internal static class CompatibilityLevels
     public static SchemaCompatibility? EffectiveCompatibility(this IRelatedResources related, Schema schema) =>
         schema.Spec.Compatibility ?? related.RegistryOf(schema)?.Spec.Compatibility;
 
-    private static bool IsTransitive(this SchemaCompatibility level) =>
+    /// <summary>Returns whether the level compares a new schema with all versions.</summary>
+    public static bool IsTransitive(this SchemaCompatibility level) =>
         level
             is SchemaCompatibility.BackwardTransitive
                 or SchemaCompatibility.ForwardTransitive
