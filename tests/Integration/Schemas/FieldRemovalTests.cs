@@ -9,8 +9,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Schemas;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Crashes;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Tests.Integration.Applying;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Schemas;
@@ -19,7 +18,8 @@ namespace GitOpsKafka.Tests.Integration.Schemas;
 /// Removes and empties each optional object and list in the example of every kind. The result must equal a resource
 /// that was created without it.
 /// </summary>
-public sealed class FieldRemovalTests(ITestOutputHelper output)
+[Collection(BareApiServers.Collection)]
+public sealed class FieldRemovalTests(BareApiServers servers, ITestOutputHelper output)
 {
     private const string Owned = """
         apiVersion: gitopskafka.io/v1alpha1
@@ -36,20 +36,11 @@ public sealed class FieldRemovalTests(ITestOutputHelper output)
         spec: {connection: {url: "https://registry.example.com", tls: {}}}
         """;
 
-    public static TheoryData<bool> Servers => Campaign.IsSoak ? new() { false, true } : new() { false };
-
     [SkippableTheory]
-    [MemberData(nameof(Servers))]
+    [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
     public async Task Optional_objects_can_be_removed_and_emptied_in_every_kind(bool isModern)
     {
-        var dependencies = isModern ? TestDependencies.Current.Modern : TestDependencies.Current;
-        Skip.If(dependencies.ControllersSkipReason is not null, dependencies.ControllersSkipReason);
-        await using var plane = await ControlPlane.StartAsync(default, dependencies);
-        var crds = Path.Combine(Checkout.Root, "manifests", "crds");
-        await plane.Kubectl.GetAsync(default, "apply", "--server-side", "--filename", crds);
-        await plane.Kubectl.WaitForCrdsAsync(default);
-        var options = Options.Create(new KubernetesApiOptions { Kubeconfig = plane.KubeconfigPath });
-        using var api = new KubernetesHttpApi(options, TimeProvider.System, new Random(1));
+        var (_, api) = await servers.GetAsync(isModern);
         var examples = Directory
             .GetFiles(Path.Combine(Checkout.Root, "docs", "examples"))
             .Select(File.ReadAllText)
