@@ -41,6 +41,28 @@ internal static class ApiBodies
             writer.WriteEndObject();
         });
 
+    /// <summary>
+    /// Builds a JSON patch that replaces the status. The server responds with a conflict if the resource has another
+    /// version.
+    /// </summary>
+    public static byte[] ForStatusReplacement(JsonObject status, string resourceVersion) =>
+        ToUtf8(
+            new JsonArray(
+                new JsonObject
+                {
+                    ["op"] = "replace",
+                    ["path"] = "/metadata/resourceVersion",
+                    ["value"] = resourceVersion,
+                },
+                new JsonObject
+                {
+                    ["op"] = "add",
+                    ["path"] = "/status",
+                    ["value"] = status.DeepClone(),
+                }
+            )
+        );
+
     /// <summary>Builds the DeleteOptions.</summary>
     /// <param name="orphanDependents">Whether to keep the objects that the deleted object owns.</param>
     public static byte[] ForDelete(string? uid, bool orphanDependents = false)
@@ -89,7 +111,7 @@ internal static class ApiBodies
             }
         );
 
-    public static byte[] ToUtf8(JsonObject body) => Write(writer => body.WriteTo(writer));
+    public static byte[] ToUtf8(JsonNode body) => Write(writer => body.WriteTo(writer));
 
     private static byte[] Write(Action<Utf8JsonWriter> write)
     {

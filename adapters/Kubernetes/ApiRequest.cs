@@ -18,6 +18,9 @@ internal sealed record ApiRequest(string Verb, HttpMethod Method, ResourceType T
     /// <summary>The media type of a JSON merge patch (RFC 7386).</summary>
     public const string MergePatch = "application/merge-patch+json";
 
+    /// <summary>The media type of a JSON patch (RFC 6902).</summary>
+    public const string JsonPatch = "application/json-patch+json";
+
     public byte[]? Body { get; init; }
 
     public string MediaType { get; init; } = Json;

@@ -147,28 +147,14 @@ internal sealed class FieldRemoval
     private static JsonNode? Find(JsonNode? root, IEnumerable<string> path) =>
         path.Aggregate(root, (node, name) => (node as JsonObject)?[name]);
 
-    /// <summary>
-    /// The field sets that the manager and all other managers have for one field. Source:
-    /// sigs.k8s.io/structured-merge-diff/v4/fieldpath.
-    /// </summary>
+    /// <summary>The field sets that the manager and all other managers have for one field.</summary>
     private sealed record Owners(List<JsonNode?> Own, List<JsonNode?> Others)
     {
-        public Owners Of(string[] path) => new(Descend(Own, path), Descend(Others, path));
+        public Owners Of(string[] path) => new(FieldSets.Descend(Own, path), FieldSets.Descend(Others, path));
 
-        public Owners OfItem(string key, JsonNode? value) => new(Select(Own, key, value), Select(Others, key, value));
+        public Owners OfItem(string key, JsonNode? value) =>
+            new(FieldSets.Select(Own, key, value), FieldSets.Select(Others, key, value));
 
         public void Release(string name) => Own.ForEach(fields => fields!.AsObject().Remove($"f:{name}"));
-
-        private static List<JsonNode?> Descend(List<JsonNode?> fieldSets, string[] path) =>
-            [.. fieldSets.Select(fields => Find(fields, path.Select(name => $"f:{name}"))).OfType<JsonNode>()];
-
-        private static List<JsonNode?> Select(List<JsonNode?> fieldSets, string key, JsonNode? value) =>
-            [
-                .. from fields in fieldSets
-                from item in fields!.AsObject()
-                where item.Key.StartsWith("k:", StringComparison.Ordinal)
-                where JsonNode.DeepEquals(JsonNode.Parse(item.Key[2..])![key], value)
-                select item.Value,
-            ];
     }
 }

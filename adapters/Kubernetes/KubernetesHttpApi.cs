@@ -128,13 +128,9 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         ApplyOptions options,
         CancellationToken cancellationToken
     ) =>
-        ServerSideApplyAsync(
-            desired.Key,
-            "/status",
-            served => ApiBodies.ForStatus(desired, served),
-            options,
-            cancellationToken
-        );
+        desired.Key.Type.Group == ResourceKinds.Group && options.Force
+            ? new RemovingStatusApplier(this).ApplyAsync(desired, options, cancellationToken)
+            : ApplyStatusOnceAsync(desired, options, cancellationToken);
 
     public Task<bool> DeleteAsync(ObjectKey key, string? uid, CancellationToken cancellationToken) =>
         DeleteAsync(key, ApiBodies.ForDelete(uid), cancellationToken);
@@ -196,10 +192,41 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
             cancellationToken
         );
 
+    /// <summary>Sends one server-side apply to the status subresource.</summary>
+    internal Task<KubeObject> ApplyStatusOnceAsync(
+        KubeObject desired,
+        ApplyOptions options,
+        CancellationToken cancellationToken
+    ) =>
+        ServerSideApplyAsync(
+            desired.Key,
+            "/status",
+            served => ApiBodies.ForStatus(desired, served),
+            options,
+            cancellationToken
+        );
+
     /// <summary>Sends a merge patch with the field manager of an apply.</summary>
     internal Task<KubeObject> PatchAsync(
         ObjectKey key,
         JsonObject patch,
+        ApplyOptions options,
+        CancellationToken cancellationToken
+    ) => SendPatchAsync(key, "", ApiRequest.MergePatch, ApiBodies.ToUtf8(patch), options, cancellationToken);
+
+    /// <summary>Sends a JSON patch to the status subresource with the field manager of an apply.</summary>
+    internal Task<KubeObject> PatchStatusAsync(
+        ObjectKey key,
+        byte[] patch,
+        ApplyOptions options,
+        CancellationToken cancellationToken
+    ) => SendPatchAsync(key, "/status", ApiRequest.JsonPatch, patch, options, cancellationToken);
+
+    private Task<KubeObject> SendPatchAsync(
+        ObjectKey key,
+        string subresource,
+        string mediaType,
+        byte[] patch,
         ApplyOptions options,
         CancellationToken cancellationToken
     ) =>
@@ -209,17 +236,15 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
                 "patch",
                 HttpMethod.Patch,
                 key.Type,
-                ApiPaths
-                    .Of(key with { Type = served })
-                    .WithQuery(
-                        ("fieldManager", options.FieldManager),
-                        ("fieldValidation", "Strict"),
-                        ("dryRun", options.DryRun ? "All" : null)
-                    )
+                (ApiPaths.Of(key with { Type = served }) + subresource).WithQuery(
+                    ("fieldManager", options.FieldManager),
+                    ("fieldValidation", "Strict"),
+                    ("dryRun", options.DryRun ? "All" : null)
+                )
             )
             {
-                Body = ApiBodies.ToUtf8(patch),
-                MediaType = ApiRequest.MergePatch,
+                Body = patch,
+                MediaType = mediaType,
             },
             response => response.OrThrow().ToObject(key.Type),
             cancellationToken

@@ -175,7 +175,7 @@ internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time,
             desired["metadata"]!["resourceVersion"] = resourceVersion;
         return kubernetes.ApplyStatusAsync(
             KubeObject.Of(live.Key.Type, desired),
-            new ApplyOptions(manager),
+            new ApplyOptions(manager) { Live = live },
             cancellationToken
         );
     }

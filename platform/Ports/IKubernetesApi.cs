@@ -48,8 +48,13 @@ public interface IKubernetesApi
     Task<KubeObject> ApplyAsync(KubeObject desired, ApplyOptions options, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Updates the status subresource with server-side apply. Only the status of the given object is applied.
+    /// Updates the status subresource with server-side apply. Only the status of the given object is applied. The
+    /// fields of a GitOpsKafka resource that this field manager wrote earlier and now omits or empties are removed.
     /// </summary>
+    /// <param name="desired">
+    /// The object with the status. If it has a <c>metadata.resourceVersion</c>, the call fails with a conflict when the
+    /// live object has another version. Its UID is not a precondition.
+    /// </param>
     Task<KubeObject> ApplyStatusAsync(KubeObject desired, ApplyOptions options, CancellationToken cancellationToken);
 
     /// <summary>

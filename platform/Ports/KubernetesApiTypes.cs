@@ -29,7 +29,7 @@ public enum WatchEventType
 public sealed record ApplyOptions(string FieldManager, bool Force = true, bool DryRun = false)
 {
     /// <summary>
-    /// The last known state of a GitOpsKafka resource, which may be outdated. If the apply removes an object from it,
+    /// The last known state of a GitOpsKafka resource, which may be outdated. If the apply removes a field from it,
     /// the client checks that the API server can do that. Null by default.
     /// </summary>
     public KubeObject? Live { get; init; }

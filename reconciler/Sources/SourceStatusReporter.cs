@@ -129,7 +129,14 @@ internal sealed class SourceStatusReporter(
                 cancellationToken
             );
         var json = JsonSerializer.SerializeToNode(status, ResourceJson.Options)!.AsObject();
-        return kubernetes.ApplyStatusAsync(live.ToApplyPatch("status", json), options, cancellationToken);
+        return kubernetes.ApplyStatusAsync(
+            live.ToApplyPatch("status", json),
+            options with
+            {
+                Live = stored,
+            },
+            cancellationToken
+        );
     }
 
     /// <returns>Null if the object was deleted or recreated.</returns>
