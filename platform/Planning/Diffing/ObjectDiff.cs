@@ -13,8 +13,8 @@ namespace GitOpsKafka.Platform.Planning.Diffing;
 /// (<see cref="MergeKeys"/>) are matched by key, and other lists are replaced as a whole. An empty object or list
 /// equals an absent one, and a desired null is ignored. Server defaults and the fields of other managers are left
 /// unchanged. A field that was applied earlier and is no longer desired is removed, unless another manager also owns
-/// it. <see cref="AtomicObjects"/> are replaced as a whole. Nothing is allocated while nothing differs, except for
-/// owned entries of keyed lists.
+/// it. <see cref="AtomicObjects"/> and <see cref="AtomicPodFields"/> are replaced as a whole. Nothing is allocated
+/// while nothing differs, except for owned entries of keyed lists.
 /// </remarks>
 public static class ObjectDiff
 {
@@ -45,12 +45,24 @@ public static class ObjectDiff
             AtomicObjects.CollectSelectorKeys(desired, live, ref deltas);
         }
 
-        return deltas.SortedByPath();
+        var removals = live is null ? [] : AtomicPodFields.RemovalsOf(desired, live, fieldManager);
+        return removals.IsEmpty ? deltas.SortedByPath() : Union(deltas.SortedByPath(), removals);
     }
 
     /// <inheritdoc cref="Between(KubeObject, KubeObject?, string, ImmutableArray{string})"/>
     public static ImmutableArray<FieldDelta> Between(KubeObject desired, KubeObject? live, string fieldManager) =>
         Between(desired, live, fieldManager, []);
+
+    /// <summary>An atomic list is in both if one of its fields changes and another is removed.</summary>
+    private static ImmutableArray<FieldDelta> Union(
+        ImmutableArray<FieldDelta> deltas,
+        ImmutableArray<FieldDelta> removals
+    ) =>
+        [
+            .. deltas
+                .UnionBy(removals, delta => delta.Path, StringComparer.Ordinal)
+                .OrderBy(delta => delta.Path, StringComparer.Ordinal),
+        ];
 
     private static void AddReleased(
         KubeObject desired,

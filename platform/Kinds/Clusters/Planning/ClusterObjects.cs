@@ -32,7 +32,8 @@ internal sealed record ClusterObjects(
                     .Select(child => EvictionHold.KeepHold(child, observed))
                     .Select(child => VolumeExpansion.KeepTemplatesWhileFailing(child, observed))
                     .Select(child => ChildDifference.Of(child, observed, cluster.Spec.DriftDetection))
-                    .Where(child => child.MustApply && !LacksOnlyVolumeReport(child)),
+                    .Where(child => child.MustApply && !LacksOnlyVolumeReport(child))
+                    .Where(child => !MissedRemovals.CanWait(child, cluster, observed)),
             ],
             [
                 .. FindObsolete(cluster, uid, desired.Select(child => child.Key).ToHashSet(), observed),
