@@ -25,6 +25,7 @@ public static class AdapterServices
     ) =>
         services
             .AddKubernetes(configuration.GetSection("Kubernetes").Bind)
+            .AddStatusRejectionReports(role)
             .AddKubernetesWatches()
             .AddLeaderElection(configuration.GetSection(LeaderElectionOptions.Section))
             .AddKafkaAdmins(configuration.GetSection("Kafka").Bind)

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -37,6 +38,14 @@ public static class KubernetesServices
     /// <summary>Runs the caches as a hosted service.</summary>
     public static IServiceCollection AddKubernetesWatches(this IServiceCollection services) =>
         services.AddHostedService<WatchLoop>();
+
+    /// <summary>Reports rejected status writes. Call it after the API client is registered.</summary>
+    /// <param name="role">The kind of process that the Kubernetes events name, such as <c>worker</c>.</param>
+    public static IServiceCollection AddStatusRejectionReports(this IServiceCollection services, string role) =>
+        services
+            .AddSingleton(new KubernetesEventAuthor(role, Environment.MachineName))
+            .AddSingleton<StatusRejectionReporter>()
+            .Decorate<IKubernetesApi, StatusRejectionReporter>((inner, reporter) => reporter.Observe(inner));
 
     private static WatchCaches CreateCaches(IServiceProvider provider) =>
         new(

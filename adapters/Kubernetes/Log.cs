@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Objects;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Adapters.Kubernetes;
@@ -29,4 +30,19 @@ internal static partial class Log
 
     [LoggerMessage(4204, LogLevel.Information, "The watch of {Scope} recovered")]
     public static partial void WatchRecovered(this ILogger logger, WatchScope scope);
+
+    [LoggerMessage(
+        4205,
+        LogLevel.Error,
+        "The status of {ResourceKey} is outdated, because the API server rejected its update "
+            + "(logged once per hour): {Problem}"
+    )]
+    public static partial void StatusRejected(this ILogger logger, ObjectKey resourceKey, string problem);
+
+    [LoggerMessage(
+        4206,
+        LogLevel.Warning,
+        "Failed to record the Kubernetes event for the rejected status of {ResourceKey}: {Problem}"
+    )]
+    public static partial void StatusRejectionEventFailed(this ILogger logger, ObjectKey resourceKey, string problem);
 }

@@ -201,6 +201,18 @@ rules:
 - apiGroups:
   - gitopskafka.io
   resources:
+  - gitsources
+  verbs:
+  - get
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - create
+- apiGroups:
+  - gitopskafka.io
+  resources:
   - kafkaclusters
   - externalkafkaclusters
   - schemaregistries

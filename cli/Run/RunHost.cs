@@ -122,6 +122,7 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
             .AddTracing(new ConfigurationBuilder().AddEnvironmentVariables().Build(), "gitopskafka")
             .AddSingleton(TimeProvider.System)
             .AddKubernetes(builder.Configuration.GetSection("Kubernetes").Bind)
+            .AddStatusRejectionReports("run")
             .AddPortForwarding(settings.PortForward)
             .AddKafkaAdmins(builder.Configuration.GetSection("Kafka").Bind)
             .AddAllInOne(builder.Configuration)

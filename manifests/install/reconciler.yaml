@@ -29,6 +29,13 @@ rules:
     resources: [poddisruptionbudgets]
     verbs: [list, watch]
   # END generated
+  # It reads a GitSource to remove fields from its status, and records an event if the API server rejects the status.
+  - apiGroups: [gitopskafka.io]
+    resources: [gitsources]
+    verbs: [get]
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [create]
   # The reconciler reads these resources to find out whether a cluster uses internalTls and how to connect to an
   # external server or a registry.
   - apiGroups: [gitopskafka.io]

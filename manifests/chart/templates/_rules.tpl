@@ -32,6 +32,8 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
   resources: [poddisruptionbudgets]
   verbs: [list, watch]
 # END generated
+- {apiGroups: [gitopskafka.io], resources: [gitsources], verbs: [get]}
+- {apiGroups: [""], resources: [events], verbs: [create]}
 - {apiGroups: [gitopskafka.io], resources: [kafkaclusters, externalkafkaclusters, schemaregistries, externalschemaregistries, externalkafkaconnects], verbs: [get]}
 {{- end }}
 

@@ -15,9 +15,16 @@ internal sealed record RbacPermission(string Account, string Verb, string Resour
     public static IReadOnlyList<RbacPermission> ForEventCluster { get; } =
     [new("gitopskafka-reconciler", "get", "configmaps"), new("gitopskafka-reconciler", "patch", "configmaps")];
 
-    /// <summary>The permissions to explain a missing pod, and to change the owner of a Secret.</summary>
+    /// <summary>
+    /// The permissions to explain a missing pod, to change the owner of a Secret, and to handle a rejected status.
+    /// </summary>
     public static IReadOnlyList<RbacPermission> ForRareCases { get; } =
-    [new("gitopskafka-worker", "list", "events"), new("gitopskafka-worker", "delete", "secrets")];
+    [
+        new("gitopskafka-worker", "list", "events"),
+        new("gitopskafka-worker", "delete", "secrets"),
+        new("gitopskafka-reconciler", "get", "gitsources.gitopskafka.io"),
+        new("gitopskafka-reconciler", "create", "events"),
+    ];
 
     /// <summary>Returns all permissions that the role bindings grant to service accounts.</summary>
     /// <param name="yaml">The output of <c>kubectl kustomize</c>.</param>

@@ -55,6 +55,7 @@ internal static class MetricsPage
         ["console.requests"] = "`code` (the HTTP status code)",
         ["kubernetes.requests"] =
             "`verb`, `resource`, `status` (the HTTP status code, or `0` if there was no response)",
+        ["kubernetes.status.rejections"] = "`kind`",
         ["lease.held"] = "`lease`",
         ["loop.failures"] = "`loop`",
         ["resources"] = "`kind`, `ready` (`true`, `false`, or `unknown` during a change or before the first status)",

@@ -711,6 +711,11 @@ internal static class ReasonsPage
             "The worker updated the dynamic configuration of running brokers, without a restart.",
             "None.",
         ],
+        [
+            "StatusRejected",
+            "The API server rejected a status update, so the status of the resource is outdated.",
+            "See [A status is outdated](../troubleshooting.md#a-status-is-outdated).",
+        ],
         ["TakeCertificates", "The worker copied the user-provided listener certificates to the nodes.", "None."],
         [
             "TornDown",
