@@ -28,6 +28,9 @@ public static partial class PodProblems
     /// <summary>The time within which a volume is normally attached and an image is pulled.</summary>
     private static readonly TimeSpan CreationGrace = TimeSpan.FromMinutes(5);
 
+    /// <summary>A program that fails within this time has probably never finished its start.</summary>
+    private static readonly TimeSpan MaxStartTime = TimeSpan.FromMinutes(5);
+
     /// <summary>Returns whether the pod's program has been started at least once.</summary>
     public static bool HasStarted(KubeObject? pod) =>
         Items(pod?.At("status", "containerStatuses"))
@@ -154,9 +157,20 @@ public static partial class PodProblems
             && At(container, "ready")?.GetBoolean() != true
             && (
                 At(container, "state", "terminated") is not null
-                || now - TimeAt(container, "state", "running", "startedAt") < Grace
+                || now - TimeAt(container, "state", "running", "startedAt") < TimeToFail(container) + Grace
             )
         );
+
+    /// <summary>
+    /// Returns how long the previous run took to fail, or zero if that was not during its start. A program that retries
+    /// a connection before it exits runs for minutes in each attempt.
+    /// </summary>
+    private static TimeSpan TimeToFail(JsonElement container)
+    {
+        var exit = At(container, "lastState", "terminated") ?? default;
+        var duration = TimeAt(exit, "finishedAt") - TimeAt(exit, "startedAt");
+        return Text(exit, "exitCode") != "0" && duration is { } time && time < MaxStartTime ? time : TimeSpan.Zero;
+    }
 
     private static PodProblem DescribeCrash(KubeObject pod, JsonElement container)
     {

@@ -31,6 +31,20 @@ public sealed class PodProblemsTests
         "pod orders-0 keeps failing"
     )]
     [InlineData(""" "restartCount": 4, "state": {"running": {"startedAt": "2026-03-01T10:05:00Z"}}""", null)]
+    [InlineData(
+        """
+            "restartCount": 4, "state": {"running": {"startedAt": "2026-03-01T10:08:00Z"}}, "lastState": {"terminated":
+              {"exitCode": 1, "startedAt": "2026-03-01T10:05:00Z", "finishedAt": "2026-03-01T10:07:30Z"}}
+            """,
+        "pod orders-0 keeps failing"
+    )]
+    [InlineData(
+        """
+            "restartCount": 4, "state": {"running": {"startedAt": "2026-03-01T10:08:00Z"}}, "lastState": {"terminated":
+              {"exitCode": 1, "startedAt": "2026-02-01T10:05:00Z", "finishedAt": "2026-03-01T10:07:30Z"}}
+            """,
+        null
+    )]
     [InlineData(""" "restartCount": 1, "state": {"running": {"startedAt": "2026-03-01T10:09:30Z"}}""", null)]
     [InlineData(
         """ "image": "kafka:typo", "state": {"waiting": {"reason": "ImagePullBackOff"}}""",
