@@ -70,6 +70,20 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// </summary>
     internal virtual string? AdoptionRisk => null;
 
+    /// <summary>
+    /// The reasons of Ready that the dependents of this kind report only while <see cref="IsReadOnly"/> is true.
+    /// </summary>
+    internal virtual ImmutableArray<string> ReadOnlyReasons => [];
+
+    /// <summary>Returns whether the resource is a server to which nothing may be written. Default false.</summary>
+    internal virtual bool IsReadOnly(Resource resource) => false;
+
+    /// <summary>
+    /// Returns how long the spec and the annotations allow a change to wait without progress. Default zero.
+    /// </summary>
+    /// <returns>Null if a user has paused the change, so that there is no limit.</returns>
+    internal virtual TimeSpan? AllowedWaitOf(KubeObject live) => TimeSpan.Zero;
+
     /// <summary>Returns which concurrency limit applies to a change with these deltas.</summary>
     public abstract ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas);
 

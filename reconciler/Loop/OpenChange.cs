@@ -76,6 +76,13 @@ internal sealed class OpenChange(ChangeAttempt attempt, KubeObject? live, long p
         // planned as a block between two attempts.
         if (change.Blocked is { } block && Blocked is null && block.Code != failure?.Code)
             return false;
+        // A difference that the mode Observe left is applied by the commit that sets Manage.
+        if (
+            Blocked?.Code == ObserveMode.BlockCode
+            && Cause is Cause.FromCommit { FollowsParent: false }
+            && change.Blocked != Blocked
+        )
+            return false;
         // The request of a deletion must name the commit that allows it, and not one under which it was blocked.
         if (Operation == ChangeOperation.Delete && Blocked is not null && change.Blocked is null && change.Id != Id)
             return false;

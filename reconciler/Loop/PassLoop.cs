@@ -13,6 +13,7 @@ internal sealed class PassLoop(
     RevisionTracker tracker,
     CachedObserver observer,
     Reconciler reconciler,
+    DependencyMonitor dependencies,
     LoopSupervisor supervisor,
     IMeterFactory meters,
     TimeProvider time
@@ -104,6 +105,8 @@ internal sealed class PassLoop(
         observer.Invalidate(reconciler.Requested);
         // The view must be read again even if the drift would only be reported.
         observer.Invalidate(reconciler.Unconfirmed.Select(drift => drift with { Blocked = null }));
+        if (revision.IsValid && reconciler.Differences.NeedsViews)
+            dependencies.RefreshViews.Signal();
         RequestObserver?.Invoke(reconciler.Requested);
     }
 }

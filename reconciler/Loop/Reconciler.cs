@@ -57,6 +57,9 @@ internal sealed class Reconciler(
     /// <summary>The warnings and denials of the same changes as <see cref="NewRisks"/>.</summary>
     public IReadOnlyDictionary<ResourceKey, ImmutableArray<Violation>> NewViolations => _newViolations;
 
+    /// <summary>The differences that commits have declared on servers in the mode Observe.</summary>
+    public DeclaredDifferences Differences { get; } = new();
+
     /// <summary>The drift that the last pass did not publish, because a newer view must confirm it first.</summary>
     public IReadOnlyList<Change> Unconfirmed { get; private set; } = [];
 
@@ -88,7 +91,7 @@ internal sealed class Reconciler(
             _fullPlanAt = started;
         }
 
-        var plan = _plans.GetPlan(revision, observed);
+        var plan = Differences.Attribute(_plans.GetPlan(revision, observed), revision, observed);
         requests.Update(plan);
         _open.Update(plan, revision, observed);
         var due = plan.Changes.Where(change => requests.IsDue(change) && !_open.IsRedundant(change)).ToList();

@@ -125,6 +125,18 @@ public sealed class ClusterKind
         Principals.IsReserved(userName)
         || ((KafkaCluster)cluster).Spec.Authorization?.SuperUsers?.Contains(userName, StringComparer.Ordinal) == true;
 
+    internal override TimeSpan? AllowedWaitOf(KubeObject live)
+    {
+        if (RollingRestartPause.IsSetOn(live) || !RollingRestartHold.Of(live).IsEmpty)
+            return null;
+        if (LiveRelatedResources.Read(live) is not KafkaCluster { Spec: var spec })
+            return TimeSpan.Zero;
+        // Every maintenance window opens at least once a week.
+        var window = spec.Rolling.Windows.Count > 0 ? TimeSpan.FromDays(7) : TimeSpan.Zero;
+        var soak = DurationText.TryParse(spec.Upgrade.Soak ?? "") ?? TimeSpan.Zero;
+        return window + soak + (DurationText.TryParse(spec.Rolling.DeadlinePerNode) ?? TimeSpan.Zero);
+    }
+
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Rollout;
 
     public PodGroup[] PodGroupsOf(Resource resource) =>

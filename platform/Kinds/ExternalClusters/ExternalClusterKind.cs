@@ -51,6 +51,12 @@ public sealed class ExternalClusterKind : KindDefinition<ExternalKafkaCluster>, 
             .. ExternalClusterRules.All,
         ];
 
+    internal override ImmutableArray<string> ReadOnlyReasons { get; } =
+    [ExternalReasons.Observed, ExternalReasons.TopicNotFound];
+
+    internal override bool IsReadOnly(Resource resource) =>
+        resource is ExternalKafkaCluster { Spec.Mode: ManagementMode.Observe };
+
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 
     public IReadOnlyList<Tenant>? TenantsOf(Resource cluster) => ((ExternalKafkaCluster)cluster).Spec.Tenants;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Kinds.ExternalServices.Rules;
 using GitOpsKafka.Platform.Objects;
@@ -39,6 +40,12 @@ public abstract class ExternalServiceKind<TService>(string plural) : KindDefinit
             .. HttpConnectionRules.For<TService>(service => service.Common.Connection),
             ExternalServiceRules.Prefixes<TService>(),
         ];
+
+    internal override ImmutableArray<string> ReadOnlyReasons { get; } =
+    [ExternalReasons.Observed, ServiceReasons.SchemaNotRegistered, ServiceReasons.ConnectorNotFound];
+
+    internal override bool IsReadOnly(Resource resource) =>
+        resource is ExternalService service && service.Common.Mode == ManagementMode.Observe;
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 
