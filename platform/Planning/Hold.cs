@@ -19,6 +19,13 @@ public sealed record Hold(ResourceKey Holder, string Message)
 
     public Health ToHealth() => new Health.Retrying(WaitingForRestore, Message);
 
+    /// <summary>Returns the resource that the reported hold names, or null if the status reports no hold.</summary>
+    public static ResourceKey? HolderOf(KubeObject live) =>
+        ReportedBy(live)
+            ?.Split(' ')
+            .Select(word => ResourceKey.TryParse(word, out var key) ? key : null)
+            .FirstOrDefault(key => key is not null && ResourceKinds.Find(key.Kind) is not null);
+
     /// <summary>Returns the message of the hold that the status reports, or null if it reports none.</summary>
     public static string? ReportedBy(KubeObject? live) =>
         live is not null

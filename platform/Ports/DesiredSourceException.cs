@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Planning;
+
 namespace GitOpsKafka.Platform.Ports;
 
 /// <summary>
@@ -11,4 +13,7 @@ public sealed class DesiredSourceException(string reason, string message, Except
     : Exception(message, inner)
 {
     public string Reason => reason;
+
+    /// <summary>The head of the branch, if it was fetched and its content is the cause; otherwise null.</summary>
+    public Commit? Commit { get; init; }
 }

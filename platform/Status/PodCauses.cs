@@ -43,6 +43,9 @@ public static class PodCauses
         return changed is null ? status : JsonSerializer.SerializeToElement(changed);
     }
 
+    /// <summary>Returns the causes and the next step that a message ends with, or null if it has none.</summary>
+    public static string? FindIn(string message) => message.Split(CauseSeparator, 2) is [_, var causes] ? causes : null;
+
     /// <summary>Splits the next step off a message.</summary>
     /// <returns>The rest of the message, and the next step as a sentence; null if the message has none.</returns>
     public static (string Message, string NextStep)? SplitNextStep(string message)

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Reconciler.Feedback;
@@ -17,13 +18,36 @@ internal sealed class CommitStatusTracker(string? inheritedSha, Action<CommitSta
     private Problem? _lastProblem;
     private int _failures;
     private string? _rejectedSha;
+    private string? _unreadableSha;
 
     /// <param name="latest">The newest revision; null until the repository has been read.</param>
     /// <param name="progress">The progress of the active revision; null if none has been planned.</param>
-    public void Update(Revision? latest, RevisionProgress? progress)
+    /// <param name="readError">Why the last poll failed; null if it succeeded.</param>
+    public void Update(Revision? latest, RevisionProgress? progress, DesiredSourceException? readError = null)
     {
         if (progress is not null)
             UpdateActive(progress);
+        UpdateRejected(latest);
+        UpdateUnreadable(readError);
+    }
+
+    private void UpdateUnreadable(DesiredSourceException? readError)
+    {
+        if (readError is not { Commit: { } commit } || commit.Sha == _unreadableSha)
+            return;
+        _unreadableSha = commit.Sha;
+        var description = Problem.Of(commit.Source, readError).Describe();
+        // An earlier process may have applied this commit with another path.
+        send(
+            new CommitStatus(commit.Sha, commit.Branch, CommitState.Failure, description)
+            {
+                IsInherited = _last is null,
+            }
+        );
+    }
+
+    private void UpdateRejected(Revision? latest)
+    {
         if (latest is not { IsValid: false, Commit: var commit })
         {
             _rejectedSha = null;
@@ -56,7 +80,7 @@ internal sealed class CommitStatusTracker(string? inheritedSha, Action<CommitSta
                 _last with
                 {
                     State = CommitState.Success,
-                    Description = WithFindings("All changes are applied", progress),
+                    Description = WithFindings(DescribeSuccess(progress), progress),
                     OtherProblems = 0,
                 }
             );
@@ -75,6 +99,16 @@ internal sealed class CommitStatusTracker(string? inheritedSha, Action<CommitSta
                 }
             );
         }
+    }
+
+    private static string DescribeSuccess(RevisionProgress progress)
+    {
+        var scheduled = progress.Scheduled.Count;
+        var deletions = $"{Print.Count(scheduled, "deletion")} {(scheduled == 1 ? "is" : "are")} scheduled";
+        if (progress.Unapplied.Count == 0)
+            return scheduled == 0 ? "All changes are applied" : $"{deletions}, and all other changes are applied";
+        var resources = Print.Count(progress.Unapplied.Count, "differing resource");
+        return $"Nothing was applied to {resources} in the mode Observe{(scheduled == 0 ? "" : $", and {deletions}")}";
     }
 
     private bool IsStillReported(RevisionProgress progress) =>

@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Loop;
@@ -39,12 +40,12 @@ internal sealed class FeedbackLoop(
     public ConsoleLinks? Links { get; } = ConsoleLinks.Of(console.Value.Url);
 
     /// <summary>Reports one source until canceled.</summary>
-    /// <param name="inheritedSha">The active commit in the source's status; null if it has none.</param>
+    /// <param name="stored">The status that an earlier process reported; null if there is none.</param>
     public async Task RunAsync(
         FeedbackReceivers receivers,
         RevisionTracker tracker,
         PassLoop passes,
-        string? inheritedSha,
+        GitSourceStatus? stored,
         CancellationToken cancellationToken
     )
     {
@@ -53,7 +54,7 @@ internal sealed class FeedbackLoop(
         if (receivers.Statuses is { } statusClient)
         {
             var queue = CreateQueue<CommitStatus>(statusClient.SendAsync, tracker.Key, "commit_status");
-            statuses = new CommitStatusTracker(inheritedSha, status => queue.Add(status.Sha, status));
+            statuses = new CommitStatusTracker(stored?.Commit, status => queue.Add(status.Sha, status));
             loops.Add(queue.RunAsync);
         }
 
@@ -62,6 +63,8 @@ internal sealed class FeedbackLoop(
         {
             var queue = CreateQueue<Notification>(webhook.SendAsync, tracker.Key, "notification");
             notifications = new NotificationTracker(tracker.Key, options.Value, time, next => queue.Add(next.Id, next));
+            var resources = ProgressAssessor.ResourcesOf(tracker.Key, new ObservedState(caches.Observe()));
+            notifications.Inherit(stored?.Conditions ?? [], resources);
             passes.RequestObserver = notifications.RecordRequested;
             loops.Add(queue.RunAsync);
         }
@@ -84,15 +87,17 @@ internal sealed class FeedbackLoop(
         CancellationToken cancellationToken
     )
     {
-        var assessor = new ProgressAssessor(time, options.Value.ApplyTimeout);
+        var assessor = new ProgressAssessor(time, options.Value);
         while (true)
         {
             var version = tracker.Activity.Version;
+            // The tracker clears the error last, so the end of an error is never seen with the previous revision.
+            var readError = tracker.LastError;
             var latest = tracker.Current;
             var progress = Assess(assessor, passes, tracker.Active);
-            statuses?.Update(latest, progress);
+            statuses?.Update(latest, progress, readError);
             if (progress is not null || tracker.Active is null)
-                notifications?.Update(latest, tracker.LastError, progress);
+                notifications?.Update(latest, readError, progress);
             await Task.Delay(AssessmentInterval, time, cancellationToken);
             if (notifications is not { IsCollecting: true })
                 await tracker.Activity.WaitAsync(version, cancellationToken);
@@ -117,6 +122,12 @@ internal sealed class FeedbackLoop(
             $"cannot request changes ({failure.ErrorType}); see the reconciler's log"
         );
         HashSet<ResourceKey> unfinished = [commit.Source, .. progress?.Unfinished ?? Enumerable.Empty<ResourceKey>()];
-        return new RevisionProgress(commit, [problem, .. progress?.Problems ?? []], unfinished);
+        return progress is null
+            ? new RevisionProgress(commit, [problem], unfinished) { IsPartial = true }
+            : progress with
+            {
+                Problems = [problem, .. progress.Problems],
+                Unfinished = unfinished,
+            };
     }
 }

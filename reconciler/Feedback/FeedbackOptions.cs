@@ -52,9 +52,19 @@ public sealed class FeedbackOptions
     [DurationRange("0s", "1h")]
     public TimeSpan NotificationInterval { get; set; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>The time after which a change that has not written its resource is reported as failed.</summary>
+    /// <summary>
+    /// The time after which a change is reported as failed if it has not started, or if one of its pods keeps failing.
+    /// A resource that is not ready for another reason gets twice this time.
+    /// </summary>
     [DurationRange("1s", "1d")]
     public TimeSpan ApplyTimeout { get; set; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>
+    /// The time without progress after which a running change, such as a rolling restart or a restore, is reported as
+    /// failed.
+    /// </summary>
+    [DurationRange("1s", "7d")]
+    public TimeSpan ProgressTimeout { get; set; } = TimeSpan.FromHours(1);
 
     /// <summary>The time limit for one request to a Git server's API or to a webhook.</summary>
     [DurationRange("1s", "5m")]

@@ -4,9 +4,9 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 
-/// <summary>A summary of the new problems of one source. Immutable.</summary>
+/// <summary>A summary of the problems of one commit that have begun or ended. Immutable.</summary>
 /// <param name="Id">The same for every attempt to deliver this notification.</param>
-/// <param name="Commit">The newest commit; null if the repository has not been read.</param>
+/// <param name="Commit">The commit with which that happened; null if the repository has not been read.</param>
 /// <param name="Listed">The most serious problems.</param>
 /// <param name="Counts">The number of problems of each type, including those that are not listed.</param>
 internal sealed record Notification(
@@ -55,6 +55,8 @@ internal sealed record Notification(
             ProblemType.Rejected => "validation error",
             ProblemType.Failed => "failure",
             ProblemType.Blocked => "blocked change",
-            _ => "drifted resource",
+            ProblemType.Drift => "drifted resource",
+            ProblemType.Scheduled => "scheduled deletion",
+            _ => "resolved problem",
         };
 }

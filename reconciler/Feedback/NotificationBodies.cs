@@ -50,7 +50,11 @@ internal static class NotificationBodies
         var counts = new JsonObject();
         foreach (var type in Enum.GetValues<ProblemType>())
             counts[NameOf(type)] = notification.Counts.GetValueOrDefault(type);
-        var problems = notification.Listed.Select(problem => ToJson(problem, links));
+        // A receiver that alerts on every entry of "problems" must not alert on a recovery.
+        var listed = notification.Listed.ToLookup(
+            problem => problem.Type == ProblemType.Recovered,
+            JsonNode? (problem) => ToJson(problem, links)
+        );
         var json = new JsonObject
         {
             ["id"] = notification.Id,
@@ -61,7 +65,8 @@ internal static class NotificationBodies
             ["commit"] = notification.Commit?.Sha,
             ["summary"] = notification.Summary,
             ["counts"] = counts,
-            ["problems"] = new JsonArray(problems.ToArray<JsonNode?>()),
+            ["problems"] = new JsonArray(listed[false].ToArray()),
+            ["recovered"] = new JsonArray(listed[true].ToArray()),
             ["omitted"] = notification.Total - notification.Listed.Count,
         };
         if (links is not null && notification.Commit is { } commit)

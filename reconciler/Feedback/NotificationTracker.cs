@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -5,8 +6,8 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Reconciler.Feedback;
 
 /// <summary>
-/// Decides when the problems of one source are notified. It collects new problems into one notification, and does not
-/// repeat a problem until it has been gone for some time. Only <see cref="RecordRequested"/> is thread-safe.
+/// Decides when the problems of one source are notified: once when a problem begins, and once when it has ended. It
+/// collects them into one notification for each commit. Only <see cref="RecordRequested"/> is thread-safe.
 /// </summary>
 internal sealed class NotificationTracker(
     ResourceKey source,
@@ -15,34 +16,46 @@ internal sealed class NotificationTracker(
     Action<Notification> send
 )
 {
-    /// <summary>How long a problem must be gone before it counts as new again.</summary>
-    internal static readonly TimeSpan QuietPeriod = TimeSpan.FromMinutes(10);
-
-    private readonly Lock _gate = new();
-    private readonly Dictionary<Identity, long> _lastSeen = [];
-    private readonly Dictionary<Identity, Problem> _batch = [];
-    private Dictionary<ResourceKey, (Change Change, Cause.FromDrift Cause)> _drift = [];
-    private string? _rejectedSha;
-    private List<Problem> _rejections = [];
+    private readonly Dictionary<Subject, Incident> _incidents = [];
+    private readonly DriftCollector _drift = new(time);
+    private readonly List<(Commit? Commit, Problem Problem)> _unsentDrift = [];
     private long? _batchStartedAt;
     private long? _sentAt;
 
-    /// <summary>Whether problems wait to be sent, so that <see cref="Update"/> must be called again.</summary>
-    public bool IsCollecting => _batchStartedAt is not null;
+    private enum Aspect
+    {
+        Reading,
+        Validation,
+        Applying,
+        Observing,
+        DelayedDeletion,
+    }
+
+    /// <summary>Whether a message waits to be sent, so that <see cref="Update"/> must be called again.</summary>
+    public bool IsCollecting => _batchStartedAt is not null || _incidents.Values.Any(open => open.EndedAt is not null);
+
+    /// <inheritdoc cref="DriftCollector.RecordRequested"/>
+    public void RecordRequested(IReadOnlyList<Change> changes) => _drift.RecordRequested(changes);
 
     /// <summary>
-    /// Records the drift among the changes of a pass. Drift is usually reverted before the next
-    /// <see cref="Update"/> could see it in a plan.
+    /// Continues the problems that the stored statuses report, so that their end is notified. Those that persist are
+    /// notified again, because nothing shows whether the earlier process delivered them.
     /// </summary>
-    public void RecordRequested(IReadOnlyList<Change> changes)
+    /// <param name="conditions">The conditions of the source.</param>
+    public void Inherit(IEnumerable<Condition> conditions, IEnumerable<KubeObject> resources)
     {
-        lock (_gate)
+        foreach (var condition in conditions)
         {
-            foreach (var change in changes)
-            {
-                if (change is { IsUnmanaged: false, Cause: Cause.FromDrift drift })
-                    _drift[change.Key] = (change, drift);
-            }
+            if (condition is { Type: "Stalled", Status: "True", Reason: "RevisionRejected" })
+                Open(Aspect.Validation, source).NotifiedReason = condition.Reason;
+            else if (condition is { Type: "Reconciling", Status: "True", Reason: not "Reading" })
+                Open(Aspect.Reading, source).NotifiedReason = condition.Reason;
+        }
+
+        foreach (var live in resources)
+        {
+            if (ReportedProblemOf(live) is { } problem)
+                Open(Aspect.Applying, ResourceKinds.ResourceOf(live.Key)).NotifiedReason = problem.Code;
         }
     }
 
@@ -51,16 +64,18 @@ internal sealed class NotificationTracker(
     /// <param name="progress">The progress of the active revision; null if none has been planned.</param>
     public void Update(Revision? latest, DesiredSourceException? readError, RevisionProgress? progress)
     {
-        List<Problem> current = [.. progress?.Problems ?? []];
-        if (readError is not null)
-            current.Add(new Problem(ProblemType.Failed, source, readError.Reason, readError.Message));
-        var failed = current.Where(problem => problem.Type == ProblemType.Failed).Select(problem => problem.Resource);
-        // The server of a failed resource also differs from the manifest, which is not drift.
-        current.AddRange(TakeDrift([.. failed]));
-        Collect(current, progress?.Unfinished ?? new HashSet<ResourceKey>());
-        CollectRejections(latest);
+        var present = Collect(latest, readError, progress);
+        foreach (var (subject, incident) in _incidents)
+        {
+            if (present.Contains(subject) || MayPersist(subject, latest, progress))
+                incident.EndedAt = null;
+            else if (incident.NotifiedReason is null || subject.Aspect == Aspect.DelayedDeletion)
+                _incidents.Remove(subject);
+            else
+                End(incident, subject.IsAboutSource ? latest?.Commit : progress?.Commit);
+        }
 
-        if (_batch.Count + _rejections.Count == 0)
+        if (_unsentDrift.Count == 0 && !_incidents.Values.Any(incident => incident.HasUnsent || HasRecovered(incident)))
         {
             _batchStartedAt = null;
             return;
@@ -68,72 +83,119 @@ internal sealed class NotificationTracker(
 
         _batchStartedAt ??= time.GetTimestamp();
         var isTooSoon = _sentAt is { } sentAt && time.GetElapsedTime(sentAt) < options.NotificationInterval;
-        if (isTooSoon || time.GetElapsedTime(_batchStartedAt.Value) < options.NotificationDelay)
+        if (!isTooSoon && time.GetElapsedTime(_batchStartedAt.Value) >= options.NotificationDelay)
+            Send();
+    }
+
+    /// <summary>Adds the current problems to their incidents, and returns their subjects.</summary>
+    private HashSet<Subject> Collect(Revision? latest, DesiredSourceException? readError, RevisionProgress? progress)
+    {
+        HashSet<Subject> present = [];
+        if (latest is { IsValid: false })
+            Find(Aspect.Validation, source).Add(latest);
+        if (readError is not null)
+            Find(Aspect.Reading, source).Add(Problem.Of(source, readError), readError.Commit ?? latest?.Commit);
+        if (progress is null)
+            return present;
+
+        AddAll(Aspect.Applying, progress.Problems, progress.Commit);
+        AddAll(Aspect.Observing, progress.Unapplied, progress.Commit);
+        AddAll(Aspect.DelayedDeletion, progress.Scheduled, progress.Commit);
+        var failed = progress.Problems.Where(problem => problem.Type == ProblemType.Failed);
+        _unsentDrift.AddRange(_drift.TakeNew(failed.Select(problem => problem.Resource).ToHashSet()));
+        return present;
+
+        void AddAll(Aspect aspect, IReadOnlyList<Problem> problems, Commit commit)
+        {
+            foreach (var problem in problems)
+                Find(aspect, problem.Resource).Add(problem, commit);
+        }
+
+        Incident Find(Aspect aspect, ResourceKey resource)
+        {
+            present.Add(new Subject(aspect, resource));
+            return Open(aspect, resource);
+        }
+    }
+
+    /// <summary>
+    /// A recovery needs evidence. During a retry, the status reports progress instead of the failure.
+    /// </summary>
+    private static bool MayPersist(Subject subject, Revision? latest, RevisionProgress? progress) =>
+        subject.IsAboutSource
+            ? latest is null
+            : progress is null or { IsPartial: true }
+                || progress.Unfinished.Contains(subject.Resource)
+                || progress.Unsettled.Contains(subject.Resource);
+
+    private void End(Incident incident, Commit? commit)
+    {
+        if (incident.EndedAt is not null)
             return;
-        send(Notification.Of(source, latest?.Commit, [.. _rejections, .. _batch.Values], time.GetUtcNow()));
-        _batch.Clear();
-        _rejections = [];
+        incident.DiscardUnsent();
+        incident.EndedAt = time.GetTimestamp();
+        incident.EndedIn = commit;
+    }
+
+    /// <summary>
+    /// A problem that returns within the interval has not ended, which limits the messages if it flaps.
+    /// </summary>
+    private bool HasRecovered(Incident incident) =>
+        incident.EndedAt is { } endedAt && time.GetElapsedTime(endedAt) >= options.NotificationInterval;
+
+    private void Send()
+    {
+        List<(Commit? Commit, Problem Problem)> batch = [.. _unsentDrift];
+        HashSet<ResourceKey> recovered = [];
+        foreach (var (subject, incident) in _incidents)
+        {
+            batch.AddRange(incident.TakeUnsent());
+            if (!HasRecovered(incident))
+                continue;
+            _incidents.Remove(subject);
+            var end = new Problem(
+                ProblemType.Recovered,
+                subject.Resource,
+                incident.NotifiedReason!,
+                "the problem has ended"
+            );
+            if (recovered.Add(subject.Resource))
+                batch.Add((incident.EndedIn, end));
+        }
+
+        foreach (var group in batch.GroupBy(entry => entry.Commit?.Sha, StringComparer.Ordinal))
+        {
+            Problem[] problems = [.. group.Select(entry => entry.Problem)];
+            send(Notification.Of(source, group.First().Commit, problems, time.GetUtcNow()));
+        }
+
+        _unsentDrift.Clear();
         _batchStartedAt = null;
         _sentAt = time.GetTimestamp();
     }
 
-    private List<Problem> TakeDrift(HashSet<ResourceKey> except)
+    private Incident Open(Aspect aspect, ResourceKey resource)
     {
-        Dictionary<ResourceKey, (Change Change, Cause.FromDrift Cause)> drift;
-        lock (_gate)
-        {
-            drift = _drift;
-            _drift = [];
-        }
+        var subject = new Subject(aspect, resource);
+        if (!_incidents.TryGetValue(subject, out var incident))
+            _incidents[subject] = incident = new Incident();
+        return incident;
+    }
 
+    private static BlockReason? ReportedProblemOf(KubeObject live)
+    {
+        if (ReportedProgress.Of(live) is { State: ProgressState.Failed } failed)
+            return failed.Problem;
         return
-        [
-            .. drift
-                .Values.Where(entry => !except.Contains(entry.Change.Key))
-                .Select(entry => Problem.Of(entry.Change, entry.Cause)),
-        ];
+            ReportedBlock.Of(live)?.Reason is { } block
+            && block.Code is not (ObserveMode.BlockCode or ReportedProgress.SuspendedReason or DeletionDelays.Reason)
+            && !OrderingBlocks.Contain(block)
+            ? block
+            : null;
     }
 
-    private void Collect(List<Problem> current, IReadOnlySet<ResourceKey> unfinished)
+    private sealed record Subject(Aspect Aspect, ResourceKey Resource)
     {
-        var now = time.GetTimestamp();
-        var present = current.Select(Identity.Of).ToHashSet();
-        foreach (var (identity, seenAt) in _lastSeen.ToList())
-        {
-            var isDrift = identity.Type == ProblemType.Drift;
-            // During a retry, the status reports progress instead of the failure.
-            var persists = !isDrift && (present.Contains(identity) || unfinished.Contains(identity.Resource));
-            if (persists)
-                _lastSeen[identity] = now;
-            else if (!isDrift && _batch.Remove(identity))
-                _lastSeen.Remove(identity);
-            else if (time.GetElapsedTime(seenAt) >= QuietPeriod)
-                _lastSeen.Remove(identity);
-        }
-
-        foreach (var problem in current)
-        {
-            var identity = Identity.Of(problem);
-            if (!_lastSeen.ContainsKey(identity))
-                _batch[identity] = problem;
-            _lastSeen[identity] = now;
-        }
-    }
-
-    /// <summary>Collects the errors of a rejected commit once, and discards them when a newer commit arrives.</summary>
-    private void CollectRejections(Revision? latest)
-    {
-        var rejected = latest is { IsValid: false } ? latest : null;
-        if (rejected?.Commit.Sha == _rejectedSha)
-            return;
-        _rejectedSha = rejected?.Commit.Sha;
-        _rejections = rejected is null ? [] : [.. Problem.Of(rejected)];
-    }
-
-    /// <summary>Identifies a problem across retries. The message of a failure can differ in every attempt.</summary>
-    private sealed record Identity(ProblemType Type, ResourceKey Resource, string Detail)
-    {
-        public static Identity Of(Problem problem) =>
-            new(problem.Type, problem.Resource, problem.Type == ProblemType.Drift ? problem.Message : problem.Reason);
+        public bool IsAboutSource => Aspect is Aspect.Reading or Aspect.Validation;
     }
 }

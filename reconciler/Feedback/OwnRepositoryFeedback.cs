@@ -25,15 +25,15 @@ internal sealed class OwnRepositoryFeedback(
     {
         await caches.WaitForSyncAsync(cancellationToken);
         var receivers = FeedbackReceivers.Of(tracker.Key, git.Value, options.Value, feedback.Http, feedback.Links);
-        await feedback.RunAsync(receivers, tracker, passes, ReadActiveCommit(), cancellationToken);
+        await feedback.RunAsync(receivers, tracker, passes, ReadStatus(), cancellationToken);
     }
 
-    /// <summary>Returns the active commit that an earlier process reported, or null if there is none.</summary>
-    private string? ReadActiveCommit()
+    /// <summary>Returns the status that an earlier process reported, or null if there is none.</summary>
+    private GitSourceStatus? ReadStatus()
     {
         var key = RepositoryConfigMap.KeyIn(tracker.Key.Namespace);
         if (caches.Of(ResourceType.ConfigMaps).Snapshot.GetValueOrDefault(key) is not { } configMap)
             return null;
-        return ResourceJson.Read<GitSource>(OwnRepository.ToSource(configMap, tracker.Key.Name).Json).Status?.Commit;
+        return ResourceJson.Read<GitSource>(OwnRepository.ToSource(configMap, tracker.Key.Name).Json).Status;
     }
 }

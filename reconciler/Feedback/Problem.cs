@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Reconciler.Feedback;
@@ -14,6 +15,9 @@ internal sealed record Problem(ProblemType Type, ResourceKey Resource, string Re
 
     public static Problem Of(ProblemType type, ResourceKey resource, BlockReason reason) =>
         new(type, resource, reason.Code, reason.Explanation);
+
+    public static Problem Of(ResourceKey source, DesiredSourceException readError) =>
+        new(ProblemType.Failed, source, readError.Reason, readError.Message);
 
     /// <summary>Returns one problem for each error of a rejected revision.</summary>
     public static IEnumerable<Problem> Of(Revision rejected) =>
@@ -55,4 +59,10 @@ internal enum ProblemType
     Failed,
     Blocked,
     Drift,
+
+    /// <summary>A deletion that waits for the end of its delay.</summary>
+    Scheduled,
+
+    /// <summary>The end of a problem that was notified.</summary>
+    Recovered,
 }

@@ -1,8 +1,8 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Reconciler.Loop;
 
 namespace GitOpsKafka.Reconciler.Feedback;
@@ -10,118 +10,191 @@ namespace GitOpsKafka.Reconciler.Feedback;
 /// <summary>
 /// Derives the progress of a revision from its plan and from the statuses of the source's resources. Not thread-safe.
 /// </summary>
-/// <param name="applyTimeout">
-/// The time after which a change that has not started counts as failed. A resource that admission denies is never
-/// written, so no status reports that failure.
-/// </param>
-internal sealed class ProgressAssessor(TimeProvider time, TimeSpan applyTimeout)
+internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions options)
 {
-    private Dictionary<ResourceKey, Wait> _waits = [];
+    private readonly ProgressDeadlines _deadlines = new(time, options.ApplyTimeout, options.ProgressTimeout);
 
     public RevisionProgress Assess(PlannedRevision planned, ObservedState observed)
     {
-        var commit = planned.Revision.Commit;
-        var states = ReadStates(commit, observed);
-        var unfinished = states.Keys.ToHashSet();
-        var problems = new Dictionary<ResourceKey, Problem>();
-        var waits = new Dictionary<ResourceKey, Wait>();
+        _deadlines.BeginAssessment();
+        var findings = new Findings();
+        findings.Unfinished.UnionWith(planned.Uncompared);
         foreach (var change in planned.Plan.Changes)
         {
-            if (change.IsUnmanaged || change.Cause is not Cause.FromCommit)
-                continue;
-            unfinished.Add(change.Key);
-            if (change.Blocked is { } block)
-            {
-                // A suspension is intentional, and an ordering ends by itself, so the change is only pending.
-                if (block.Code != ReportedProgress.SuspendedReason && !OrderingBlocks.Contain(block))
-                    problems[change.Key] = Problem.Of(ProblemType.Blocked, change.Key, block);
-            }
-            else if (IsUnwritten(change, observed))
-            {
-                states.Remove(change.Key, out var state);
-                if (CheckUnwritten(change, state, waits) is { } failure)
-                    problems[change.Key] = Problem.Of(ProblemType.Failed, change.Key, failure);
-            }
+            if (change is { IsUnmanaged: false, Cause: Cause.FromCommit })
+                AssessChange(change, findings, observed);
         }
 
-        foreach (var (key, state) in states)
+        AssessStatuses(planned.Revision, findings, observed);
+        AssessOrdered(findings);
+        var unapplied = planned
+            .Unapplied.Where(entry => !findings.Problems.ContainsKey(entry.Key))
+            .Select(entry => Problem.Of(ProblemType.Blocked, entry.Key, entry.Value));
+        return new RevisionProgress(planned.Revision.Commit, Sorted(findings.Problems.Values), findings.Unfinished)
         {
-            var hasFailed =
-                state.State == ProgressState.Failed
-                || (state.State == ProgressState.ParentMissing && IsOverdue(Continue(key, "", null, waits)));
-            if (hasFailed)
-                problems.TryAdd(key, Problem.Of(ProblemType.Failed, key, state.Problem!));
-        }
-
-        _waits = waits;
-        var ordered = problems.Values.OrderBy(problem => problem.Type).ThenBy(problem => problem.Resource);
-        return new RevisionProgress(commit, [.. ordered], unfinished)
-        {
+            Unapplied = Sorted(unapplied),
+            Scheduled = Sorted(findings.Scheduled.Values),
+            Unsettled = findings.Unsettled,
             Risks = planned.Risks,
             Violations = planned.Violations,
         };
     }
 
-    /// <summary>Returns the source's resources whose status reports unfinished work.</summary>
-    private static Dictionary<ResourceKey, ReportedProgress> ReadStates(Commit commit, ObservedState observed)
+    /// <summary>Returns the live resources of a source.</summary>
+    public static IEnumerable<KubeObject> ResourcesOf(ResourceKey source, ObservedState observed)
     {
-        var sourceLabel = commit.SourceLabel;
-        var states = new Dictionary<ResourceKey, ReportedProgress>();
+        var sourceLabel = MetadataKeys.SourceLabelOf(source);
         // The status of a source describes its own repository, and not the change that created it.
-        foreach (var kind in ResourceKinds.All.Where(kind => kind.Category != KindCategory.Source))
+        return ResourceKinds
+            .All.Where(kind => kind.Category != KindCategory.Source)
+            .SelectMany(kind => observed.OfType(kind.Type).Values)
+            .Where(live => live.Label(MetadataKeys.Source) == sourceLabel);
+    }
+
+    private void AssessChange(Change change, Findings findings, ObservedState observed)
+    {
+        var key = change.Key;
+        if (change.Blocked is { Code: DeletionDelays.Reason } delay)
         {
-            foreach (var live in observed.OfType(kind.Type).Values)
-            {
-                if (live.Label(MetadataKeys.Source) != sourceLabel)
-                    continue;
-                var progress = ReportedProgress.Of(live);
-                if (IsRelevant(progress, live, commit))
-                    states[ResourceKinds.ResourceOf(live.Key)] = progress;
-            }
+            findings.Scheduled[key] = Problem.Of(ProblemType.Scheduled, key, delay);
+            findings.Assessed.Add(key);
+            return;
         }
 
-        return states;
+        // The mode Observe applies nothing on purpose. Such a change is among the unapplied ones.
+        if (change is { Blocked.Code: ObserveMode.BlockCode, Cause: Cause.FromCommit { FollowsParent: false } })
+            return;
+
+        findings.Unfinished.Add(key);
+        if (change.Blocked is not { } block)
+            AssessUnwritten(change, findings, observed);
+        else if (block.Code == ReportedProgress.SuspendedReason)
+            findings.Suspended.Add(key);
+        else if (OrderingBlocks.Contain(block))
+            findings.Ordered[key] = change;
+        else
+            findings.Problems[key] = Problem.Of(ProblemType.Blocked, key, block);
+    }
+
+    private void AssessUnwritten(Change change, Findings findings, ObservedState observed)
+    {
+        var live = observed.Find(ResourceKinds.ObjectOf(change.Key));
+        var isUnwritten =
+            change.Operation == ChangeOperation.Delete
+                ? live is { IsTerminating: false }
+                : change.Effects.Any(effect => effect is Effect.ApplyObject) && !change.IsInProgress;
+        if (!isUnwritten)
+            return;
+        findings.Assessed.Add(change.Key);
+        var hasOwnStatus = live is not null && ResourceKinds.Get(change.Key.Kind).Category != KindCategory.Source;
+        findings.AddFailure(
+            change.Key,
+            _deadlines.CheckUnwritten(change, hasOwnStatus ? ReportedProgress.Of(live!) : null)
+        );
+    }
+
+    private void AssessStatuses(Revision revision, Findings findings, ObservedState observed)
+    {
+        var mode = new ObserveMode(revision, observed);
+        var signs = new ProgressSigns(observed);
+        foreach (var live in ResourcesOf(revision.Commit.Source, observed))
+        {
+            var key = ResourceKinds.ResourceOf(live.Key);
+            if (findings.Assessed.Contains(key))
+                continue;
+            // A plan lacks a block while the server is not observed, so only the status shows when the block ends.
+            if (ReportedBlock.Of(live) is { Reason.Code: not ObserveMode.BlockCode })
+                findings.Unsettled.Add(key);
+
+            var state = mode.HasOutdatedStatus(live)
+                ? new ReportedProgress(ProgressState.Applying)
+                : ReportedProgress.Of(live);
+            if (DelaysCommit(state, live, revision.Commit))
+                findings.Unfinished.Add(key);
+            else if (state.State == ProgressState.Settling)
+                findings.Unsettled.Add(key);
+
+            // The deadline of an earlier commit continues, so that a later commit does not hide its failure.
+            var isWaiting =
+                findings.Unfinished.Contains(key)
+                || (state.State == ProgressState.Settling && _deadlines.IsRunning(key));
+            if (state is { State: ProgressState.Failed, Problem: { } failure })
+                findings.AddFailure(key, WithCauseFirst(failure));
+            else if (isWaiting && findings.HasOwnDeadline(key) && !Suspension.IsActive(live))
+                findings.AddFailure(key, _deadlines.CheckWritten(key, live.Generation, signs.Of(live), state.Problem));
+        }
+    }
+
+    /// <summary>An ordering ends by itself, so it fails only if no change that it could wait for is left.</summary>
+    private void AssessOrdered(Findings findings)
+    {
+        var isOtherWorkLeft = findings.Unfinished.Count > findings.Ordered.Count;
+        var hasScheduled = findings.Scheduled.Count > 0;
+        foreach (var (key, change) in findings.Ordered)
+        {
+            var followsDelay =
+                hasScheduled
+                && change
+                    is { Operation: ChangeOperation.Delete, Blocked.Code: OrderingBlocks.DependentDeletionPending };
+            if (followsDelay && !isOtherWorkLeft && !findings.Problems.ContainsKey(key))
+                findings.Unfinished.Remove(key);
+            else
+                findings.AddFailure(
+                    key,
+                    _deadlines.CheckOrdered(key, change.Blocked!, isOtherWorkLeft || hasScheduled)
+                );
+        }
     }
 
     /// <summary>An unready pod or a long restore delays only the commit that changed its resource.</summary>
-    private static bool IsRelevant(ReportedProgress progress, KubeObject live, Commit commit) =>
+    private static bool DelaysCommit(ReportedProgress progress, KubeObject live, Commit commit) =>
         progress.State == ProgressState.Settling
             ? live.Annotation(MetadataKeys.Commit) == commit.Sha
             : progress.State != ProgressState.Done;
 
-    private static bool IsUnwritten(Change change, ObservedState observed) =>
-        change.Operation == ChangeOperation.Delete
-            ? observed.Find(ResourceKinds.ObjectOf(change.Key)) is { IsTerminating: false }
-            : change.Effects.Any(effect => effect is Effect.ApplyObject);
-
     /// <summary>
-    /// Returns the failure of a change that has not written its resource, or null. A failure that the status reported
-    /// before the change does not count yet, because the change may be its fix.
+    /// A status ends with the cause from a pod, which the length limit of a description would remove.
     /// </summary>
-    private BlockReason? CheckUnwritten(Change change, ReportedProgress? state, Dictionary<ResourceKey, Wait> waits)
+    private static BlockReason WithCauseFirst(BlockReason failure) =>
+        failure.Code == ReportedProgress.DeadlineReason && PodCauses.FindIn(failure.Explanation) is { } cause
+            ? failure with
+            {
+                Explanation = cause,
+            }
+            : failure;
+
+    private static List<Problem> Sorted(IEnumerable<Problem> problems) =>
+        [.. problems.OrderBy(problem => problem.Type).ThenBy(problem => problem.Resource)];
+
+    /// <summary>The results of one assessment.</summary>
+    private sealed class Findings
     {
-        var failure = state is { State: ProgressState.Failed } ? state.Problem : null;
-        var wait = Continue(change.Key, change.Desired?.Hash ?? "delete", failure, waits);
-        if (!IsOverdue(wait))
-            return failure == wait.EarlierFailure ? null : failure;
-        return state?.Problem
-            ?? new BlockReason(
-                ReportedProgress.DeadlineReason,
-                $"not applied within {GoDuration.Format(applyTimeout)}; "
-                    + $"run: gitopskafka audit list --resource {change.Key}"
-            );
+        public Dictionary<ResourceKey, Problem> Problems { get; } = [];
+
+        public Dictionary<ResourceKey, Problem> Scheduled { get; } = [];
+
+        /// <summary>The changes that wait for other changes.</summary>
+        public Dictionary<ResourceKey, Change> Ordered { get; } = [];
+
+        public HashSet<ResourceKey> Unfinished { get; } = [];
+
+        public HashSet<ResourceKey> Unsettled { get; } = [];
+
+        /// <summary>The resources whose change is suspended. That is intentional, so it has no deadline.</summary>
+        public HashSet<ResourceKey> Suspended { get; } = [];
+
+        /// <summary>The resources whose status says nothing about their planned change.</summary>
+        public HashSet<ResourceKey> Assessed { get; } = [];
+
+        public bool HasOwnDeadline(ResourceKey key) =>
+            !Suspended.Contains(key) && !Ordered.ContainsKey(key) && !Problems.ContainsKey(key);
+
+        public void AddFailure(ResourceKey key, BlockReason? failure)
+        {
+            if (failure is null)
+                return;
+            Unfinished.Add(key);
+            Problems.TryAdd(key, Problem.Of(ProblemType.Failed, key, failure));
+        }
     }
-
-    private Wait Continue(ResourceKey key, string goal, BlockReason? failure, Dictionary<ResourceKey, Wait> waits)
-    {
-        if (!_waits.TryGetValue(key, out var wait) || wait.Goal != goal)
-            wait = new Wait(goal, time.GetTimestamp(), failure);
-        waits[key] = wait;
-        return wait;
-    }
-
-    private bool IsOverdue(Wait wait) => time.GetElapsedTime(wait.Since) >= applyTimeout;
-
-    /// <param name="Goal">Identifies what the resource waits for. Another goal starts a new wait.</param>
-    private sealed record Wait(string Goal, long Since, BlockReason? EarlierFailure);
 }

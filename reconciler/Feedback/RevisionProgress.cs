@@ -14,6 +14,18 @@ internal sealed record RevisionProgress(
     IReadOnlySet<ResourceKey> Unfinished
 )
 {
+    /// <summary>Whether the revision has no plan, so that nothing is known about its resources.</summary>
+    public bool IsPartial { get; init; }
+
+    /// <summary>The differences that are not applied because the mode is Observe. They fail no commit.</summary>
+    public IReadOnlyList<Problem> Unapplied { get; init; } = [];
+
+    /// <summary>The deletions that wait for the end of their delay. They fail no commit.</summary>
+    public IReadOnlyList<Problem> Scheduled { get; init; } = [];
+
+    /// <summary>The resources that do not delay the commit, but are not ready or still report a block.</summary>
+    public IReadOnlySet<ResourceKey> Unsettled { get; init; } = ImmutableHashSet<ResourceKey>.Empty;
+
     /// <inheritdoc cref="Loop.PlannedRevision.Risks"/>
     public ImmutableSortedSet<RiskClass> Risks { get; init; } = [];
 

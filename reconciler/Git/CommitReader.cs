@@ -73,7 +73,7 @@ internal sealed class CommitReader<TFile>(
     {
         var isRetry = _isRetryable;
         _isRetryable = false;
-        var revision = ReadCommit(repository, commit, branch);
+        var revision = ReadHead(repository, commit, branch);
         _lastUsable = revision.IsValid ? revision : _lastUsable ?? ReadLastActive(repository, commit, branch);
         _lastUsedSha = _lastUsable?.Commit.Sha ?? _lastUsedSha;
         _files.EvictUnusedRenders();
@@ -83,6 +83,22 @@ internal sealed class CommitReader<TFile>(
         if (!isRetry || !IsSameRejection(_previous, revision))
             _previous = revision;
         return _previous!;
+    }
+
+    /// <summary>Adds the commit to a failure, so that the failure can be reported on that commit.</summary>
+    private Revision ReadHead(Repository repository, Commit commit, string branch)
+    {
+        try
+        {
+            return ReadCommit(repository, commit, branch);
+        }
+        catch (DesiredSourceException failure)
+        {
+            throw new DesiredSourceException(failure.Reason, failure.Message, failure)
+            {
+                Commit = Describe(commit, branch, number: 0),
+            };
+        }
     }
 
     private static bool IsSameRejection(Revision? previous, Revision revision) =>

@@ -76,7 +76,9 @@ internal sealed class GitSourceRunner(
         }
     }
 
-    /// <summary>Polls the repository of a GitSource, plans its revisions and reports its status until canceled.</summary>
+    /// <summary>
+    /// Polls the repository of a GitSource, plans its revisions and reports its status until canceled.
+    /// </summary>
     /// <param name="sequence">The sequence with which the repository numbers its commits.</param>
     public async Task ReconcileAsync(
         KubeObject live,
@@ -143,7 +145,7 @@ internal sealed class GitSourceRunner(
         var supervisor = services.GetRequiredService<LoopSupervisor>();
         return supervisor.RunAsync(
             nameof(FeedbackLoop),
-            token => feedback.RunAsync(receivers, tracker, passes, source.Status?.Commit, token),
+            token => feedback.RunAsync(receivers, tracker, passes, source.Status, token),
             cancellationToken
         );
     }

@@ -80,7 +80,7 @@ public sealed class UpdateRuleTests(OldAdmissionApiServer server, ITestOutputHel
         var statuses = new List<CommitStatus>();
         new CommitStatusTracker(null, statuses.Add).Update(
             revision,
-            new ProgressAssessor(time, timeout).Assess(planned, observed)
+            new ProgressAssessor(time, new FeedbackOptions { ApplyTimeout = timeout }).Assess(planned, observed)
         );
         return (publisher.Events, statuses[0].Description);
     }

@@ -197,10 +197,25 @@ public sealed class FeedbackClientTests : IAsyncLifetime, IDisposable
         Assert.EndsWith("```\nand 990 more", (await _receiver.NextAsync()).Field("text"), StringComparison.Ordinal);
         var json = JsonElement.Parse((await _receiver.NextAsync()).Body);
         Assert.Equal(
-            ["id", "time", "source", "repository", "branch", "commit", "summary", "counts", "problems", "omitted"],
+            [
+                "id",
+                "time",
+                "source",
+                "repository",
+                "branch",
+                "commit",
+                "summary",
+                "counts",
+                "problems",
+                "recovered",
+                "omitted",
+            ],
             json.EnumerateObject().Select(field => field.Name)
         );
-        Assert.Equal("""{"rejected":0,"failed":1000,"blocked":0,"drift":0}""", json.GetProperty("counts").GetRawText());
+        Assert.Equal(
+            """{"rejected":0,"failed":1000,"blocked":0,"drift":0,"scheduled":0,"recovered":0}""",
+            json.GetProperty("counts").GetRawText()
+        );
         Assert.Equal(
             """{"type":"failed","resource":"KafkaTopic/streaming/t0","reason":"RefusedByKafka","message":"denied"}""",
             json.GetProperty("problems")[0].GetRawText()

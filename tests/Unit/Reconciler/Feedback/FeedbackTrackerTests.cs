@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
@@ -21,6 +22,8 @@ public sealed class FeedbackTrackerTests
         _tracker = new NotificationTracker(World.Commit.Source, new FeedbackOptions(), _time, _notifications.Add);
 
     private IEnumerable<string> States => _statuses.Select(status => $"{status.Sha} {status.State}");
+
+    private IEnumerable<string> Summaries => _notifications.Select(sent => sent.Summary.Split(" at commit ")[1]);
 
     [Fact]
     public void Status_goes_from_pending_to_failure_to_success_and_never_back()
@@ -96,18 +99,103 @@ public sealed class FeedbackTrackerTests
     }
 
     [Fact]
-    public void Failure_is_repeated_only_after_it_was_gone_for_the_quiet_period()
+    public void Problem_is_notified_once_and_its_end_once_on_the_commit_that_ended_it()
     {
         Hold(Failed("a", Failure), 20);
         Hold(Pending("a"), 1_200);
+        Hold(Failed("a", Failure with { Type = ProblemType.Blocked }), 100);
+        Hold(Failed("a", Failure with { Reason = "DeadlineExceeded" }), 100);
         Hold(Failed("b", Failure with { Message = "connection refused" }), 20);
-        Hold(Failed("b"), 60);
+        Hold(Failed("b"), 30);
         Hold(Failed("b", Failure), 20);
-        Assert.Single(_notifications);
+        Hold(Failed("b") with { Unsettled = new HashSet<ResourceKey> { World.OrdersTopic } }, 600);
+        Assert.Equal(["a: 1 failure"], Summaries);
 
-        Hold(Failed("b"), 610);
-        Hold(Failed("b", Failure), 20);
-        Assert.Equal(2, _notifications.Count);
+        Hold(Failed("c"), 10);
+        Hold(Failed("d"), 600);
+        Assert.False(_tracker.IsCollecting);
+        Hold(Failed("e", Failure), 20);
+        Assert.Equal(["a: 1 failure", "c: 1 resolved problem", "e: 1 failure"], Summaries);
+    }
+
+    [Fact]
+    public void Recovery_is_not_among_the_problems_of_the_JSON_form()
+    {
+        Hold(Failed("a", Failure), 20);
+        Hold(Failed("b"), 100);
+
+        var json = NotificationBodies.ToJson(_notifications[1], null);
+
+        Assert.Empty(json["problems"]!.AsArray());
+        Assert.Equal((0, 1), ((int)json["counts"]!["failed"]!, (int)json["counts"]!["recovered"]!));
+        Assert.Equal("KafkaUnreachable", (string?)Assert.Single(json["recovered"]!.AsArray())!["reason"]);
+    }
+
+    [Fact]
+    public void Failure_belongs_to_the_active_commit_while_the_head_is_rejected()
+    {
+        Hold(Failed("a", Failure), 100, Rejected("b"));
+        Hold(Failed("c"), 100, Valid("c"));
+
+        Assert.Equal(["b: 2 validation errors", "a: 1 failure", "c: 2 resolved problems"], Summaries);
+    }
+
+    [Fact]
+    public void Unreadable_commit_fails_once_and_an_outage_is_not_its_end()
+    {
+        var statuses = new CommitStatusTracker(null, _statuses.Add);
+        var missing = new DesiredSourceException("PathNotFound", "no folder") { Commit = Valid("b").Commit };
+
+        foreach (var error in new[] { missing, new DesiredSourceException("Unreachable", "timeout"), missing })
+        {
+            statuses.Update(Valid("a"), Failed("a"), error);
+            Hold(Failed("a"), 100, Valid("a"), error);
+        }
+
+        Hold(Failed("c"), 100, Valid("c"));
+
+        Assert.Equal(["a Pending", "a Success", "b Failure"], States);
+        Assert.Equal(["b: 1 failure", "a: 1 failure", "c: 1 resolved problem"], Summaries);
+    }
+
+    [Fact]
+    public void Problem_that_ends_during_a_restart_is_notified_as_recovered()
+    {
+        var world = new World().Has(World.Topic(), ExternalWorld.Stalled("RefusedByKafka"));
+        var unreadable = new Condition
+        {
+            Type = "Reconciling",
+            Status = "True",
+            Reason = "PathNotFound",
+            Message = "no folder",
+        };
+        _tracker.Inherit([unreadable], ProgressAssessor.ResourcesOf(World.Commit.Source, world.Observed));
+
+        Hold(null, 600);
+        Assert.Empty(_notifications);
+        Hold(Failed("b"), 100, Valid("b"));
+
+        Assert.Equal(["b: 2 resolved problems"], Summaries);
+    }
+
+    [Fact]
+    public void Scheduled_deletion_is_a_success_with_one_notification_and_no_recovery()
+    {
+        var deletion = new Problem(ProblemType.Scheduled, World.OrdersTopic, DeletionDelays.Reason, "read by billing");
+        var scheduled = Failed("a") with { Scheduled = [deletion] };
+        new CommitStatusTracker(null, _statuses.Add).Update(null, scheduled);
+
+        Hold(scheduled, 100);
+        Hold(Failed("b") with { Scheduled = [deletion with { Message = "no longer read" }] }, 1_000);
+        Hold(Pending("b"), 20);
+        Hold(Failed("b"), 600);
+
+        Assert.Equal(
+            (CommitState.Success, "1 deletion is scheduled, and all other changes are applied"),
+            (_statuses[^1].State, _statuses[^1].Description)
+        );
+        Assert.Equal(["a: 1 scheduled deletion"], Summaries);
+        Assert.Equal([deletion], _notifications[0].Listed);
     }
 
     [Fact]
@@ -162,11 +250,18 @@ public sealed class FeedbackTrackerTests
         return new World().Revision with { Commit = World.Commit with { Sha = sha }, Errors = [error, error] };
     }
 
-    private void Hold(RevisionProgress progress, int seconds, Revision? latest = null)
+    private static Revision Valid(string sha) => new World().Revision with { Commit = World.Commit with { Sha = sha } };
+
+    private void Hold(
+        RevisionProgress? progress,
+        int seconds,
+        Revision? latest = null,
+        DesiredSourceException? readError = null
+    )
     {
         for (var elapsed = 0; elapsed < seconds; elapsed += 5)
         {
-            _tracker.Update(latest, null, progress);
+            _tracker.Update(latest, readError, progress);
             _time.Advance(TimeSpan.FromSeconds(5));
         }
     }

@@ -19,7 +19,7 @@ public sealed class ProgressAssessorTests
         .Has(World.Cluster())
         .HasNodesOf(World.Cluster());
 
-    public ProgressAssessorTests() => _assessor = new ProgressAssessor(_time, ApplyTimeout);
+    public ProgressAssessorTests() => _assessor = new ProgressAssessor(_time, new FeedbackOptions());
 
     [Theory]
     [InlineData("Ready", "Created", 1, "applied")]
@@ -78,6 +78,37 @@ public sealed class ProgressAssessorTests
         _world.Has(World.Topic(isProtected: true)).RemoveFromGit(World.OrdersTopic);
 
         Assert.Equal("Blocked DeletionProtected", Assess());
+    }
+
+    [Fact]
+    public void Delayed_deletion_is_scheduled_and_has_no_deadline()
+    {
+        HasTopic("Stalled", "RefusedByKafka");
+        var plan = _world.RemoveFromGit(World.OrdersTopic).Plan();
+        var delay = new BlockReason(DeletionDelays.Reason, "the topic is deleted tomorrow; group billing reads it");
+        var deletion = Assert.Single(plan.Changes) with { Blocked = delay };
+        var planned = new PlannedRevision(_world.Revision, plan with { Changes = [deletion] });
+
+        _assessor.Assess(planned, _world.Observed);
+        _time.Advance(TimeSpan.FromDays(1));
+        var progress = _assessor.Assess(planned, _world.Observed);
+
+        Assert.Empty(progress.Problems);
+        Assert.Empty(progress.Unfinished);
+        Assert.Equal(delay.Explanation, Assert.Single(progress.Scheduled).Message);
+    }
+
+    [Fact]
+    public void Ordered_change_fails_if_nothing_precedes_it()
+    {
+        var plan = _world.Plan();
+        var waiting = Assert.Single(plan.Changes) with { Blocked = new BlockReason("HandoverPending", "waiting") };
+        var planned = new PlannedRevision(_world.Revision, plan with { Changes = [waiting] });
+
+        Assert.Empty(_assessor.Assess(planned, _world.Observed).Problems);
+        _time.Advance(ApplyTimeout * 2);
+
+        Assert.Equal("DeadlineExceeded", Assert.Single(_assessor.Assess(planned, _world.Observed).Problems).Reason);
     }
 
     [Fact]

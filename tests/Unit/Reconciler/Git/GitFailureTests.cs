@@ -61,11 +61,12 @@ public sealed class GitFailureTests : IDisposable
     [InlineData("orders.yaml")]
     public async Task Missing_folder_is_reported(string path)
     {
-        _origin.Commit("main", ("orders.yaml", "orders"));
+        var sha = _origin.Commit("main", ("orders.yaml", "orders"));
         using var fixture = new GitSourceFixture(_origin.Path, options => options.Path = path);
 
         var failure = await fixture.AssertReadFailsAsync();
 
+        Assert.Equal(sha, failure.Commit?.Sha);
         Assert.Equal("PathNotFound", failure.Reason);
         Assert.Contains($"\"{path}\"", failure.Message);
     }

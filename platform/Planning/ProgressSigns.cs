@@ -1,0 +1,68 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>
+/// Reads from the statuses whether unfinished work advances. A resource also advances with the resources that it waits
+/// for, such as a topic with the cluster that is being created. Not thread-safe.
+/// </summary>
+public sealed class ProgressSigns(ObservedState observed)
+{
+    private readonly Dictionary<ResourceKey, ProgressSign?> _awaited = [];
+
+    public ProgressSign Of(KubeObject live)
+    {
+        var sign = OwnSignOf(live);
+        foreach (var other in AwaitedBy(live).Select(FindUnfinished).OfType<ProgressSign>())
+        {
+            sign = sign with
+            {
+                Fingerprint = $"{sign.Fingerprint}\n{other.Fingerprint}",
+                IsLongRunning = sign.IsLongRunning || other.IsLongRunning,
+                AllowedWait = sign.AllowedWait + other.AllowedWait,
+            };
+        }
+
+        return sign;
+    }
+
+    private static ProgressSign OwnSignOf(KubeObject live)
+    {
+        var isCurrent = (live.At("status", "observedGeneration")?.GetInt64() ?? 0) == live.Generation;
+        if (!isCurrent || ReconcileProgress.FindTrueCondition(live, "Reconciling") is not { } reconciling)
+            return ProgressSign.None;
+
+        var step = ReconcileProgress.CurrentStep(live) ?? "";
+        // A job reports its progress in the fields of the status, and keeps its message.
+        if (reconciling.GetProperty("reason").ValueEquals(ReconcileProgress.JobRunning))
+            return new ProgressSign(step, live.ResourceVersion) { IsLongRunning = true };
+        if (!ReconcileProgress.IsReconciling(live) || live.IsCondition("Ready", "False"))
+            return new ProgressSign(step, step);
+        return new ProgressSign(step, step)
+        {
+            IsLongRunning = true,
+            AllowedWait = ResourceKinds.Get(live.Key.Type.Kind).AllowedWaitOf(live),
+        };
+    }
+
+    private static IEnumerable<ResourceKey> AwaitedBy(KubeObject live) =>
+        ResourceKinds
+            .Get(live.Key.Type.Kind)
+            .References.Select(reference => reference.TargetOf(live.Key.Namespace, live.Json))
+            .Append(Hold.HolderOf(live))
+            .OfType<ResourceKey>();
+
+    private ProgressSign? FindUnfinished(ResourceKey key)
+    {
+        // The entry exists before the recursion, so a cycle of references ends here.
+        if (!_awaited.TryAdd(key, null))
+            return _awaited[key];
+        if (
+            observed.Find(ResourceKinds.ObjectOf(key)) is { } live
+            && ReportedProgress.Of(live).State is not (ProgressState.Done or ProgressState.Failed)
+        )
+            _awaited[key] = Of(live);
+        return _awaited[key];
+    }
+}
