@@ -29,7 +29,8 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         ListSubjectsAsync("", cancellationToken);
 
     /// <summary>
-    /// Returns the latest version of a subject with its own compatibility level, or null if it is gone.
+    /// Returns the latest version of a subject with its own compatibility level, or null if it is gone. If both that
+    /// level and the global level are NONE, the level is omitted, because the subject may only inherit it.
     /// </summary>
     public Task<SchemaSpec?> ReadLatestAsync(string subject, CancellationToken cancellationToken) =>
         ReadAsync<SchemaSpec?>($"read subject {subject}", async () =>
@@ -40,13 +41,22 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
                 is not { } latest
             )
                 return null;
+            var level = await GetCompatibilityAsync(subject, cancellationToken);
+            if (
+                level == SchemaCompatibility.None
+                && (
+                    await InheritsLevelAsync(subject, cancellationToken)
+                    || await GetGlobalCompatibilityAsync(cancellationToken) == SchemaCompatibility.None
+                )
+            )
+                level = null;
             return new SchemaSpec
             {
                 Subject = subject,
                 Type = Optional<SchemaType?>(latest, "schemaType") ?? SchemaType.Avro,
                 Schema = latest.GetProperty("schema").GetString() ?? "",
                 References = Optional<List<SchemaReference>>(latest, "references") ?? [],
-                Compatibility = await GetCompatibilityAsync(subject, cancellationToken),
+                Compatibility = level,
             };
         });
 
@@ -70,11 +80,15 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
                 registration = previous.Registration;
             else if (!versions.IsEmpty)
                 registration = RegistrationOf(await LookUpAsync(schema, cancellationToken));
+            var level = schema.Spec.Compatibility is null
+                ? null
+                : await GetCompatibilityAsync(schema.SubjectName, cancellationToken);
+            var isInherited =
+                level == SchemaCompatibility.None && await InheritsLevelAsync(schema.SubjectName, cancellationToken);
             return new SubjectView(hash, versions, registration)
             {
-                Level = schema.Spec.Compatibility is null
-                    ? null
-                    : await GetCompatibilityAsync(schema.SubjectName, cancellationToken),
+                Level = isInherited ? null : level,
+                IsMissingLevelReportedAsNone = isInherited,
             };
         });
 
@@ -83,13 +97,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         CancellationToken cancellationToken
     ) => ReadAsync("read subjects", async () =>
         {
-            var global = await calls.RequestAsync(
-                "read the global compatibility level",
-                HttpMethod.Get,
-                "config",
-                null,
-                cancellationToken
-            );
+            var global = await GetGlobalCompatibilityAsync(cancellationToken);
             // Karapace includes deleted subjects in the list of latest schemas, so that list is filtered by this one.
             var activeSubjects = (await ListSubjectsAsync(cancellationToken)).ToHashSet<string?>(
                 StringComparer.Ordinal
@@ -108,7 +116,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
                         schema => schema.GetProperty("version").GetInt32(),
                         StringComparer.Ordinal
                     ),
-                ParseCompatibility(global)
+                global
             )
             {
                 Levels = subjectLevels.ToImmutableDictionary(StringComparer.Ordinal),
@@ -247,7 +255,34 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         }
     }
 
-    /// <summary>Returns the subject's compatibility level, or null if it inherits the global level.</summary>
+    private async Task<SchemaCompatibility?> GetGlobalCompatibilityAsync(CancellationToken cancellationToken) =>
+        ParseCompatibility(
+            await calls.RequestAsync(
+                "read the global compatibility level",
+                HttpMethod.Get,
+                "config",
+                null,
+                cancellationToken
+            )
+        );
+
+    /// <summary>
+    /// Returns whether a subject that reports the level NONE inherits another level. Apicurio Registry reports NONE
+    /// for a subject without a level, whereas Confluent Schema Registry and Karapace report the error 40408.
+    /// </summary>
+    private async Task<bool> InheritsLevelAsync(string subject, CancellationToken cancellationToken) =>
+        ParseCompatibility(
+            await calls.RequestAsync(
+                $"read the effective compatibility level of subject {subject}",
+                HttpMethod.Get,
+                $"config/{PathSegment.Of(subject)}?defaultToGlobal=true",
+                null,
+                cancellationToken
+            )
+        )
+            is not (null or SchemaCompatibility.None);
+
+    /// <summary>Returns the level that the registry reports for the subject, or null if it reports none.</summary>
     private async Task<SchemaCompatibility?> GetCompatibilityAsync(
         string subject,
         CancellationToken cancellationToken

@@ -24,6 +24,9 @@ public sealed record SubjectView(string LookupHash, ImmutableArray<int> Versions
     /// <summary>The subject's own compatibility level. It is queried only for a Schema that sets one.</summary>
     public SchemaCompatibility? Level { get; init; }
 
+    /// <summary>Whether the subject has no level of its own, although the registry reports NONE for it.</summary>
+    public bool IsMissingLevelReportedAsNone { get; init; }
+
     /// <summary>The rejection of the query, or null. If it is set, the state of the subject is unknown.</summary>
     public BlockReason? Failure { get; init; }
 

@@ -51,7 +51,7 @@ internal static class ExternalSubjectPlanning
     {
         var effects = ImmutableArray.CreateBuilder<Effect>();
         var deltas = ImmutableArray.CreateBuilder<FieldDelta>();
-        if (schema.Spec.Compatibility is { } level && level != view.Level)
+        if (schema.Spec.Compatibility is { } level && level != view.Level && !IsImportedNone(difference, level, view))
         {
             effects.Add(new SchemaEffect.SetCompatibility(schema.SubjectName, level));
             var actual = view.Level is { } own ? Print.EnumValue(own) : null;
@@ -86,6 +86,17 @@ internal static class ExternalSubjectPlanning
             IsStatusOutdated = !isMissing && !isRecorded,
         };
     }
+
+    /// <summary>
+    /// Returns whether NONE may be in the manifest only because an earlier import copied it from a subject without a
+    /// level. Setting it would disable the registry's check, so it is set only when the spec changes.
+    /// </summary>
+    private static bool IsImportedNone(ResourceDifference difference, SchemaCompatibility level, SubjectView view) =>
+        level == SchemaCompatibility.None
+        && view.IsMissingLevelReportedAsNone
+        && difference.Live is { } live
+        && live.At("status", "observedGeneration")?.GetInt64() == live.Generation
+        && !difference.Deltas.Any(delta => delta.Path.StartsWith("spec", StringComparison.Ordinal));
 
     private static FieldDelta Delta(string path, object? actual, object desired) =>
         new(

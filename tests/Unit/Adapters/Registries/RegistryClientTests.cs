@@ -73,6 +73,31 @@ public sealed class RegistryClientTests : IDisposable
         Assert.Equal(SchemaCompatibility.None, view.Levels["orders-value"]);
     }
 
+    /// <summary>The responses are those of Apicurio Registry 3.3.3.</summary>
+    [Theory]
+    [InlineData("NONE", "BACKWARD", "BACKWARD", null)]
+    [InlineData("NONE", "NONE", "BACKWARD", SchemaCompatibility.None)]
+    [InlineData("NONE", "NONE", "NONE", null)]
+    [InlineData("BACKWARD", "BACKWARD", "BACKWARD", SchemaCompatibility.Backward)]
+    public async Task Exported_subject_has_only_a_level_of_its_own(
+        string reported,
+        string effective,
+        string globalLevel,
+        SchemaCompatibility? expected
+    )
+    {
+        SetResponse("GET /subjects/orders-value/versions/latest", 200, """{"version":1,"id":1,"schema":"{}"}""");
+        SetResponse("GET /config/orders-value", 200, $$"""{"compatibilityLevel":"{{reported}}"}""");
+        SetResponse(
+            "GET /config/orders-value?defaultToGlobal=true",
+            200,
+            $$"""{"compatibilityLevel":"{{effective}}"}"""
+        );
+        SetResponse("GET /config", 200, $$"""{"compatibilityLevel":"{{globalLevel}}"}""");
+
+        Assert.Equal(expected, (await _registry.ReadLatestAsync("orders-value", default))!.Compatibility);
+    }
+
     /// <summary>The registry explains why it cannot parse the schema when the client tries to register it.</summary>
     [Fact]
     public async Task Schema_that_the_registry_cannot_parse_is_not_found()
