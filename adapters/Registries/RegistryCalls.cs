@@ -124,7 +124,7 @@ internal sealed class RegistryCalls(Func<CancellationToken, Task<HttpClient>> co
                     or HttpStatusCode.Conflict
                     or HttpStatusCode.RequestEntityTooLarge
                     or HttpStatusCode.UnprocessableEntity;
-        if (!isRejection)
+        if (!isRejection && code != ReferenceExists)
             _client = null;
         // Karapace quotes the whole schema when it cannot parse it, so the message is truncated.
         throw new KafkaAdminException(

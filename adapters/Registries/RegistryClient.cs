@@ -205,9 +205,23 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         }
         catch (KafkaAdminException failure) when (failure.Code == RegistryCalls.ReferenceExists)
         {
-            if (await _references.HasLiveReferencesAsync(subject, cancellationToken))
-                throw;
-            return false;
+            var referrer = await ReadAsync($"list the schemas that reference subject {subject}", () =>
+                _references.FindLiveReferrerAsync(subject, cancellationToken)
+            );
+            if (referrer is null)
+                return false;
+
+            // This is not a rejection, because the same commit may be about to delete the other subject.
+            throw new KafkaAdminException(
+                isRejection: false,
+                $"delete subject {subject}: subject {referrer} references it; delete that subject first, or restore "
+                    + "the manifest",
+                failure
+            )
+            {
+                Server = ISchemaRegistry.Server,
+                Reason = ISchemaRegistry.SubjectReferenced,
+            };
         }
     }
 

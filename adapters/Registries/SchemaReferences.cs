@@ -30,32 +30,35 @@ internal sealed class SchemaReferences(RegistryCalls calls)
     }
 
     /// <summary>
-    /// Returns whether a schema that is not deleted references the latest version of the subject. Karapace also counts
-    /// soft-deleted schemas until they are deleted permanently, but a permanent deletion would make the records with
-    /// their ids unreadable.
+    /// Returns a subject that is not deleted and references a version of the subject, or null if there is none.
+    /// Karapace also counts soft-deleted schemas until they are deleted permanently, but a permanent deletion would
+    /// make the records with their ids unreadable.
     /// </summary>
-    public async Task<bool> HasLiveReferencesAsync(string subject, CancellationToken cancellationToken)
+    public async Task<string?> FindLiveReferrerAsync(string subject, CancellationToken cancellationToken)
     {
+        var versions = $"{RegistryCalls.PathOf(subject)}/versions";
         foreach (
-            var id in await calls.ListAsync(
-                $"list the schemas that reference subject {subject}",
-                $"{RegistryCalls.PathOf(subject)}/versions/latest/referencedby",
-                cancellationToken
-            )
+            var version in await calls.ListAsync($"list versions of subject {subject}", versions, cancellationToken)
         )
         {
-            if (
-                (
-                    await calls.ListAsync(
-                        $"list the subjects that use schema {id}",
-                        $"schemas/ids/{id}/versions",
-                        cancellationToken
-                    )
-                ).Any()
+            foreach (
+                var id in await calls.ListAsync(
+                    $"list the schemas that reference subject {subject}",
+                    $"{versions}/{version.GetInt32()}/referencedby",
+                    cancellationToken
+                )
             )
-                return true;
+            {
+                var users = await calls.ListAsync(
+                    $"list the subjects that use schema {id}",
+                    $"schemas/ids/{id.GetInt32()}/versions",
+                    cancellationToken
+                );
+                if (users.Select(user => user.GetProperty("subject").GetString()).FirstOrDefault() is { } referrer)
+                    return referrer;
+            }
         }
 
-        return false;
+        return null;
     }
 }

@@ -14,6 +14,9 @@ public interface ISchemaRegistry
     /// <summary>The value of <see cref="KafkaAdminException.Server"/> for errors from a registry.</summary>
     const string Server = "Registry";
 
+    /// <summary>The <see cref="KafkaAdminException.Reason"/> of a deletion that a reference prevents.</summary>
+    const string SubjectReferenced = nameof(SubjectReferenced);
+
     /// <summary>Previews changes. Null if the client cannot do that, so that a plan lists them as unchecked.</summary>
     IRegistryQueries? Queries => null;
 
@@ -59,7 +62,7 @@ public interface ISchemaRegistry
 
     /// <summary>
     /// Soft-deletes all versions of a subject, so clients can still look up its schemas by ID. While other schemas
-    /// reference the subject, the failure is retriable and not a rejection.
+    /// reference the subject, the failure is retriable and has the reason <see cref="SubjectReferenced"/>.
     /// </summary>
     /// <returns>False if the subject did not exist, or if it is kept because deleted schemas reference it.</returns>
     Task<bool> DeleteAsync(string subject, CancellationToken cancellationToken);

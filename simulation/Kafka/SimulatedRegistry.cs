@@ -143,7 +143,11 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
                     )
                     .ToList();
                 if (referencing.Exists(version => !version.IsDeleted))
-                    throw CreateFailure(isRejection: false, "One or more references exist to the schema");
+                    throw new KafkaAdminException(isRejection: false, "One or more references exist to the schema")
+                    {
+                        Server = ISchemaRegistry.Server,
+                        Reason = ISchemaRegistry.SubjectReferenced,
+                    };
                 if (referencing.Count > 0)
                     return false;
                 foreach (var version in ActiveVersions(subject))

@@ -179,6 +179,11 @@ internal static class ReasonsPage
             "Wait, or restore the brokers of the partition that the message names.",
         ],
         [
+            "SubjectReferenced",
+            "The registry does not delete the subject, because another subject references it. The worker retries.",
+            "Delete the subject that the message names, or restore the manifest.",
+        ],
+        [
             "SchemaRegistryNotFound",
             "The SchemaRegistry of a RestProxy does not exist yet.",
             "Commit the SchemaRegistry.",

@@ -237,17 +237,23 @@ public sealed class RegistryClientTests : IDisposable
             422,
             """{"error_code":42206,"message":"One or more references exist to the schema"}"""
         );
-        SetResponse("GET /subjects/orders-value/versions/latest/referencedby", 200, "[3]");
+        SetVersions("[1,2]", all: "[1,2]");
+        SetResponse("GET /subjects/orders-value/versions/1/referencedby", 200, "[3]");
+        SetResponse("GET /subjects/orders-value/versions/2/referencedby", 200, "[]");
         SetResponse("GET /schemas/ids/3/versions", 200, referencingVersions);
 
         if (isRetriable)
-            Assert.False(
-                (
-                    await Assert.ThrowsAsync<KafkaAdminException>(() => _registry.DeleteAsync("orders-value", default))
-                ).IsRejection
+        {
+            var failure = await Assert.ThrowsAsync<KafkaAdminException>(() =>
+                _registry.DeleteAsync("orders-value", default)
             );
+            Assert.Equal((false, "SubjectReferenced"), (failure.IsRejection, failure.Reason));
+            Assert.Contains("subject invoices-value references it", failure.Message);
+        }
         else
+        {
             Assert.False(await _registry.DeleteAsync("orders-value", default));
+        }
     }
 
     private void SetResponse(string request, int status, string body) => _fake.Responses[request] = (status, body);
