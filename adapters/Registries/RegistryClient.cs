@@ -149,6 +149,38 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
             };
         });
 
+    public Task<StoredSchema?> ReadSchemaAsync(int id, string subject, CancellationToken cancellationToken) =>
+        ReadAsync<StoredSchema?>($"read schema {id}", async () =>
+        {
+            // Each context of Confluent Schema Registry has its own IDs.
+            var context = subject.StartsWith(":.", StringComparison.Ordinal)
+                ? $"&subject={Uri.EscapeDataString(subject)}"
+                : "";
+            var path = $"schemas/ids/{id}?fetchMaxId=true{context}";
+            return
+                await calls.RequestAsync($"read schema {id}", HttpMethod.Get, path, null, cancellationToken)
+                    is { } found
+                ? new StoredSchema(
+                    SchemaFingerprint.Of(
+                        found.GetProperty("schema").GetString() ?? "",
+                        Optional<List<SchemaReference>>(found, "references") ?? []
+                    ),
+                    Optional<int?>(found, "maxId")
+                )
+                : null;
+        });
+
+    public Task<int?> FindIdAsync(string subject, int version, CancellationToken cancellationToken)
+    {
+        var operation = $"read version {version} of subject {subject}";
+        var path = $"{RegistryCalls.PathOf(subject)}/versions/{version}";
+        return ReadAsync<int?>(operation, async () =>
+            (await calls.RequestAsync(operation, HttpMethod.Get, path, null, cancellationToken))
+                ?.GetProperty("id")
+                .GetInt32()
+        );
+    }
+
     public async Task RegisterAsync(Schema schema, CancellationToken cancellationToken)
     {
         if (await _references.FindMissingAsync(schema, cancellationToken) is { } missing)

@@ -47,15 +47,14 @@ internal sealed class ExternalSubjectObserver(IKafkaAdminProvider kafka) : KindO
         ResourceKey server,
         ObservedState live,
         CancellationToken cancellationToken
-    ) =>
-        await AddAsync(
-            await ObserveAsync(server, cancellationToken),
-            server,
-            SchemasOf(server, live),
-            cancellationToken
-        );
+    )
+    {
+        var listing = await ObserveAsync(server, cancellationToken);
+        listing = await AddAsync(listing, server, SchemasOf(server, live), cancellationToken);
+        return listing with { Ids = await SchemaIdChecker.TryCheckAsync(kafka, server, live, cancellationToken) };
+    }
 
-    public override Task<SubjectListing> RefreshAsync(
+    public override async Task<SubjectListing> RefreshAsync(
         ViewRefresh refresh,
         SubjectListing? previous,
         CancellationToken cancellationToken
@@ -63,13 +62,17 @@ internal sealed class ExternalSubjectObserver(IKafkaAdminProvider kafka) : KindO
     {
         var batches = SchemasOf(refresh.Server, refresh.Live).Chunk(MaxSubjectsPerRefresh).ToList();
         if (batches.Count == 0)
-            return Task.FromResult(SubjectListing.Empty);
+            return SubjectListing.Empty;
 
         var (cycle, index) = Math.DivRem(refresh.Round, batches.Count);
         var known = previous ?? SubjectListing.Empty;
         if (cycle % RefreshesPerLookup == 0)
             known = new SubjectListing(known.Subjects.RemoveRange(batches[index].Select(schema => schema.SubjectName)));
-        return AddAsync(known, refresh.Server, batches[index], cancellationToken);
+        var listing = await AddAsync(known, refresh.Server, batches[index], cancellationToken);
+        return listing with
+        {
+            Ids = await SchemaIdChecker.TryCheckAsync(kafka, refresh.Server, refresh.Live, cancellationToken),
+        };
     }
 
     /// <summary>Looks up the new schema of a change, which is not live yet.</summary>

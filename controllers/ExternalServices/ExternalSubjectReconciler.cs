@@ -16,6 +16,7 @@ internal sealed class ExternalSubjectReconciler(
     ExternalServiceReader services,
     IKafkaAdminProvider kafka,
     SubjectWriter subjects,
+    SchemaIdTracker ids,
     ObjectWriter objects,
     StatusWriter status,
     TimeProvider time
@@ -32,7 +33,9 @@ internal sealed class ExternalSubjectReconciler(
         var view = await kafka
             .ForRegistry(schema.RegistryKey)
             .DescribeSubjectAsync(schema, previous: null, cancellationToken);
-        return observed.WithView(schema.RegistryKey, SubjectListing.Empty.With(schema.SubjectName, view));
+        var check = await ids.CheckAsync(run, observed, view.Registration, cancellationToken);
+        var listing = SubjectListing.Empty.With(schema.SubjectName, view) with { Ids = check };
+        return observed.WithView(schema.RegistryKey, listing);
     }
 
     public async Task<StepResult> ReconcileAsync(
@@ -43,12 +46,12 @@ internal sealed class ExternalSubjectReconciler(
     {
         var schema = (Schema)run.Desired.Value;
         var change = run.Plan(observed);
+        var listing = observed.ViewsOf<SubjectListing>().GetValueOrDefault(schema.RegistryKey);
         if (change?.Blocked is { } blocked)
         {
-            var health = new Health.Stalled(blocked.Code, blocked.Explanation);
             await status.WriteAsync(
                 run.Resource,
-                live => SubjectStatus.Of(live, health, status.Now),
+                live => SubjectStatus.Blocked(live, blocked, listing?.Ids?.Loss, status.Now),
                 cancellationToken
             );
             return new StepResult.Failed(blocked);
@@ -57,8 +60,21 @@ internal sealed class ExternalSubjectReconciler(
         if (change?.Effects.OfType<SchemaEffect>().ToList() is [_, ..] effects)
             return await WriteAsync(run, schema, effects, cancellationToken);
 
-        var view = observed.ViewsOf<SubjectListing>()[schema.RegistryKey].Subjects[schema.SubjectName];
-        await status.WriteAsync(run.Resource, live => StatusOf(live, schema, view), cancellationToken);
+        var view = listing!.Subjects[schema.SubjectName];
+        Func<KubeObject, SchemaStatus> statusOf = live => UnregisteredStatusOf(live, schema);
+        if (view.Registration.Version > 0)
+        {
+            var subject = (view.Registration, view.LatestVersion);
+            statusOf = await ids.RecordAsync(
+                schema,
+                SchemaIdTracker.StatusOf(run),
+                subject,
+                listing.Ids!,
+                cancellationToken
+            );
+        }
+
+        await status.WriteAsync(run.Resource, statusOf, cancellationToken);
         return run.Complete(observed);
     }
 
@@ -108,16 +124,14 @@ internal sealed class ExternalSubjectReconciler(
     }
 
     /// <summary>Only the mode Observe leaves a schema unregistered.</summary>
-    private SchemaStatus StatusOf(KubeObject live, Schema schema, SubjectView view) =>
-        view.Registration.Version > 0
-            ? SubjectStatus.Registered(live, view.Registration, view.LatestVersion, status.Now)
-            : SubjectStatus.Of(
-                live,
-                new Health.Stalled(
-                    ServiceReasons.SchemaNotRegistered,
-                    $"the schema is not a version of subject {schema.SubjectName}, and the mode of "
-                        + $"{schema.RegistryKey} is Observe"
-                ),
-                status.Now
-            );
+    private SchemaStatus UnregisteredStatusOf(KubeObject live, Schema schema) =>
+        SubjectStatus.Of(
+            live,
+            new Health.Stalled(
+                ServiceReasons.SchemaNotRegistered,
+                $"the schema is not a version of subject {schema.SubjectName}, and the mode of "
+                    + $"{schema.RegistryKey} is Observe"
+            ),
+            status.Now
+        );
 }

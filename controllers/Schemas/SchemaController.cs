@@ -23,6 +23,7 @@ internal sealed class SchemaController(
     StatusWriter status,
     RegistryObserver registries,
     SubjectWriter subjects,
+    SchemaIdTracker ids,
     ExternalSubjectReconciler external
 ) : DependentController(resources, cache)
 {
@@ -44,10 +45,17 @@ internal sealed class SchemaController(
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
         SubjectStatus.WithoutRegistry(live, observed, now);
 
-    protected override Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken) =>
-        ParentOf(run.Desired).IsExternalService()
-            ? external.ObserveAsync(run, cancellationToken)
-            : registries.WithSubjectAsync(run.Resource.ToObservedState(), (Schema)run.Desired.Value, cancellationToken);
+    protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var schema = (Schema)run.Desired.Value;
+        if (schema.RegistryKey.IsExternalService())
+            return await external.ObserveAsync(run, cancellationToken);
+
+        var observed = await registries.WithSubjectAsync(run.Resource.ToObservedState(), schema, cancellationToken);
+        var view = observed.Registries[schema.RegistryKey];
+        var check = await ids.CheckAsync(run, observed, view.Place!, cancellationToken);
+        return observed.WithView(schema.RegistryKey, view with { Ids = check });
+    }
 
     protected override async Task<StepResult> ReconcileAsync(
         ChangeRun run,
@@ -62,7 +70,12 @@ internal sealed class SchemaController(
         var change = run.Plan(observed);
         if (change?.Blocked is { } blocked)
         {
-            await ReportAsync(run, new Health.Stalled(blocked.Code, blocked.Explanation), cancellationToken);
+            var loss = observed.Registries[schema.RegistryKey].Ids?.Loss;
+            await status.WriteAsync(
+                run.Resource,
+                live => SubjectStatus.Blocked(live, blocked, loss, status.Now),
+                cancellationToken
+            );
             return new StepResult.Failed(blocked);
         }
 
@@ -92,11 +105,13 @@ internal sealed class SchemaController(
                 "RegistryBehind",
                 $"the registered schema is not visible in {schema.RegistryKey} yet"
             );
-        await status.WriteAsync(
-            run.Resource,
-            live => SubjectStatus.Registered(live, registration, LatestVersion(observed, schema), status.Now),
-            cancellationToken
-        );
+        var check = observed.Registries[schema.RegistryKey].Ids!;
+        if (check.Loss is not null && run.Plan(observed)?.Blocked is not null)
+            return new StepResult.Replan();
+
+        var subject = (registration, LatestVersion(observed, schema));
+        var statusOf = await ids.RecordAsync(schema, SchemaIdTracker.StatusOf(run), subject, check, cancellationToken);
+        await status.WriteAsync(run.Resource, statusOf, cancellationToken);
         return run.Complete(observed);
     }
 

@@ -7,5 +7,9 @@ namespace GitOpsKafka.Controllers.Schemas;
 internal static class SchemaModule
 {
     public static IServiceCollection AddSchemaModule(this IServiceCollection services) =>
-        services.AddKindController<SchemaController>().AddSingleton<SubjectWriter>();
+        services
+            .AddKindController<SchemaController>()
+            .AddSingleton<SubjectWriter>()
+            .AddSingleton<SchemaIdTracker>()
+            .AddLoop<SchemaMonitor>();
 }

@@ -32,6 +32,16 @@ internal sealed class SchemaObserver(IKafkaAdminProvider kafka) : KindObserver<R
     public override Task<RegistryView> ObserveAsync(ResourceKey server, CancellationToken cancellationToken) =>
         kafka.ForRegistry(server).DescribeAsync([], cancellationToken);
 
+    public override async Task<RegistryView> PreviewAsync(
+        ResourceKey server,
+        ObservedState live,
+        CancellationToken cancellationToken
+    )
+    {
+        var view = await ObserveAsync(server, cancellationToken);
+        return view with { Ids = await SchemaIdChecker.TryCheckAsync(kafka, server, live, cancellationToken) };
+    }
+
     /// <summary>Also queries the compatibility level of some subjects, but only if their Schema sets one.</summary>
     public override async Task<RegistryView> RefreshAsync(
         ViewRefresh refresh,
@@ -40,6 +50,10 @@ internal sealed class SchemaObserver(IKafkaAdminProvider kafka) : KindObserver<R
     )
     {
         var view = await kafka.ForRegistry(refresh.Server).DescribeAsync(SelectSubjects(refresh), cancellationToken);
+        view = view with
+        {
+            Ids = await SchemaIdChecker.TryCheckAsync(kafka, refresh.Server, refresh.Live, cancellationToken),
+        };
         return previous is null ? view : view with { Levels = previous.Levels.SetItems(view.Levels) };
     }
 

@@ -23,6 +23,9 @@ public sealed record RegistryView(
 
     /// <summary>The registration of the schema that was looked up; null if no schema was looked up.</summary>
     public SchemaRegistration? Place { get; init; }
+
+    /// <summary>The state of the recorded schema IDs; null if they were not checked.</summary>
+    public SchemaIdCheck? Ids { get; init; }
 }
 
 /// <summary>The version and id of one schema in its subject. Immutable.</summary>

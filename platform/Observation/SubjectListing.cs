@@ -11,7 +11,14 @@ public sealed record SubjectListing(ImmutableDictionary<string, SubjectView> Sub
     public static SubjectListing Empty { get; } =
         new(ImmutableDictionary.Create<string, SubjectView>(StringComparer.Ordinal));
 
-    public SubjectListing With(string subject, SubjectView view) => new(Subjects.SetItem(subject, view));
+    /// <summary>The state of the recorded schema IDs; null if they were not checked.</summary>
+    public SchemaIdCheck? Ids { get; init; }
+
+    public SubjectListing With(string subject, SubjectView view) =>
+        this with
+        {
+            Subjects = Subjects.SetItem(subject, view),
+        };
 }
 
 /// <summary>One subject of a registry, and the registration of one schema in it. Immutable.</summary>

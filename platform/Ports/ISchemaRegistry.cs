@@ -49,6 +49,13 @@ public interface ISchemaRegistry
     /// <summary>Describes the subject of a schema, and looks up the version of the schema in that subject.</summary>
     Task<RegistryView> FindAsync(Schema schema, CancellationToken cancellationToken);
 
+    /// <summary>Returns the schema with an ID, even if it is soft-deleted, or null if the ID does not exist.</summary>
+    /// <param name="subject">The subject that uses the ID, which selects the context of the registry.</param>
+    Task<StoredSchema?> ReadSchemaAsync(int id, string subject, CancellationToken cancellationToken);
+
+    /// <summary>Returns the schema ID of a version, or null if the version does not exist or is deleted.</summary>
+    Task<int?> FindIdAsync(string subject, int version, CancellationToken cancellationToken);
+
     /// <summary>
     /// Registers the schema as a version of its subject, unless it is already registered. Referenced schemas must be
     /// registered first. While one is missing, the failure is retriable and not a rejection.

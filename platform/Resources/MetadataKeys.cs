@@ -169,6 +169,11 @@ public static class MetadataKeys
     /// </summary>
     public const string RotateCa = Prefix + "rotate-ca";
 
+    /// <summary>
+    /// The annotation on a schema registry whose each new value discards the schema IDs that were recorded before.
+    /// </summary>
+    public const string AcceptSchemaIdLoss = Prefix + "accept-schema-id-loss";
+
     /// <summary>The annotation that blocks the changes of a resource or, on a source, of all its resources.</summary>
     public const string Suspend = Prefix + "suspend";
 

@@ -22,6 +22,9 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
     private readonly List<string> _ids = [];
     private SchemaCompatibility _globalLevel = SchemaCompatibility.Backward;
 
+    /// <summary>Whether every request fails, whatever the state of the pods.</summary>
+    public bool IsUnreachable { get; set; }
+
     public void OnPodChanged(string pod, bool isReady)
     {
         lock (_lock)
@@ -68,6 +71,37 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
             },
             cancellationToken
         );
+
+    public Task<StoredSchema?> ReadSchemaAsync(int id, string subject, CancellationToken cancellationToken) =>
+        RespondAsync(
+            () =>
+                _ids.ElementAtOrDefault(id - 1) is { } text
+                    ? new StoredSchema(SchemaFingerprint.Of(text, []), _ids.Count)
+                    : null,
+            cancellationToken
+        );
+
+    public Task<int?> FindIdAsync(string subject, int version, CancellationToken cancellationToken) =>
+        RespondAsync(
+            () =>
+                ActiveVersions(subject).FirstOrDefault(other => other.Version == version) is { } found
+                    ? 1 + _ids.IndexOf(found.Text)
+                    : (int?)null,
+            cancellationToken
+        );
+
+    /// <summary>Removes all subjects and IDs, as the loss of the registry's storage does.</summary>
+    /// <returns>The action that restores them.</returns>
+    public Action LoseData()
+    {
+        lock (_lock)
+        {
+            var subjects = _subjects.ToList();
+            var ids = _ids.ToList();
+            ReplaceData([], []);
+            return () => ReplaceData(subjects, ids);
+        }
+    }
 
     public Task RegisterAsync(Schema schema, CancellationToken cancellationToken) =>
         RespondAsync(
@@ -157,6 +191,18 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
             cancellationToken
         );
 
+    private void ReplaceData(List<KeyValuePair<string, List<RegisteredSchema>>> subjects, List<string> ids)
+    {
+        lock (_lock)
+        {
+            _subjects.Clear();
+            foreach (var (subject, versions) in subjects)
+                _subjects[subject] = versions;
+            _ids.Clear();
+            _ids.AddRange(ids);
+        }
+    }
+
     /// <summary>Returns the versions that are not deleted. Version numbers are not reused after a deletion.</summary>
     private IEnumerable<RegisteredSchema> ActiveVersions(string subject) =>
         _subjects.GetValueOrDefault(subject, []).Where(version => !version.IsDeleted);
@@ -217,7 +263,7 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
         {
             try
             {
-                return _readyPods.Count == 0 && !key.IsExternalService()
+                return IsUnreachable || (_readyPods.Count == 0 && !key.IsExternalService())
                     ? throw CreateFailure(isRejection: false, $"no pod of {key} is reachable")
                     : Task.FromResult(call());
             }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.ExternalServices.Rules;
 using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalServices;
@@ -14,6 +15,8 @@ public sealed class ExternalRegistryKind : ExternalServiceKind<ExternalSchemaReg
     public static ExternalRegistryKind Instance { get; } = new();
 
     public override ImmutableArray<string> ShortNames { get; } = ["gkesr"];
+
+    public override ImmutableArray<string> AllowedAnnotations { get; } = [MetadataKeys.AcceptSchemaIdLoss];
 
     internal override IEnumerable<Rule> Rules => [.. base.Rules, .. ExternalServiceRules.ForDependents<Schema>()];
 }

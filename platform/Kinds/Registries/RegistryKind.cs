@@ -39,6 +39,8 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHel
 
     public override ImmutableArray<ResourceType> GeneratedTypes => ClusterRenderer.Types;
 
+    public override ImmutableArray<string> AllowedAnnotations { get; } = [MetadataKeys.AcceptSchemaIdLoss];
+
     public bool StaysReadyWhileHeld => true;
 
     internal override IEnumerable<Rule> Rules =>

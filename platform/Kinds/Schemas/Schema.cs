@@ -128,4 +128,28 @@ public sealed record SchemaStatus : ResourceStatus
 
     [Description("Latest version of the subject.")]
     public int? Version { get; init; }
+
+    [Description("Hash of the schema that was registered with the ID in status.id.")]
+    public string? SchemaHash { get; init; }
+
+    [Description("Schema IDs of the subject's versions, which show whether the registry has lost its data.")]
+    public IReadOnlyList<SchemaIdStatus>? Ids { get; init; }
+
+    [Description("Value of the registry's annotation gitopskafka.io/accept-schema-id-loss when the IDs were recorded.")]
+    public string? AcceptedIdLoss { get; init; }
+}
+
+public sealed record SchemaIdStatus
+{
+    [Description("Schema ID.")]
+    public int Id { get; init; }
+
+    [Description("Version of the subject that had this ID.")]
+    public int Version { get; init; }
+
+    [Description("Hash of the schema that the registry returned for this ID.")]
+    public string? Fingerprint { get; init; }
+
+    [Description("True if the registry has since returned another schema for this ID.")]
+    public bool? Reassigned { get; init; }
 }

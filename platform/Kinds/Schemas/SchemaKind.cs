@@ -102,8 +102,10 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
         );
 
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
-        ParentOf(live).IsExternalService()
-        && ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
+        reason.Code == SchemaIdPlanning.SchemaIdsLost
+            ? !IsServerObserved(live, observed)
+            : ParentOf(live).IsExternalService()
+                && ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
 
     internal override ManifestNode.Map? InlineFiles(
         ManifestNode.Map manifest,

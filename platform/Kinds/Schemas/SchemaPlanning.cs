@@ -53,6 +53,10 @@ internal static class SchemaPlanning
         }
             .OfType<Effect>()
             .ToList();
+        var registers = effects.Exists(effect => effect is SchemaEffect.RegisterSchema);
+        if (SchemaIdPlanning.Plan(difference, schema, registry.Ids?.Loss, registers) is { } stopped)
+            return stopped;
+
         // As with topics, only a worker that applies a change can settle the status.
         return
             difference.MustApply
@@ -84,7 +88,7 @@ internal static class SchemaPlanning
             : latestVersion == 0
                 || latestVersion < RecordedVersion(difference)
                 || LiveSpecOf(difference) is not { } liveSpec
-                || !difference.Live!.IsConditionTrue("Ready")
+                || !(difference.Live!.IsConditionTrue("Ready") || SubjectStatus.IsUnknown(difference.Live))
                 || liveSpec.Schema != schema.Spec.Schema
                 || liveSpec.Type != schema.Spec.Type
                 || !liveSpec.References.SequenceEqual(schema.Spec.References);
@@ -113,7 +117,7 @@ internal static class SchemaPlanning
 
     /// <summary>
     /// Returns the drift, which is everything that differs although the manifest was applied. Each period without the
-    /// registry counts as a separate occurrence.
+    /// registry, and each loss of the schema, counts as a separate occurrence.
     /// </summary>
     private static ExternalDifferences FindExternalDifferences(
         ResourceDifference difference,
@@ -146,9 +150,11 @@ internal static class SchemaPlanning
             && difference.Live is not null
             && !difference.IsUnsettled
             && difference.ClusterMissingSince is null;
+        var occurrence = difference.ClusterMissingSince
+            ?? (isSettled ? SubjectStatus.LostSince(difference.Live!) : null);
         return ExternalDifferences.None.With(isSettled ? deltas : []) with
         {
-            Versions = difference.ClusterMissingSince is { } since ? [since] : [],
+            Versions = occurrence is null ? [] : [occurrence],
         };
     }
 

@@ -25,6 +25,7 @@ internal sealed class ApicurioRegistry : IAsyncDisposable
             _folder.File("log"),
             new Dictionary<string, string?>(StringComparer.Ordinal)
             {
+                ["APICURIO_REST_DELETION_ARTIFACT_ENABLED"] = "true",
                 ["QUARKUS_HTTP_HOST"] = LoopbackPort.Host,
                 ["QUARKUS_HTTP_PORT"] = _port.Number.ToString(CultureInfo.InvariantCulture),
                 ["QUARKUS_MANAGEMENT_HOST"] = LoopbackPort.Host,
@@ -38,7 +39,15 @@ internal sealed class ApicurioRegistry : IAsyncDisposable
     /// <summary>The URL of its Confluent API.</summary>
     public Uri Url => _http.BaseAddress!;
 
-    public Task WaitUntilReadyAsync() => _process.WaitUntilAsync(IsReadyAsync, TimeSpan.FromSeconds(90), default);
+    public Task WaitUntilReadyAsync() => _process.WaitUntilAsync(IsReadyAsync, TimeSpan.FromMinutes(4), default);
+
+    /// <summary>Sends a request without the product's client, and returns the successful response.</summary>
+    public async Task<string> SendAsync(HttpMethod method, string path)
+    {
+        using var request = new HttpRequestMessage(method, new Uri(path, UriKind.Relative));
+        using var response = await _http.SendAsync(request);
+        return await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
+    }
 
     public async ValueTask DisposeAsync()
     {

@@ -71,6 +71,12 @@ internal sealed class Outage(IKafkaAdminProvider kafka, IConnectApiProvider conn
         public Task<RegistryView> FindAsync(Schema schema, CancellationToken cancellationToken) =>
             outage.ReadAsync(key, () => inner.FindAsync(schema, cancellationToken));
 
+        public Task<StoredSchema?> ReadSchemaAsync(int id, string subject, CancellationToken cancellationToken) =>
+            outage.ReadAsync(key, () => inner.ReadSchemaAsync(id, subject, cancellationToken));
+
+        public Task<int?> FindIdAsync(string subject, int version, CancellationToken cancellationToken) =>
+            outage.ReadAsync(key, () => inner.FindIdAsync(subject, version, cancellationToken));
+
         public Task RegisterAsync(Schema schema, CancellationToken cancellationToken) =>
             outage.WriteAsync(key, () => inner.RegisterAsync(schema, cancellationToken));
 

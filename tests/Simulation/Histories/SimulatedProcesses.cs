@@ -13,6 +13,7 @@ using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.ExternalServices;
 using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Schemas;
 using GitOpsKafka.Controllers.Topics;
 using GitOpsKafka.Controllers.Users;
 using GitOpsKafka.Platform.Planning;
@@ -96,6 +97,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
         {
             loops.Add(provider.GetRequiredService<UserRemovalLoop>().RunAsync);
             loops.Add(provider.GetRequiredService<KarapaceStatusLoop>().RunAsync);
+            loops.Add(provider.GetRequiredService<SchemaMonitor>().RunAsync);
             loops.Add(provider.GetRequiredService<ConnectLoop>().RunAsync);
             loops.Add(provider.GetRequiredService<ConnectorRemovalLoop>().RunAsync);
         }

@@ -84,6 +84,12 @@ internal sealed class KafkaFake : IKafkaAdminProvider
         public Task<RegistryView> FindAsync(Schema schema, CancellationToken cancellationToken) =>
             throw Unexpected.Call();
 
+        public Task<StoredSchema?> ReadSchemaAsync(int id, string subject, CancellationToken cancellationToken) =>
+            Task.FromResult<StoredSchema?>(new StoredSchema("", MaxId: null));
+
+        public Task<int?> FindIdAsync(string subject, int version, CancellationToken cancellationToken) =>
+            throw Unexpected.Call();
+
         public Task RegisterAsync(Schema schema, CancellationToken cancellationToken) => throw Unexpected.Call();
 
         public Task SetCompatibilityAsync(

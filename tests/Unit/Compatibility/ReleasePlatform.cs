@@ -104,6 +104,23 @@ internal sealed class ReleasePlatform : IAsyncDisposable
         }
     }
 
+    /// <summary>Gives the registries the recorded schemas, because an empty registry blocks its Schemas.</summary>
+    public async Task RestoreSchemasAsync()
+    {
+        const string pod = "restore";
+        var schemas = Objects
+            .Where(live => live.Key.Type == ResourceKinds.Schemas)
+            .Select(live => ResourceJson.Read<Schema>(live.Json));
+        foreach (var schema in schemas.OrderBy(schema => schema.Status?.Id))
+        {
+            var key = ResourceKey.Of(SchemaRegistry.KindName, schema.Metadata.Namespace, "shop");
+            var registry = (SimulatedRegistry)_kafka.ForRegistry(key);
+            registry.OnPodChanged(pod, isReady: true);
+            await registry.RegisterAsync(schema, Deadline);
+            registry.OnPodChanged(pod, isReady: false);
+        }
+    }
+
     /// <param name="isInstallation">Whether to add <see cref="ReleaseInstallation"/>.</param>
     public Task StartAsync(bool isInstallation = false)
     {

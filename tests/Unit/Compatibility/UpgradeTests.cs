@@ -71,7 +71,7 @@ public sealed class UpgradeTests
     }
 
     /// <summary>
-    /// The simulated Kafka starts empty, so the worker has to apply every topic, user, schema and connector again.
+    /// The simulated Kafka starts empty, so the worker has to apply every topic, user and connector again.
     /// That exercises the code that could rotate a credential or restart a pod.
     /// </summary>
     [Theory]
@@ -82,6 +82,7 @@ public sealed class UpgradeTests
         var recorded = release.ReadObjects();
         await using var platform = new ReleasePlatform(age: TimeSpan.FromMinutes(10));
         platform.Restore(recorded);
+        await platform.RestoreSchemasAsync();
         platform.Git.Commit("Add the platform", release.ReadManifests());
 
         await platform.StartAsync(release.HasInstallation);

@@ -11,6 +11,11 @@ internal static class AnnotationsPage
     private static readonly string[][] Requests =
     [
         [
+            "gitopskafka.io/accept-schema-id-loss",
+            "SchemaRegistry, ExternalSchemaRegistry",
+            "Each new value accepts one [loss of schema IDs](../guides/schemas.md#lost-schema-ids).",
+        ],
+        [
             "gitopskafka.io/allow-credential-change",
             "KafkaUser",
             "Confirms a change of `spec.authentication.type`. The value is the new type or `none`.",

@@ -179,6 +179,12 @@ internal static class ReasonsPage
             "Wait, or restore the brokers of the partition that the message names.",
         ],
         [
+            "SchemaIdsLost",
+            "The registry has lost schema IDs that records may use, or has assigned them to other schemas. Every "
+                + "registration in it is blocked with this reason.",
+            "[Restore the registry, or accept the loss](../guides/schemas.md#lost-schema-ids).",
+        ],
+        [
             "SubjectReferenced",
             "The registry does not delete the subject, because another subject references it. The worker retries.",
             "Delete the subject that the message names, or restore the manifest.",

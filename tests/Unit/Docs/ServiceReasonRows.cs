@@ -32,7 +32,7 @@ internal static class ServiceReasonRows
         ],
         [
             "SchemaNotRegistered",
-            "The schema is not a version of its subject, and the mode is `Observe`.",
+            "The schema is not a version of its subject, because the mode is `Observe` or a client deleted it.",
             "Correct the manifest, or set `spec.mode` to `Manage`.",
         ],
         [

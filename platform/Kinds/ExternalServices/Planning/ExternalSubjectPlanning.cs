@@ -15,7 +15,11 @@ internal static class ExternalSubjectPlanning
     /// <summary>Returns everything that the plan reads besides the resource, or null without a live registry.</summary>
     public static SubjectState? StateOf(Schema schema, ObservedState observed) =>
         observed.FindExternalService(schema.RegistryKey) is { } registry
-            ? new SubjectState(registry, FindView(schema, observed))
+            ? new SubjectState(
+                registry,
+                FindView(schema, observed),
+                observed.ViewsOf<SubjectListing>().GetValueOrDefault(schema.RegistryKey)?.Ids?.Loss
+            )
             : null;
 
     public static SubjectView? FindView(Schema schema, ObservedState observed) =>
@@ -32,6 +36,12 @@ internal static class ExternalSubjectPlanning
         var planning = new ExternalPlanning(difference, state.Registry.ToServer());
         if (state.Registry.CheckOwnership(schema) is { } foreign)
             return planning.Exclude(foreign);
+        var registers =
+            state.Registry.Common.Mode == ManagementMode.Manage
+            && state.View is { Failure: null, Registration.Version: 0 }
+            && state.View.LookupHash == schema.LookupHash();
+        if (SchemaIdPlanning.Plan(difference, schema, state.Loss, registers) is { } stopped)
+            return stopped;
         return state.View switch
         {
             { Failure: { } failure } => planning.PlanUnreadable(failure),
@@ -106,5 +116,5 @@ internal static class ExternalSubjectPlanning
         );
 
     /// <param name="View">Null if the subject was not observed.</param>
-    internal sealed record SubjectState(ExternalService Registry, SubjectView? View);
+    internal sealed record SubjectState(ExternalService Registry, SubjectView? View, SchemaIdLoss? Loss);
 }

@@ -72,12 +72,15 @@ internal static class CompatibilityRules
     /// <summary>
     /// Returns whether the registry has accepted the schema. If the registry rejected it or was unreachable, no records
     /// use it, and the registry compares a new schema with an earlier version instead. The report of a denied edit says
-    /// nothing about the live schema, and must not let the next attempt of that edit pass.
+    /// nothing about the live schema, and must not let the next attempt of that edit pass. Neither does a status that
+    /// is only unknown because the registry could not be checked.
     /// </summary>
     private static bool IsRegistered(Schema schema) =>
         schema.Status?.Version is not null
         && !(schema.Status.Conditions ?? []).Any(condition =>
-            condition is { Type: "Ready", Status: not "True", Reason: not "Invalid" }
+            condition
+                is { Type: "Ready", Status: "False", Reason: not "Invalid" }
+                    or { Type: "Reconciling", Status: "True", Reason: not "Invalid" }
         );
 
     private static IEnumerable<Finding> CheckCompatibility(AvroSchema old, AvroSchema schema, SchemaCompatibility level)

@@ -1,0 +1,174 @@
+using System.Collections.Concurrent;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.ExternalClusters;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.Schemas;
+
+/// <summary>
+/// Keeps the Ready condition of registered Schemas true to their registry between changes. It reports a registry that
+/// does not respond or has lost IDs, and records the IDs that a status lacks. It never writes to a registry.
+/// </summary>
+internal sealed class SchemaMonitor(
+    ConnectionChecks checks,
+    WatchCaches caches,
+    IKafkaAdminProvider kafka,
+    SchemaIdTracker tracker,
+    StatusWriter status,
+    TimeProvider time,
+    ILogger<SchemaMonitor> logger
+) : ILoop
+{
+    /// <summary>The number of Schemas whose IDs one check compares. Later checks compare the others.</summary>
+    private const int AuditsPerCheck = 5;
+
+    /// <summary>The number of unknown or incomplete statuses that one check refreshes.</summary>
+    private const int RefreshesPerCheck = 200;
+
+    private readonly LoopStatusWriter _writer = new(status, time, logger);
+    private readonly ConcurrentDictionary<ResourceKey, (int Round, bool HasFailed)> _lastChecks = new();
+
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        Loops.RunAsync(
+            cancellationToken,
+            token => checks.RunAsync(ResourceKinds.Registries, live => CheckAsync(live, token), token),
+            token => checks.RunAsync(ResourceKinds.ExternalRegistries, live => CheckAsync(live, token), token)
+        );
+
+    private async Task CheckAsync(KubeObject registry, CancellationToken cancellationToken)
+    {
+        var key = ResourceKinds.ResourceOf(registry.Key);
+        var snapshot = caches.Of(ResourceKinds.Schemas).Snapshot;
+        var recorded = RecordedIds.Of(key, registry, snapshot.Values);
+        var service = registry.ReadExternalService();
+        var subjects = recorded
+            .Schemas.Where(schema => service?.Owns(schema) != false)
+            .Select(schema => new Subject(schema, snapshot[ResourceKinds.ObjectOf(schema.Key)]))
+            .Where(subject => IsSettled(subject.Live))
+            .OrderBy(subject => subject.Live.Key)
+            .ToList();
+        if (subjects.Count == 0)
+            return;
+
+        var (round, hadFailed) = _lastChecks.GetValueOrDefault(key);
+        try
+        {
+            await CompareAsync(key, recorded, subjects, round, cancellationToken);
+            _lastChecks[key] = (round + 1, false);
+        }
+        catch (KafkaAdminException failure)
+        {
+            // One failure is normal while a pod restarts, and would rewrite every status twice.
+            _lastChecks[key] = (round, true);
+            if (!hadFailed)
+                return;
+            foreach (var subject in subjects)
+                await ReportUnknownAsync(subject, failure, cancellationToken);
+        }
+    }
+
+    private async Task CompareAsync(
+        ResourceKey key,
+        RecordedIds recorded,
+        List<Subject> subjects,
+        int round,
+        CancellationToken cancellationToken
+    )
+    {
+        bool IsOutdated(Subject subject) =>
+            SubjectStatus.IsUnknown(subject.Live)
+            || (subject.Live.IsConditionTrue("Ready") && !recorded.IsComplete(subject.Schema));
+
+        var audited = BatchOf([.. subjects.Where(IsOutdated)], RefreshesPerCheck, round)
+            .Union(BatchOf(subjects, AuditsPerCheck, round))
+            .ToList();
+        var checker = new SchemaIdChecker(kafka.ForRegistry(key), recorded);
+        var check = await checker.CheckAsync(audited.Select(subject => subject.Schema), 0, cancellationToken);
+        if (check.Loss is { } loss)
+        {
+            foreach (var subject in subjects.Where(subject => SchemaIdPlanning.Affects(loss, subject.Schema.Status)))
+            {
+                var lost =
+                    loss.RepairableSchema == subject.Schema.LookupHash()
+                        ? SubjectStatus.Removed(subject.Live, status.Now)
+                        : SubjectStatus.Blocked(subject.Live, SchemaIdPlanning.Explain(loss, key), loss, status.Now);
+                await _writer.TryWriteIfUnchangedAsync(subject.Live, lost, cancellationToken);
+            }
+
+            audited.RemoveAll(subject => loss.IsReassigned || SchemaIdPlanning.Affects(loss, subject.Schema.Status));
+        }
+
+        foreach (var subject in audited)
+        {
+            var hasDeletedId = recorded.IdsOf(subject.Schema).Any(id => check.Deleted.Contains(id.Id));
+            if (hasDeletedId || IsOutdated(subject) || !subject.Live.IsConditionTrue("Ready"))
+                await RefreshAsync(subject, check, cancellationToken);
+        }
+    }
+
+    private async Task RefreshAsync(Subject subject, SchemaIdCheck check, CancellationToken cancellationToken)
+    {
+        var (schema, live) = subject;
+        var previous = schema.Status!;
+        try
+        {
+            var view = await kafka
+                .ForRegistry(schema.RegistryKey)
+                .DescribeSubjectAsync(schema, null, cancellationToken);
+            var next = SubjectStatus.Removed(live, status.Now);
+            if (view.Registration.Id == previous.Id)
+            {
+                var found = (view.Registration, view.LatestVersion);
+                var statusOf = await tracker.RecordAsync(schema, previous, found, check, cancellationToken);
+                // The reconciler reports another client's version as drift, which it finds by the recorded version.
+                next = statusOf(live) with { Version = previous.Version };
+            }
+
+            await _writer.TryWriteIfUnchangedAsync(live, next, cancellationToken);
+        }
+        catch (KafkaAdminException rejection) when (rejection.IsRejection)
+        {
+            await ReportUnknownAsync(subject, rejection, cancellationToken);
+        }
+    }
+
+    /// <summary>Keeps the first message, because the text of a failure can differ in each check.</summary>
+    private async Task ReportUnknownAsync(
+        Subject subject,
+        KafkaAdminException failure,
+        CancellationToken cancellationToken
+    )
+    {
+        var reason = ExternalReasons.Of(failure);
+        if (subject.Schema.Status!.Conditions.Any(condition => condition.Type == "Ready" && condition.Reason == reason))
+            return;
+        var message = $"the schema could not be checked in {subject.Schema.RegistryKey}: {failure.Message}";
+        var unknown = SubjectStatus.Unknown(subject.Live, reason, message, status.Now);
+        await _writer.TryWriteIfUnchangedAsync(subject.Live, unknown, cancellationToken);
+    }
+
+    /// <summary>Returns false while the status belongs to a change that is in progress or has failed.</summary>
+    private static bool IsSettled(KubeObject live) =>
+        !live.IsTerminating
+        && ConnectionChecks.IsReported(live)
+        && !live.IsConditionTrue("Reconciling")
+        && !live.IsConditionTrue("Stalled");
+
+    private static Subject[] BatchOf(List<Subject> subjects, int size, int round)
+    {
+        var batches = subjects.Chunk(size).ToList();
+        return batches.Count == 0 ? [] : batches[round % batches.Count];
+    }
+
+    private sealed record Subject(Schema Schema, KubeObject Live);
+}

@@ -1,0 +1,144 @@
+using GitOpsKafka.Adapters.Registries;
+using GitOpsKafka.Controllers.Schemas;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Tests.Unit.Adapters.Registries;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Registries;
+
+/// <summary>Tests how deleted IDs are told from lost ones. A request without a response fails a test.</summary>
+public sealed class SchemaIdCheckerTests : IDisposable
+{
+    private readonly RegistryFake _fake = new();
+    private readonly HttpClient _http;
+
+    public SchemaIdCheckerTests() =>
+        _http = new HttpClient(_fake, disposeHandler: false) { BaseAddress = new Uri("http://shop-registry:8081") };
+
+    public void Dispose()
+    {
+        _http.Dispose();
+        _fake.Dispose();
+    }
+
+    [Fact]
+    public async Task Intact_registry_gets_one_request_for_any_number_of_schemas()
+    {
+        SetExisting(1000);
+
+        Assert.Null((await CheckAsync([.. Enumerable.Range(1, 1000).Select(id => Recorded(id))])).Loss);
+    }
+
+    [Fact]
+    public async Task Empty_registry_gets_a_bounded_number_of_requests()
+    {
+        SetMissing([1, .. Enumerable.Range(991, 10)]);
+
+        var check = await CheckAsync([.. Enumerable.Range(1, 1000).Select(id => Recorded(id))]);
+
+        Assert.Equal(new SchemaIdLoss(1000, IsReassigned: false, null), check.Loss);
+        Assert.Empty(check.Deleted);
+    }
+
+    [Fact]
+    public async Task Missing_id_below_an_intact_one_was_deleted()
+    {
+        SetMissing(1);
+        SetExisting(2);
+
+        var check = await CheckAsync([Recorded(1), Recorded(2)], audited: Recorded(1));
+
+        Assert.Null(check.Loss);
+        Assert.Equal(1, Assert.Single(check.Deleted));
+    }
+
+    [Theory]
+    [InlineData(9, false)]
+    [InlineData(7, true)]
+    public async Task Reported_counter_distinguishes_a_deletion_from_an_older_backup(int maxId, bool isLost)
+    {
+        SetExisting(2, maxId);
+        SetMissing(8, 9, 10, 11, 12);
+
+        var check = await CheckAsync([Recorded(2), Recorded(8, 9)]);
+
+        Assert.Equal(isLost ? new SchemaIdLoss(9, IsReassigned: false, null) { IntactUpTo = 2 } : null, check.Loss);
+    }
+
+    [Fact]
+    public async Task Higher_id_of_another_client_shows_that_the_only_schema_was_deleted()
+    {
+        SetMissing(7, 8);
+        SetExisting(9);
+
+        Assert.Null((await CheckAsync([Recorded(7)])).Loss);
+    }
+
+    [Fact]
+    public async Task Only_the_schema_of_the_next_id_may_be_registered_again()
+    {
+        SetExisting(1);
+        SetMissing(2, 3, 4, 5);
+
+        Assert.Equal("schema 2", (await CheckAsync([Recorded(1), Recorded(2)])).Loss?.RepairableSchema);
+    }
+
+    [Fact]
+    public async Task Registry_that_rejects_every_request_is_not_intact()
+    {
+        _fake.Responses[RouteOf(2)] = (405, "");
+        await Assert.ThrowsAsync<KafkaAdminException>(() => CheckAsync([Recorded(2)]));
+
+        SetExisting(1);
+        Assert.Null((await CheckAsync([Recorded(1), Recorded(2)])).Loss);
+    }
+
+    [Fact]
+    public void Fingerprint_ignores_formatting()
+    {
+        Assert.Equal(SchemaFingerprint.Of("""{"a":1,"b":2}""", []), SchemaFingerprint.Of("""{ "b": 2, "a": 1 }""", []));
+        Assert.Equal(SchemaFingerprint.Of("message A {}", []), SchemaFingerprint.Of("message A {\n}\n", []));
+        Assert.NotEqual(SchemaFingerprint.Of("message A {}", []), SchemaFingerprint.Of("message B {}", []));
+    }
+
+    private static string RouteOf(int id) => $"GET /schemas/ids/{id}?fetchMaxId=true";
+
+    private static Schema Recorded(params int[] ids) =>
+        new()
+        {
+            Spec = new SchemaSpec { Subject = $"orders-{ids[0]}" },
+            Status = new SchemaStatus
+            {
+                Id = ids[^1],
+                SchemaHash = $"schema {ids[^1]}",
+                Ids =
+                [
+                    .. ids.Select(id => new SchemaIdStatus
+                    {
+                        Id = id,
+                        Fingerprint = SchemaFingerprint.Of($"message M{id}", []),
+                    }),
+                ],
+            },
+        };
+
+    private void SetExisting(int id, int? maxId = null) =>
+        _fake.Responses[RouteOf(id)] = (
+            200,
+            $$"""{"schema":"message M{{id}}"{{(maxId is null ? "" : $",\"maxId\":{maxId}")}} }"""
+        );
+
+    private void SetMissing(params int[] ids)
+    {
+        foreach (var id in ids)
+            _fake.Responses[RouteOf(id)] = (404, """{"error_code":40403,"message":"Schema not found"}""");
+    }
+
+    private Task<SchemaIdCheck> CheckAsync(Schema[] schemas, Schema? audited = null)
+    {
+        var registry = new RegistryClient(new RegistryCalls(_ => Task.FromResult(_http)));
+        var checker = new SchemaIdChecker(registry, new RecordedIds(null, [.. schemas]));
+        return checker.CheckAsync(audited is null ? [] : [audited], 0, default);
+    }
+}
