@@ -36,6 +36,10 @@ internal sealed record ChangeDocument(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IEnumerable<string>? Denials { get; init; }
 
+    /// <summary>The deletion outside Git that caused the change. Absent if it has another cause.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OutsideDeletion? Deletion { get; init; }
+
     public static ChangeDocument Of(ChangeSummary change, IEnumerable<AuditLogEntry>? events = null) =>
         new(
             change.History.ChangeId,
@@ -52,6 +56,7 @@ internal sealed record ChangeDocument(
         )
         {
             Clients = change.Clients,
+            Deletion = change.Deletion,
             Warnings = change.Warnings.IsEmpty ? null : change.Warnings,
             Denials = change.Denials.IsEmpty ? null : change.Denials,
         };

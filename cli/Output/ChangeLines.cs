@@ -20,7 +20,7 @@ internal static class ChangeLines
                     ? PlanPrinter.OperationName(operation)
                     : "unknown: the request is not in the records that were read"
             ),
-            .. change.Cause is { } cause ? CauseLines(cause) : [],
+            .. change.Cause is { } cause ? CauseLines(cause, change.Deletion) : [],
             .. change.PlanId is { } plan ? [Field("plan", plan)] : Array.Empty<StyledLine>(),
             StyledLine.Of(
                 ("outcome    ", Tone.Strong),
@@ -54,7 +54,7 @@ internal static class ChangeLines
             .. EventTable(events),
         ];
 
-    private static IEnumerable<StyledLine> CauseLines(CauseData cause)
+    private static IEnumerable<StyledLine> CauseLines(CauseData cause, OutsideDeletion? deletion)
     {
         if (EventText.IsFromDefaults(cause))
         {
@@ -69,10 +69,13 @@ internal static class ChangeLines
         }
 
         var isFromCommit = cause.Kind is not ("drift" or "kubectl");
+        var origin = deletion is null
+            ? $"changed in the cluster by {EventText.Managers(cause.Managers)}"
+            : $"{deletion.Describe()} at {Durations.FormatTime(deletion.Time)}";
         if (!isFromCommit)
             yield return Field(
                 "cause",
-                $"changed in the cluster by {EventText.Managers(cause.Managers)}; "
+                $"{origin}; "
                     + $"{(cause.IsHandApplied ? "the resource is not managed by Git" : "the active revision is:")}"
             );
         if (cause.IsHandApplied)

@@ -34,7 +34,7 @@ internal static class ChangeTable
             change.Cause is { IsHandApplied: true } or { IsCommitUnknown: true } or { Kind: "drift" }
                 ? "-"
                 : change.Cause?.Commit.ShortSha ?? Unknown,
-            change.Cause is { } cause ? AuthorOf(cause) : Unknown,
+            change.Deletion?.Describe() ?? (change.Cause is { } cause ? AuthorOf(cause) : Unknown),
             new StyledText(change.Outcome, change.Level.ToTone()),
             change.Duration is { } duration ? Durations.Format(duration) : "-",
             MessageOf(change),

@@ -69,9 +69,13 @@ public sealed record AuditLogContents(ImmutableArray<AuditLogEntry> Entries, int
         var requests = events
             .Where(envelope => envelope.Data is PlatformEvent.ChangeRequested)
             .ToLookup(envelope => envelope.Subject);
+        var deletions = OutsideDeletion.ByChange(events);
         return AuditLogProjection
             .Of(events)
-            .Changes.Values.Select(history => new ChangeSummary(EndBlock(history, requests[history.Resource])))
+            .Changes.Values.Select(history => new ChangeSummary(EndBlock(history, requests[history.Resource]))
+            {
+                Deletion = deletions.GetValueOrDefault(history.ChangeId),
+            })
             .OrderBy(change => change.Time)
             .ThenBy(change => change.History.ChangeId, StringComparer.Ordinal);
     }

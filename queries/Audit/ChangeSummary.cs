@@ -33,6 +33,9 @@ public sealed record ChangeSummary(ChangeHistory History)
             var other => other,
         };
 
+    /// <summary>The deletion outside Git that caused the change; null if it has another cause.</summary>
+    public OutsideDeletion? Deletion { get; init; }
+
     public string? PlanId => Request?.PlanId;
 
     public ImmutableArray<FieldDelta> Deltas => Request is null ? [] : [.. Request.Deltas.Select(Redaction.Of)];

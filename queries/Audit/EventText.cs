@@ -100,6 +100,8 @@ public static class EventText
             PlatformEvent.ChangeUnchanged => "the live state already matched",
             PlatformEvent.DriftDetected { IsUndeclared: true } drift =>
                 $"undeclared change, not reverted: {string.Join("; ", drift.Deltas.Select(PlanPrinter.Print))}",
+            PlatformEvent.DriftDetected drift when OutsideDeletion.IsReportedBy(drift) =>
+                "the resource was deleted outside Git, which still declares it",
             PlatformEvent.DriftDetected drift =>
                 $"changed by {Managers(drift.Managers)}: {string.Join("; ", DriftedDeltas(drift).Select(PlanPrinter.Print))}",
             PlatformEvent.TopicRecreated topic =>
