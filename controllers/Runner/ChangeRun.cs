@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Runner;
 
@@ -73,7 +74,7 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
     /// <summary>An unsettled resource differs because its change was interrupted, which is not drift.</summary>
     private static bool IsSettled(KubeObject live) =>
         live.At("status", "observedGeneration")?.GetInt64() == live.Generation
-        && live.IsConditionTrue("Ready")
+        && UnconfirmedStatus.WasLastReady(live)
         && !live.IsConditionTrue("Reconciling")
         && !live.IsConditionTrue("Stalled");
 }

@@ -9,6 +9,7 @@ using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -145,6 +146,6 @@ internal sealed class UserSecretLoop(
         && user.At("status", "secret") is not null
         && user.At("spec", "authentication") is not null
         && user.At("status", "observedGeneration")?.GetInt64() == user.Generation
-        && user.IsConditionTrue("Ready")
+        && UnconfirmedStatus.WasLastReady(user)
         && assignment.Owns(ResourceKinds.ResourceOf(user.Key));
 }

@@ -17,6 +17,8 @@ internal static class HealthServices
             .AddSingleton<HealthReporter>()
             .AddSingleton<HealthMetrics>()
             .AddSingleton<EvictionGuard>()
+            .AddSingleton<ClusterOutageLoop>()
+            .AddHostedService<LoopHostedService<ClusterOutageLoop>>()
             .AddSingleton<HealthLoop>()
             .AddHostedService<LoopHostedService<HealthLoop>>();
     }

@@ -48,7 +48,7 @@ public static class ExternalClusterStatus
             live,
             ResourceJson.Read<ExternalKafkaCluster>(live.Json),
             new Health.Stalled(ExternalReasons.Of(failure), failure.Message),
-            checks: null,
+            live.ConditionSince(UsersReadable) is null ? null : UsersUnknown(failure),
             now
         );
 
@@ -93,6 +93,11 @@ public static class ExternalClusterStatus
             Commit = live.Annotation(MetadataKeys.Commit),
         };
     }
+
+    private static ImmutableArray<CheckResult>? UsersUnknown(IRequestFailure failure) =>
+        ImmutableArray.Create(
+            CheckResult.Unknown(UsersReadable, ExternalReasons.Of(failure), "the cluster cannot be checked")
+        );
 
     private static CheckResult CheckUsers(IEnumerable<IRequestFailure> failures) =>
         failures.FirstOrDefault() is { } first

@@ -89,6 +89,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
             provider.GetRequiredService<MissingParentLoop>().RunAsync,
             provider.GetRequiredService<TeardownLoop>().RunAsync,
             provider.GetRequiredService<HealthLoop>().RunAsync,
+            provider.GetRequiredService<ClusterOutageLoop>().RunAsync,
             provider.GetRequiredService<QuorumLoop>().RunAsync,
             provider.GetRequiredService<ThrottleLoop>().RunAsync,
             pump.RunAsync,

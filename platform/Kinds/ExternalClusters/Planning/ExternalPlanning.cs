@@ -2,6 +2,7 @@ using System.Globalization;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 
@@ -101,10 +102,7 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalSe
         if (comparison.Effects.IsEmpty)
         {
             var isStatusOutdated =
-                comparison.IsStatusOutdated
-                || IsStatusUnsettled
-                || WasRejected(comparison)
-                || ReasonOf("Ready") == ExternalReasons.Observed;
+                comparison.IsStatusOutdated || IsStatusUnsettled || WasRejected(comparison) || IsOnlyObserved;
             return difference.MustApply || isStatusOutdated ? Request(comparison) : null;
         }
 
@@ -114,13 +112,16 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalSe
             : Request(comparison);
     }
 
+    private bool IsOnlyObserved =>
+        (UnconfirmedStatus.LastKnownReason(difference.Live) ?? ReasonOf("Ready")) == ExternalReasons.Observed;
+
     /// <summary>
     /// Until a worker has handled the resource in the mode Manage, its manifest may never have been written to the
     /// server. The first change therefore applies the desired state, and does not revert drift.
     /// </summary>
     private Change? AttributeToModeSwitch(Change? change)
     {
-        if (change is null || difference.MustApply || ReasonOf("Ready") != ExternalReasons.Observed)
+        if (change is null || difference.MustApply || !IsOnlyObserved)
             return change;
         var cause = difference.DesiredStateCause;
         return change with

@@ -6,7 +6,7 @@ using GitOpsKafka.Platform.Status;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 
 /// <summary>Checks that every partition has a leader and that all its replicas are in sync. Pure.</summary>
-internal static class PartitionsCheck
+public static class PartitionsCheck
 {
     public const string Type = "PartitionsHealthy";
 

@@ -1,0 +1,74 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Status;
+
+/// <summary>
+/// Changes the Ready condition of a resource to Unknown while its cluster is unreachable, and back afterward. The
+/// message keeps the last known reason and message, so the end of an outage needs no change for each resource. If the
+/// resource differs after the outage, the reconciler detects that as drift. Pure.
+/// </summary>
+public static class UnconfirmedStatus
+{
+    public const string Reason = "ClusterUnreachable";
+
+    private const string Ready = "Ready";
+    private const string LastKnown = "; last known: ";
+
+    public static bool IsReportedBy(KubeObject live) =>
+        live.IsCondition(Ready, "Unknown") && ConditionsOf(live).Exists(IsUnconfirmed);
+
+    /// <summary>Returns whether the resource is ready, or was ready when its cluster became unreachable.</summary>
+    public static bool WasLastReady(KubeObject live) => live.IsConditionTrue(Ready) || IsReportedBy(live);
+
+    /// <summary>Returns the reason of Ready before the outage, or null if the status reports no outage.</summary>
+    public static string? LastKnownReason(KubeObject? live) =>
+        live is not null && IsReportedBy(live) ? Parse(ConditionsOf(live).Find(IsUnconfirmed)!).Reason : null;
+
+    /// <summary>Returns the status during an outage, or null if the status makes no claim that needs one.</summary>
+    public static JsonNode? Begin(KubeObject live, ResourceKey cluster, DateTimeOffset now)
+    {
+        if (OnlyCondition(live) is not { Type: Ready, Status: "True" } ready)
+            return null;
+        var message = $"{cluster} is unreachable, so the state is unknown{LastKnown}{ready.Reason}: {ready.Message}";
+        return WithReady(live, CheckResult.Unknown(Ready, Reason, message), now);
+    }
+
+    /// <summary>Returns the status after an outage, or null if the status reports no outage.</summary>
+    public static JsonNode? End(KubeObject live, DateTimeOffset now) =>
+        OnlyCondition(live) is { } ready && IsUnconfirmed(ready) ? WithReady(live, Parse(ready), now) : null;
+
+    private static bool IsUnconfirmed(Condition condition) =>
+        condition is { Type: Ready, Status: "Unknown", Reason: Reason };
+
+    private static CheckResult Parse(Condition unconfirmed)
+    {
+        var parts = unconfirmed.Message.Split(LastKnown, 2)[^1].Split(": ", 2);
+        return CheckResult.Healthy(Ready, parts[0], parts[^1]);
+    }
+
+    /// <summary>Returns null while a change or a deletion owns the status. A block has its own writer.</summary>
+    private static Condition? OnlyCondition(KubeObject live)
+    {
+        if (live.IsTerminating || live.At("status", "observedGeneration")?.GetInt64() != live.Generation)
+            return null;
+        var conditions = ConditionsOf(live).FindAll(condition => condition.Type != ReportedBlock.ConditionType);
+        return conditions.Count == 1 ? conditions[0] : null;
+    }
+
+    private static List<Condition> ConditionsOf(KubeObject live) =>
+        live.At("status", "conditions")?.Deserialize<List<Condition>>(ResourceJson.Options) ?? [];
+
+    private static JsonNode WithReady(KubeObject live, CheckResult ready, DateTimeOffset now)
+    {
+        var status = live.ToNode()["status"]!;
+        ImmutableArray<CheckResult> results = [ready];
+        var conditions = Conditions.Next([], results, [Ready], live.Generation, now).ToList();
+        status["conditions"] = JsonSerializer.SerializeToNode(conditions, ResourceJson.Options);
+        return status;
+    }
+}
