@@ -36,6 +36,10 @@ public static class Operations
                         "gitopskafka.certificate.*",
                         new MetricStreamConfiguration { CardinalityLimit = MaxSeriesPerMetric }
                     )
+                    .AddView(
+                        "gitopskafka.source.*",
+                        new MetricStreamConfiguration { CardinalityLimit = MaxSeriesPerMetric }
+                    )
                     .AddPrometheusExporter()
             );
         return services;

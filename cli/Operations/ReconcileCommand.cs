@@ -21,8 +21,8 @@ internal static class ReconcileCommand
         gitopskafka reconcile kafkatopic/orders -n streaming
         """,
         """
-        0  The newest commit is active, and no change is blocked
-        1  The source was not found, is not ready or is suspended, or a change is blocked
+        0  The newest commit is active, no change is blocked, and no resource is missing
+        1  The source was not found, is not ready or is suspended, a change is blocked, or a resource is missing
         2  Invalid usage, the timeout expired, or the request to the cluster failed
         """
     );

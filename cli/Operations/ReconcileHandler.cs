@@ -5,7 +5,9 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Queries;
+using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.Sources;
 
 namespace GitOpsKafka.Cli.Operations;
@@ -16,10 +18,19 @@ namespace GitOpsKafka.Cli.Operations;
 /// </summary>
 internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api, string format)
 {
+    private const int MaxListedNames = 5;
+
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly ResourceLocator _locator = new(api);
     private ReconcileResult? _lastResult;
+    private string? _checkedVersion;
+
+    /// <summary>Names the missing resources of the last result; null if there are none.</summary>
+    private string? _missing;
+
+    /// <summary>Whether a missing resource cannot be created because of its namespace.</summary>
+    private bool _isNamespaceUnusable;
 
     private CliConsole Console => services.Console;
 
@@ -45,7 +56,8 @@ internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api,
             var awaited = _lastResult is { PendingChanges: var pending }
                 ? $"{Print.Count(pending, "change")} to be applied; run 'gitopskafka status -A' to see why"
                 : $"the reconciler to fetch {source.Key}; the request stays pending; check that the reconciler runs";
-            throw new CliException($"timed out after {Durations.Format(timeout)} waiting for {awaited}");
+            var missing = _missing is null ? "" : $"; {_missing}";
+            throw new CliException($"timed out after {Durations.Format(timeout)} waiting for {awaited}{missing}");
         }
     }
 
@@ -73,7 +85,10 @@ internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api,
                 throw new CliException($"{source.Key} was deleted before the request was complete");
             if (ReconcileResult.Of(live.Resource) is { } result)
             {
-                if (!waitsForChanges || !result.Ready || result.PendingChanges == 0)
+                await CheckMissingAsync(live, result, cancellationToken);
+                // The request has repeated the creation of the missing resources, which can now succeed.
+                var mayComplete = result.Ready || result.Reason == MissingResources.ConditionReason;
+                if (!waitsForChanges || !mayComplete || _isNamespaceUnusable || result.PendingChanges == 0)
                     return result;
                 if (_lastResult is null)
                     Console.Note($"waiting for {Print.Count(result.PendingChanges, "change")} to be applied");
@@ -84,16 +99,39 @@ internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api,
         }
     }
 
+    private async Task CheckMissingAsync(
+        LiveResource source,
+        ReconcileResult result,
+        CancellationToken cancellationToken
+    )
+    {
+        if (_checkedVersion == source.Stored.ResourceVersion)
+            return;
+        var keys = MissingFindings.Of(source.Resource).Select(finding => finding.Resource).ToList();
+        var problems = await new NamespaceCheck(api).FindProblemsAsync(
+            keys.Select(key => key.Namespace),
+            cancellationToken
+        );
+        var named = keys.Where(key => key.Name != MissingFindings.Unnamed).Take(MaxListedNames).ToList();
+        var rest = result.MissingResources > named.Count ? $" and {result.MissingResources - named.Count} more" : "";
+        var causes = string.Concat(problems.Values.Take(MaxListedNames).Select(problem => $"; {problem}"));
+        _missing = result.MissingResources == 0 ? null : $"missing: {string.Join(", ", named)}{rest}{causes}";
+        _isNamespaceUnusable = problems.Count > 0;
+        _checkedVersion = source.Stored.ResourceVersion;
+    }
+
     private int Report(ReconcileResult result)
     {
         if (format == "text")
             Console.Write(Describe(result));
         else
             Console.WriteData(DocumentSerializer.Serialize(format, result));
-        return result is { Ready: true, Suspended: false, BlockedChanges: 0 } ? ExitCode.Success : ExitCode.Findings;
+        return result is { Ready: true, Suspended: false, BlockedChanges: 0, MissingResources: 0 }
+            ? ExitCode.Success
+            : ExitCode.Findings;
     }
 
-    private static IEnumerable<StyledLine> Describe(ReconcileResult result)
+    private IEnumerable<StyledLine> Describe(ReconcileResult result)
     {
         var tone = result.Ready ? Tone.Success : Tone.Error;
         var reason = result.Ready ? "" : $" [{result.Reason}]";
@@ -106,6 +144,8 @@ internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api,
             yield return StyledLine.Of((blocked, Tone.Error), ("; 'gitopskafka plan' shows the reasons", Tone.Plain));
         }
 
+        if (_missing is not null)
+            yield return StyledLine.Of((_missing, Tone.Error));
         if (result.Suspended)
             yield return StyledLine.Plain($"to resume the source, run: {Suspension.ResumeCommand(result.Source)}");
     }

@@ -10,9 +10,6 @@ namespace GitOpsKafka.Cli.Operations;
 /// <summary>Selects the source that the arguments of <c>reconcile</c> refer to.</summary>
 internal sealed class SourceSelector(CliConsole console, IKubernetesApi api)
 {
-    /// <summary>The name that the installation gives to its source by default.</summary>
-    private const string DefaultName = "platform";
-
     private const string OwnRepositoryHint =
         $"a repository in the reconciler's configuration needs the ConfigMap {RepositoryConfigMap.Name} "
         + "(docs/guides/operations.md)";
@@ -48,7 +45,7 @@ internal sealed class SourceSelector(CliConsole console, IKubernetesApi api)
             return sources[0];
         var names = string.Join(", ", sources.Select(source => source.Key.Name));
         return sources.Find(source => source.IsOwnRepository)
-            ?? sources.Find(source => source.Key.Name == DefaultName)
+            ?? sources.Find(source => source.Key.Name == ResourceLocator.DefaultSourceName)
             ?? throw new CliException($"namespace {@namespace} has the sources {names}; name one as source/NAME");
     }
 

@@ -18,7 +18,7 @@ internal static class StatusCommand
         """,
         """
         0  Nothing needs attention
-        1  Something is blocked, failing, suspended, in progress or missing
+        1  Something is blocked, failing, suspended, in progress, missing or unknown
         2  Invalid usage, or the request to the cluster failed
         """
     );
@@ -42,18 +42,22 @@ internal static class StatusCommand
             async (parsed, cancellationToken) =>
             {
                 using var access = resource.Connect(parsed, services);
-                var diagnoser = new ResourceDiagnoser(access.Api);
+                var diagnoser = new ResourceDiagnoser(access.Api, services.Time);
                 var format = parsed.GetRequiredValue(output);
                 var isAll = parsed.GetValue(allNamespaces);
                 if (resource.Read(parsed, access) is not { } key)
                 {
                     var @namespace = isAll ? null : resource.ReadNamespace(parsed) ?? access.Namespace;
+                    var findings = await diagnoser.DiagnoseAllAsync(@namespace, cancellationToken);
+                    // If Git declares resources in the namespace, its name is not misspelled.
                     if (
                         @namespace is not null
-                        && await diagnoser.IsNamespaceMissingAsync(@namespace, cancellationToken)
+                        && !findings.Exists(finding =>
+                            finding.Level == StatusLevel.Error && finding.Resource.Namespace == @namespace
+                        )
+                        && await new NamespaceCheck(access.Api).IsMissingAsync(@namespace, cancellationToken)
                     )
                         throw new CliException($"namespace {@namespace} does not exist; check -n, or use -A");
-                    var findings = await diagnoser.DiagnoseAllAsync(@namespace, cancellationToken);
                     return PrintAll(services, format, @namespace, findings);
                 }
 
@@ -87,7 +91,11 @@ internal static class StatusCommand
         if (code == ExitCode.Success)
         {
             var scope = @namespace is null ? "any namespace" : $"namespace {@namespace}";
-            services.Console.Note($"nothing needs attention in {scope}");
+            services.Console.Note(
+                findings.Count == 0
+                    ? $"nothing needs attention in {scope}"
+                    : $"no problem found in {scope}, but not everything could be checked"
+            );
         }
 
         return code;

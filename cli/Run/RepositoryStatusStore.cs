@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kubernetes;
@@ -25,6 +26,8 @@ internal sealed class RepositoryStatusStore(IKubernetesApi api, CliConsole conso
 
     private const string Consequence = "status, reconcile and the console cannot see the repository";
 
+    private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(20);
+
     private static readonly ObjectKey Key = RepositoryConfigMap.KeyIn(Namespace);
 
     private readonly bool _isWatched = new WatchScope(Key.Type, watchedNamespaces).Covers(Namespace);
@@ -47,6 +50,36 @@ internal sealed class RepositoryStatusStore(IKubernetesApi api, CliConsole conso
         catch (KubernetesApiException failure)
         {
             console.Warn($"cannot create {Key}, so {Consequence}: {failure.Message}");
+        }
+    }
+
+    /// <summary>
+    /// Renews the heartbeat in the ConfigMap until it is canceled, and then completes normally. The heartbeat shows
+    /// that the ConfigMap of a killed process is outdated.
+    /// </summary>
+    public async Task RenewAsync(TimeProvider time, CancellationToken cancellationToken)
+    {
+        string? lastError = null;
+        while (_isWatched && !cancellationToken.IsCancellationRequested)
+        {
+            try
+            {
+                await WriteHeartbeatAsync(time.GetUtcNow(), cancellationToken);
+                lastError = null;
+            }
+            catch (KubernetesApiException failure)
+            {
+                if (failure.Message != lastError)
+                    console.Warn($"cannot update {Key}, so status reports that nothing is running: {failure.Message}");
+                lastError = failure.Message;
+            }
+            catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+            {
+                return;
+            }
+
+            await Task.Delay(HeartbeatInterval, time, cancellationToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -87,6 +120,22 @@ internal sealed class RepositoryStatusStore(IKubernetesApi api, CliConsole conso
                 manager is MetadataKeys.FieldManager or MetadataKeys.StatusManager
                 || manager.StartsWith(CliManagerPrefix, StringComparison.Ordinal)
             );
+    }
+
+    private async Task WriteHeartbeatAsync(DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        // A process that does not own the ConfigMap still reports its status there, so it renews an existing heartbeat.
+        if (await api.GetAsync(Key, cancellationToken) is not { } live || live.Annotation(MetadataKeys.RunBy) is null)
+            return;
+        var annotations = new JsonObject
+        {
+            [MetadataKeys.RunHeartbeat] = now.UtcDateTime.ToString("O", CultureInfo.InvariantCulture),
+        };
+        await api.ApplyAsync(
+            live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = annotations }),
+            new ApplyOptions(MetadataKeys.HeartbeatManager),
+            cancellationToken
+        );
     }
 
     private Task<KubeObject> AdoptAsync(KubeObject live, CancellationToken cancellationToken) =>

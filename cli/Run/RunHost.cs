@@ -50,9 +50,11 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
             cancellationToken,
             _host.Lifetime.ApplicationStopping
         );
+        var heartbeat = Task.CompletedTask;
         try
         {
             await statusStore.CreateAsync(stopping.Token);
+            heartbeat = statusStore.RenewAsync(services.Time, stopping.Token);
 
             // A start time needs no request, and a following reader retries transient errors without a limit. So an
             // unavailable event topic delays the output and does not stop the reconciler and the worker.
@@ -66,6 +68,11 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
             }
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested) { }
+        finally
+        {
+            await stopping.CancelAsync();
+            await heartbeat;
+        }
 
         var crash = _host
             .Services.GetServices<IHostedService>()

@@ -55,6 +55,11 @@ rules:
     resources: [secrets]
     resourceNames: [gitopskafka-events-reader]
     verbs: [get]
+  # The console warns if the reconciler or the worker has stopped.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames: [gitopskafka-reconciler, gitopskafka-worker]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -116,6 +116,55 @@ tests:
               summary: 2 resources of kind KafkaTopic are not ready
               description: Kafka or Kubernetes rejected these resources, or a dependency is missing. List them with "gitopskafka get -A", and check the Ready condition of each.
 
+  - name: The topics of a namespace are deleted and later recovered, and a deleted user is recreated promptly
+    interval: 1m
+    input_series:
+      - {series: 'gitopskafka_source_missing_resources{instance="reconciler-0",namespace="gitopskafka",source="platform",resource_namespace="streaming",kind="KafkaTopic",reason="ResourceDeleted"}', values: '_x5 12x19 stale'}
+      - {series: 'gitopskafka_source_missing_resources{instance="reconciler-0",namespace="gitopskafka",source="platform",resource_namespace="payments",kind="KafkaUser",reason="ResourceDeleted"}', values: '_x6 1 stale'}
+    alert_rule_test:
+      - {eval_time: 6m, alertname: GitOpsKafkaResourcesDeleted, exp_alerts: []}
+      - eval_time: 7m
+        alertname: GitOpsKafkaResourcesDeleted
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: gitopskafka, source: platform, resource_namespace: streaming, kind: KafkaTopic}
+            exp_annotations:
+              summary: 12 resources of kind KafkaTopic in namespace streaming were deleted outside Git
+              description: Git still declares these resources, and they could not be recreated. Run "gitopskafka status -A". If their namespace was deleted, follow docs/guides/disaster-recovery.md before you create it again.
+      - {eval_time: 22m, alertname: GitOpsKafkaResourcesNotCreated, exp_alerts: []}
+      - {eval_time: 25m, alertname: GitOpsKafkaResourcesDeleted, exp_alerts: []}
+
+  - name: Topics are denied or blocked, and a suspended source has a new user
+    interval: 1m
+    input_series:
+      - {series: 'gitopskafka_source_missing_resources{instance="reconciler-0",namespace="gitopskafka",source="platform",resource_namespace="streaming",kind="KafkaTopic",reason="ResourceNotCreated"}', values: '2x30'}
+      - {series: 'gitopskafka_source_missing_resources{instance="reconciler-0",namespace="gitopskafka",source="platform",resource_namespace="streaming",kind="KafkaTopic",reason="DeclaredTwice"}', values: '1x30'}
+      - {series: 'gitopskafka_source_missing_resources{instance="reconciler-0",namespace="gitopskafka",source="platform",resource_namespace="payments",kind="KafkaUser",reason="Paused"}', values: '1x30'}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: GitOpsKafkaResourcesNotCreated, exp_alerts: []}
+      - eval_time: 15m
+        alertname: GitOpsKafkaResourcesNotCreated
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: gitopskafka, source: platform, resource_namespace: streaming, kind: KafkaTopic}
+            exp_annotations:
+              summary: 3 resources of kind KafkaTopic in namespace streaming are declared in Git but were not created
+              description: Their creation is blocked, was denied, or their namespace does not exist. Run "gitopskafka status -A" for the names and the remedy.
+      - {eval_time: 15m, alertname: GitOpsKafkaResourcesDeleted, exp_alerts: []}
+
+  - name: One cluster stays terminating, and another one is in a long rolling restart
+    interval: 1m
+    input_series:
+      - {series: 'gitopskafka_source_unready_resources{instance="reconciler-0",namespace="gitopskafka",source="platform",resource_namespace="streaming",kind="KafkaCluster",state="terminating"}', values: '1x30'}
+      - {series: 'gitopskafka_source_unready_resources{instance="reconciler-0",namespace="gitopskafka",source="platform",resource_namespace="payments",kind="KafkaCluster",state="progressing"}', values: '1x30'}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: GitOpsKafkaResourcesStuck, exp_alerts: []}
+      - eval_time: 15m
+        alertname: GitOpsKafkaResourcesStuck
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: gitopskafka, source: platform, resource_namespace: streaming, kind: KafkaCluster, state: terminating}
+            exp_annotations:
+              summary: 1 resources of kind KafkaCluster in namespace streaming have the state terminating
+              description: These resources are stuck in their deletion, or their state is unknown because their cluster is unreachable or no worker reports it. Run "gitopskafka status -A".
+
   - name: No alert fires for a healthy installation without clusters
     interval: 1m
     input_series:

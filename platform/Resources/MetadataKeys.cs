@@ -183,6 +183,12 @@ public static class MetadataKeys
     /// <summary>The annotation with the <c>gitopskafka run</c> process that may delete a ConfigMap.</summary>
     public const string RunBy = Prefix + "run-by";
 
+    /// <summary>The annotation with the last time at which a <c>gitopskafka run</c> process was running.</summary>
+    public const string RunHeartbeat = Prefix + "run-heartbeat";
+
+    /// <summary>The field manager of <see cref="RunHeartbeat"/>.</summary>
+    public const string HeartbeatManager = "gitopskafka-cli-run";
+
     /// <summary>
     /// The finalizer that delays the deletion of a KafkaCluster until its nodes have shut down in order, and of a
     /// KafkaUser or KafkaConnector until it has been removed from Kafka.

@@ -12,12 +12,16 @@ using GitOpsKafka.Queries.Sources;
 namespace GitOpsKafka.Queries.Diagnosis;
 
 /// <summary>
-/// Explains the state of resources, including causes in the resources that they reference and in their sources. If
-/// RBAC hides such a related resource, the result has a note instead. Thread-safe.
+/// Explains the state of resources, including causes in the resources that they reference, in their sources and in the
+/// processes that report their status. If RBAC hides such a cause, the result has a note instead. Thread-safe.
 /// </summary>
-public sealed class ResourceDiagnoser(IKubernetesApi api)
+public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
 {
+    private const string Installation = ResourceLocator.InstallationNamespace;
+
     private readonly ResourceLocator _locator = new(api);
+    private readonly NamespaceCheck _namespaces = new(api);
+    private readonly LeaseReader _leases = new(api);
 
     /// <summary>Explains the state of one resource, which need not exist.</summary>
     public async Task<ResourceDiagnosis> DiagnoseAsync(ResourceKey key, CancellationToken cancellationToken)
@@ -25,88 +29,132 @@ public sealed class ResourceDiagnoser(IKubernetesApi api)
         if (await _locator.FindAsync(key, cancellationToken) is not { Resource: var live })
             return await DiagnoseMissingAsync(key, cancellationToken);
 
+        var isSource = ResourceKinds.Get(key.Kind).Category == KindCategory.Source;
         var findings = ResourceFindings.Of(live);
+        List<KubeObject> sources = isSource ? [live] : [];
+        findings.AddRange(await _namespaces.ExplainAsync(sources.SelectMany(MissingFindings.Of), cancellationToken));
         await AddReferencesAsync(live, findings, [key], cancellationToken);
         ResourceKey? source = null;
         await ReadRelatedAsync(key, "the source", findings, async () =>
         {
             source = await _locator.FindSourceOfAsync(live, cancellationToken);
-            if (source is not null && source != key)
-                findings.AddRange(await DiagnoseSourceAsync(source, cancellationToken));
+            if (source is null || source == key)
+                return;
+            if (await _locator.FindAsync(source, cancellationToken) is not { Resource: var found })
+            {
+                findings.Add(DescribeUnknownSource(source));
+                return;
+            }
+
+            sources.Add(found);
+            findings.AddRange(MissingFindings.WithoutSummary(found));
         });
-        var commit =
-            ResourceKinds.Get(key.Kind).Category == KindCategory.Source
-                ? live.At("status", "commit")?.GetString()
-                : MetadataKeys.LastChangeOf(live);
-        return new ResourceDiagnosis(key, ResourceState.Of(live).Name, source, commit, [.. findings])
+        var leases = await GetLeasesAsync(sources, findings, cancellationToken);
+        findings.AddRange(ProcessFindings.Of(leases, sources, time.GetUtcNow()));
+
+        var state = ResourceState.Of(live).Name;
+        if (state == "ready" && findings.Exists(ProcessFindings.IsAboutProcess))
+            state = "unknown";
+        var commit = isSource ? live.At("status", "commit")?.GetString() : MetadataKeys.LastChangeOf(live);
+        return new ResourceDiagnosis(key, state, source, commit, [.. findings])
         {
             Sla = live.At("status", "sla")?.Deserialize<SlaStatus>(ResourceJson.Options),
         };
     }
 
-    /// <summary>Returns the findings about all resources in a namespace and the sources that may manage them.</summary>
+    /// <summary>
+    /// Returns the findings about all resources that exist in a namespace or that Git declares in it, and about the
+    /// sources that may manage them.
+    /// </summary>
     /// <param name="namespace">Null for all namespaces.</param>
     public async Task<List<StatusFinding>> DiagnoseAllAsync(string? @namespace, CancellationToken cancellationToken)
     {
-        var findings = new List<StatusFinding>();
+        var resources = new List<KubeObject>();
         foreach (var kind in ResourceKinds.All)
         {
             var list = await api.ListAsync(kind.Type, @namespace, null, cancellationToken);
-            findings.AddRange(list.Items.OrderBy(live => live.Key).SelectMany(ResourceFindings.Of));
+            resources.AddRange(list.Items.OrderBy(live => live.Key));
         }
 
+        var findings = resources.SelectMany(ResourceFindings.Of).ToList();
+        var sources = resources.FindAll(live => live.Key.Type.Kind == LiveResources.SourceKind);
         if (@namespace is null)
-            await AddOwnRepositoriesAsync(findings, cancellationToken);
-        await AddSourcesAsync(@namespace ?? ResourceLocator.InstallationNamespace, findings, cancellationToken);
+            sources.AddRange(await ListOwnRepositoriesAsync(findings, cancellationToken));
+        sources.AddRange(await ListSourcesAsync(@namespace ?? Installation, findings, cancellationToken));
+        var unknownSources = await AddApplyingSourcesAsync(resources, sources, findings, cancellationToken);
+        sources = [.. sources.DistinctBy(source => source.Key)];
+        foreach (var source in sources)
+        {
+            // An unlisted resource can be in any namespace.
+            var isSummaryRelevant = IsInScope(source.Key.Namespace) || MissingFindings.CountUnlisted(source) > 0;
+            findings.AddRange(isSummaryRelevant ? ResourceFindings.Of(source) : MissingFindings.WithoutSummary(source));
+        }
+
+        // The status of a source lags behind a creation.
+        var existing = resources.Select(live => ResourceKinds.ResourceOf(live.Key)).ToHashSet();
+        var missing = sources
+            .SelectMany(MissingFindings.Of)
+            .Where(finding => IsInScope(finding.Resource.Namespace) && !existing.Contains(finding.Resource));
+        findings.AddRange(await _namespaces.ExplainAsync(missing, cancellationToken));
+
+        var allLeases = @namespace is null ? await _leases.ListAsync(cancellationToken) : null;
+        var leases = allLeases ?? await GetLeasesAsync(sources, findings, cancellationToken);
+        findings.AddRange(ProcessFindings.Of(leases, sources, time.GetUtcNow()));
+        // When `run` stops, it deletes the only object that reports its source.
+        var isAbandoned = sources.Count == 0 && allLeases is [];
+        findings.AddRange(
+            unknownSources.Select(key =>
+                isAbandoned ? ProcessFindings.DescribeAbsence(key) : DescribeUnknownSource(key)
+            )
+        );
         return [.. findings.Distinct()];
+
+        bool IsInScope(string name) => @namespace is null || name == @namespace;
     }
 
-    /// <summary>Returns true only if the API server confirms that the namespace does not exist.</summary>
-    public async Task<bool> IsNamespaceMissingAsync(string @namespace, CancellationToken cancellationToken)
-    {
-        try
+    internal static StatusFinding DescribeMissingReference(ResourceKey key, KubeObject referrer) =>
+        new(key, StatusLevel.Error, "NotFound", $"{referrer.Key.Type.Kind} {referrer.Key.Name} refers to this resource")
         {
-            var key = new ObjectKey(ResourceType.Namespaces, "", @namespace);
-            return await api.GetAsync(key, cancellationToken) is null;
-        }
-        catch (KubernetesApiException failure)
-            when (failure.Status is HttpStatusCode.Forbidden or HttpStatusCode.NotFound)
-        {
-            // A team may often read its resources but not its namespace, and the demo does not serve namespaces.
-            return false;
-        }
-    }
+            Remedy = "Commit the resource, or correct the reference.",
+        };
 
-    /// <summary>Adds the findings about the repositories of installations in any namespace.</summary>
-    private Task AddOwnRepositoriesAsync(List<StatusFinding> findings, CancellationToken cancellationToken)
-    {
-        var sourceKind = ResourceKinds.All.Single(kind => kind.Category == KindCategory.Source);
-        var key = ResourceKey.Of(sourceKind.Name, ResourceLocator.InstallationNamespace, "*");
-        return ReadRelatedAsync(key, "the installations in other namespaces", findings, async () =>
-        {
-            var selector = $"{MetadataKeys.Cluster}={RepositoryConfigMap.ClusterLabel}";
-            var list = await api.ListAsync(ResourceType.ConfigMaps, null, selector, cancellationToken);
-            var sources = list.Items.OrderBy(live => live.Key).Select(ResourceLocator.ToOwnRepository);
-            findings.AddRange(
-                sources.OfType<LiveResource>().SelectMany(source => ResourceFindings.Of(source.Resource))
-            );
-        });
-    }
+    private static StatusFinding DescribeUnknownSource(ResourceKey source) =>
+        new(
+            source,
+            StatusLevel.Neutral,
+            "SourceUnknown",
+            "the source was deleted, or it belongs to a reconciler that does not report its status"
+        );
 
-    /// <summary>A resource that was never created has no status, so only a source can have the cause.</summary>
+    private static ResourceKey SourcesIn(string @namespace) =>
+        ResourceKey.Of(LiveResources.SourceKind, @namespace, "*");
+
+    /// <summary>A resource that does not exist has no status, so only a source can have the cause.</summary>
     private async Task<ResourceDiagnosis> DiagnoseMissingAsync(ResourceKey key, CancellationToken cancellationToken)
     {
-        List<StatusFinding> findings =
-        [
-            new(key, StatusLevel.Error, "NotFound", $"the resource does not exist in namespace {key.Namespace}")
-            {
-                Remedy =
-                    "Check the name and the namespace. If the manifest is in Git, "
-                    + "run 'gitopskafka plan' to see whether its creation is blocked.",
-            },
-        ];
-        await AddSourcesAsync(key.Namespace, findings, cancellationToken);
-        return new ResourceDiagnosis(key, "not found", null, null, [.. findings]);
+        var findings = new List<StatusFinding>();
+        var sources = await ListSourcesAsync(key.Namespace, findings, cancellationToken);
+        var declaring = sources.Find(source => MissingFindings.Of(source).Any(finding => finding.Resource == key));
+        var notFound = $"the resource does not exist in namespace {key.Namespace}";
+        var unnamed = ResourceKey.Of(key.Kind, key.Namespace, MissingFindings.Unnamed);
+        var reported = sources
+            .SelectMany(MissingFindings.Of)
+            .Where(finding => finding.Resource == (declaring is null ? unnamed : key))
+            .Distinct();
+        findings.InsertRange(0, await _namespaces.ExplainAsync(reported, cancellationToken));
+        if (declaring is null)
+        {
+            const string Remedy =
+                "Check the name and the namespace. If the manifest is in Git, "
+                + "run 'gitopskafka plan' to see whether its creation is blocked.";
+            findings.Insert(0, new StatusFinding(key, StatusLevel.Error, "NotFound", notFound) { Remedy = Remedy });
+        }
+
+        findings.AddRange(sources.SelectMany(MissingFindings.WithoutSummary));
+        var leases = await GetLeasesAsync(sources, findings, cancellationToken);
+        findings.AddRange(ProcessFindings.Of(leases, sources, time.GetUtcNow()));
+        var declaredBy = declaring is null ? null : ResourceKinds.ResourceOf(declaring.Key);
+        return new ResourceDiagnosis(key, "not found", declaredBy, null, [.. findings]);
     }
 
     private async Task AddReferencesAsync(
@@ -135,37 +183,89 @@ public sealed class ResourceDiagnoser(IKubernetesApi api)
         }
     }
 
-    internal static StatusFinding DescribeMissingReference(ResourceKey key, KubeObject referrer) =>
-        new(key, StatusLevel.Error, "NotFound", $"{referrer.Key.Type.Kind} {referrer.Key.Name} refers to this resource")
-        {
-            Remedy = "Commit the resource, or correct the reference.",
-        };
-
-    private async Task<List<StatusFinding>> DiagnoseSourceAsync(ResourceKey source, CancellationToken cancellationToken)
+    /// <summary>Returns the repositories of the installations in any namespace.</summary>
+    private async Task<List<KubeObject>> ListOwnRepositoriesAsync(
+        List<StatusFinding> findings,
+        CancellationToken cancellationToken
+    )
     {
-        if (await _locator.FindAsync(source, cancellationToken) is { } live)
-            return ResourceFindings.Of(live.Resource);
-        const string Message = "the source was deleted, or it belongs to a reconciler that does not report its status";
-        return [new StatusFinding(source, StatusLevel.Neutral, "SourceUnknown", Message)];
+        var sources = new List<KubeObject>();
+        await ReadRelatedAsync(SourcesIn(Installation), "the installations in other namespaces", findings, async () =>
+        {
+            var selector = $"{MetadataKeys.Cluster}={RepositoryConfigMap.ClusterLabel}";
+            var list = await api.ListAsync(ResourceType.ConfigMaps, null, selector, cancellationToken);
+            var found = list.Items.OrderBy(live => live.Key).Select(ResourceLocator.ToOwnRepository);
+            sources.AddRange(found.OfType<LiveResource>().Select(source => source.Resource));
+        });
+        return sources;
     }
 
-    /// <summary>Adds the findings about the sources that may manage the resources of a namespace.</summary>
-    private async Task AddSourcesAsync(
+    /// <summary>Returns the sources that may manage the resources of a namespace.</summary>
+    private async Task<List<KubeObject>> ListSourcesAsync(
         string @namespace,
         List<StatusFinding> findings,
         CancellationToken cancellationToken
     )
     {
-        var sourceKind = ResourceKinds.All.Single(kind => kind.Category == KindCategory.Source);
-        foreach (var scope in new[] { @namespace, ResourceLocator.InstallationNamespace }.Distinct())
+        var sources = new List<KubeObject>();
+        foreach (var scope in new[] { @namespace, Installation }.Distinct())
         {
-            await ReadRelatedAsync(ResourceKey.Of(sourceKind.Name, scope, "*"), "these sources", findings, async () =>
+            await ReadRelatedAsync(SourcesIn(scope), "these sources", findings, async () =>
             {
-                var sources = await _locator.ListSourcesAsync(scope, cancellationToken);
-                findings.AddRange(sources.SelectMany(source => ResourceFindings.Of(source.Resource)));
+                var found = await _locator.ListSourcesAsync(scope, cancellationToken);
+                sources.AddRange(found.Select(source => source.Resource));
             });
         }
+
+        return sources;
     }
+
+    /// <summary>
+    /// Adds the other sources that have applied one of the resources, such as an installation in another namespace.
+    /// </summary>
+    /// <returns>The sources that do not exist.</returns>
+    private async Task<List<ResourceKey>> AddApplyingSourcesAsync(
+        List<KubeObject> resources,
+        List<KubeObject> sources,
+        List<StatusFinding> findings,
+        CancellationToken cancellationToken
+    )
+    {
+        var unknown = new List<ResourceKey>();
+        // One note about missing permissions is enough.
+        if (findings.Exists(finding => finding.Level == StatusLevel.Neutral))
+            return unknown;
+        var known = sources.ConvertAll(source => MetadataKeys.SourceLabelOf(ResourceKinds.ResourceOf(source.Key)));
+        foreach (var live in resources.ExceptBy<KubeObject, string?>(known, other => other.Label(MetadataKeys.Source)))
+        {
+            await ReadRelatedAsync(ResourceKinds.ResourceOf(live.Key), "the source", findings, async () =>
+            {
+                if (await _locator.FindSourceOfAsync(live, cancellationToken) is not { } key)
+                    return;
+                if (await _locator.FindAsync(key, cancellationToken) is { } source)
+                    sources.Add(source.Resource);
+                else
+                    unknown.Add(key);
+            });
+        }
+
+        return unknown;
+    }
+
+    private async Task<List<KubeObject>> GetLeasesAsync(
+        List<KubeObject> sources,
+        List<StatusFinding> findings,
+        CancellationToken cancellationToken
+    )
+    {
+        var (leases, denial) = await _leases.FindAsync(sources, cancellationToken);
+        if (denial is not null)
+            findings.Add(DescribeDenial(SourcesIn(Installation), "whether the reconciler and the worker run", denial));
+        return leases;
+    }
+
+    private static StatusFinding DescribeDenial(ResourceKey key, string subject, string denial) =>
+        new(key, StatusLevel.Neutral, "AccessDenied", $"could not check {subject}: {denial}");
 
     /// <summary>Runs a read, and adds a note if the user has no permission for it.</summary>
     private static async Task ReadRelatedAsync(
@@ -181,8 +281,7 @@ public sealed class ResourceDiagnoser(IKubernetesApi api)
         }
         catch (KubernetesApiException denied) when (denied.Status == HttpStatusCode.Forbidden)
         {
-            var message = $"could not check {subject}: {denied.Message}";
-            findings.Add(new StatusFinding(key, StatusLevel.Neutral, "AccessDenied", message));
+            findings.Add(DescribeDenial(key, subject, denied.Message));
         }
     }
 }

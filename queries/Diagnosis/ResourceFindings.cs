@@ -39,11 +39,21 @@ public static class ResourceFindings
         // A suspension or a block already explains why the status is missing or outdated.
         if (findings.Count == 0 && DescribeMissingStatus(key, live, conditions) is { } missing)
             findings.Add(missing);
+        var readiness = DescribeReadiness(key, conditions);
+        // A resource that is not ready already explains why a check could not run.
         var failedChecks = conditions
             .Where(condition => condition.Type.EndsWith("Healthy", StringComparison.Ordinal))
-            .Where(condition => condition.Status == "False")
-            .Select(condition => Describe(key, condition, StatusLevel.Error, Remedies.HealthChecks));
-        foreach (var finding in failedChecks.Prepend(DescribeReadiness(key, conditions)).OfType<StatusFinding>())
+            .Where(condition => condition.Status == "False" || (condition.Status == "Unknown" && readiness is null))
+            .Select(condition =>
+                Describe(
+                    key,
+                    condition,
+                    condition.Status == "False" ? StatusLevel.Error : StatusLevel.Warning,
+                    Remedies.HealthChecks,
+                    Remedies.Sources
+                )
+            );
+        foreach (var finding in failedChecks.Prepend(readiness).OfType<StatusFinding>())
         {
             if (!findings.Exists(earlier => IsSameProblem(earlier, finding)))
                 findings.Add(finding);

@@ -8,6 +8,9 @@ namespace GitOpsKafka.Queries.Overview;
 /// <summary>Why a resource needs attention. The members are in the order of their urgency.</summary>
 public enum AttentionType
 {
+    /// <summary>Git declares the resource, but it was deleted or could not be created.</summary>
+    Missing,
+
     /// <summary>A change failed, the resource is not ready, or a source rejected its newest commit.</summary>
     Failed,
 
@@ -32,7 +35,7 @@ public sealed record AttentionItem(ResourceKey Resource, AttentionType Type, Imm
     /// <summary>When the problem began; null if that is unknown.</summary>
     public DateTimeOffset? Since => Findings[0].Since;
 
-    /// <summary>False if the creation of the resource is blocked.</summary>
+    /// <summary>False if the resource is missing, or if its creation is blocked.</summary>
     public bool Exists { get; init; } = true;
 
     /// <summary>The blocked change; null if there is none, or if the audit log does not have it.</summary>

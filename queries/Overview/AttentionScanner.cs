@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.History;
@@ -12,16 +13,25 @@ using GitOpsKafka.Queries.Resources;
 namespace GitOpsKafka.Queries.Overview;
 
 /// <summary>
-/// Finds the resources that need attention. It reads their conditions, and takes from the audit log what conditions
-/// cannot report: blocked creations, and whether a blocked change would revert drift. Thread-safe.
+/// Finds the resources that need attention. It reads their conditions and the missing resources of each source. It
+/// takes from the audit log the details of blocked creations, and whether a blocked change would revert drift.
+/// Thread-safe.
 /// </summary>
-public sealed partial class AttentionScanner(LiveResources resources, AuditIndex audit, TimeProvider time)
+public sealed partial class AttentionScanner(
+    LiveResources resources,
+    AuditIndex audit,
+    ProcessMonitor processes,
+    TimeProvider time
+)
 {
     /// <summary>Limits the changes that one request reads from the audit log, because each must be decoded.</summary>
     internal const int MaxChanges = 200;
 
     /// <summary>A shorter wait for a worker or a finalizer is normal.</summary>
     internal static readonly TimeSpan NormalWait = TimeSpan.FromMinutes(5);
+
+    /// <summary>A health check has no result for a moment after a start.</summary>
+    private static readonly TimeSpan NormalUnknownHealth = TimeSpan.FromMinutes(1);
 
     private readonly ConditionalWeakTable<KubeObject, List<StatusFinding>> _findings = [];
 
@@ -46,6 +56,9 @@ public sealed partial class AttentionScanner(LiveResources resources, AuditIndex
                 items.Add(item);
         }
 
+        // A viewer may read a resource without its source, so the findings are filtered by their own resource.
+        var sources = resources.List(Viewer.Unrestricted, LiveResources.SourceKind).ToList();
+        items.AddRange(DescribeMissing(viewer, sources, blockedChanges));
         items.AddRange(
             blockedChanges.Values.Where(change => IsMissing(viewer, change)).Select(DescribeBlockedCreation)
         );
@@ -54,6 +67,8 @@ public sealed partial class AttentionScanner(LiveResources resources, AuditIndex
             resources.ProblemOf(ResourceKinds.All.Select(kind => kind.Name)),
             audit.ProblemFor(viewer),
             blocked.Total > MaxChanges ? DescribeTruncation(blocked.Total) : null,
+            DescribeUnnamed(viewer, sources),
+            .. processes.Problems,
         ];
         return (
             [.. items.OrderBy(item => item.Type).ThenBy(item => item.Resource)],
@@ -104,9 +119,57 @@ public sealed partial class AttentionScanner(LiveResources resources, AuditIndex
             return isHealthCheck ? AttentionType.Unhealthy : AttentionType.Failed;
         }
 
+        var isUnknownHealth = finding.Condition?.EndsWith("Healthy", StringComparison.Ordinal) == true;
+        if (isUnknownHealth || (finding.Condition == "Ready" && entry.State.Name == "unknown"))
+            return time.GetUtcNow() - finding.Since > NormalUnknownHealth ? AttentionType.Unhealthy : null;
+
         // A change in progress has a deadline, after which it becomes an error.
         var isInProgress = finding.Condition is not null;
         return !isInProgress && time.GetUtcNow() - finding.Since > NormalWait ? AttentionType.Waiting : null;
+    }
+
+    /// <param name="blockedChanges">The changes that the result describes are removed from it.</param>
+    private List<AttentionItem> DescribeMissing(
+        Viewer viewer,
+        List<ResourceEntry> sources,
+        Dictionary<ResourceKey, ChangeItem> blockedChanges
+    )
+    {
+        var items = new List<AttentionItem>();
+        var findings = sources.SelectMany(source => MissingFindings.Of(source.Live));
+        foreach (var finding in findings.DistinctBy(finding => finding.Resource))
+        {
+            var key = finding.Resource;
+            if (key.Name == MissingFindings.Unnamed || !viewer.CanRead(key) || resources.Find(viewer, key) is not null)
+                continue;
+            var isBlocked = finding.Reason is not (MissingResources.Deleted or MissingResources.NotCreated);
+            // The audit log also has the explanation of a block.
+            if (isBlocked && blockedChanges.ContainsKey(key))
+                continue;
+            blockedChanges.Remove(key, out var change);
+            var type = isBlocked ? AttentionType.Blocked : AttentionType.Missing;
+            items.Add(new AttentionItem(key, type, [finding]) { Exists = false, BlockedChange = change });
+        }
+
+        return items;
+    }
+
+    private static DataSourceProblem? DescribeUnnamed(Viewer viewer, List<ResourceEntry> sources)
+    {
+        var unnamed = sources
+            .SelectMany(source => MissingResources.ReportedBy(source.Live))
+            .Where(group => viewer.CanRead(group.Kind, group.Namespace))
+            .Sum(group => group.Count - group.Names.Count);
+        unnamed += sources
+            .Where(source => viewer.CanRead(source.Key))
+            .Sum(source => MissingFindings.CountUnlisted(source.Live));
+        if (unnamed <= 0)
+            return null;
+        return new DataSourceProblem($"{unnamed} more resources are missing", "A source names only the first ones.")
+        {
+            Level = StatusLevel.Error,
+            Remedy = "To list them all, run 'gitopskafka plan'.",
+        };
     }
 
     private bool IsMissing(Viewer viewer, ChangeItem change) =>

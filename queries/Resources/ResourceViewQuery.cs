@@ -51,7 +51,7 @@ public sealed class ResourceViewQuery(LiveResources resources, AuditIndex index)
         var findings = ResourceFindings.Of(entry.Live);
         AddReferenceFindings(viewer, entry, findings, [entry.Key]);
         if (source is not null && source.Key != entry.Key)
-            findings.AddRange(ResourceFindings.Of(source.Live));
+            findings.AddRange(MissingFindings.WithoutSummary(source.Live));
         return new ResourceSummary(
             entry.State,
             [.. findings],

@@ -23,6 +23,9 @@ public sealed record ReconcileResult(
     int BlockedChanges
 )
 {
+    /// <summary>The number of resources that the active commit declares and that are missing.</summary>
+    public int MissingResources { get; init; }
+
     /// <summary>
     /// Returns the result of the request in the annotation, or null if it has not been handled. A later request of
     /// another user replaces the annotation, and its result also answers the earlier request.
@@ -46,6 +49,9 @@ public sealed record ReconcileResult(
             status.Head,
             handled.PendingChanges ?? 0,
             handled.BlockedChanges ?? 0
-        );
+        )
+        {
+            MissingResources = status.MissingCount ?? 0,
+        };
     }
 }

@@ -15,6 +15,9 @@ public sealed class ResourceLocator(IKubernetesApi api)
     /// <summary>The namespace in which GitOpsKafka is installed by default.</summary>
     public const string InstallationNamespace = "gitopskafka";
 
+    /// <summary>The name that the installation gives to its source by default.</summary>
+    public const string DefaultSourceName = "platform";
+
     /// <summary>The length of a source label that was shortened and ends with a hash.</summary>
     private const int HashedLabelLength = 63;
 

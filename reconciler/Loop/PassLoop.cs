@@ -2,6 +2,8 @@ using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Reconciler.Sources;
 
 namespace GitOpsKafka.Reconciler.Loop;
 
@@ -34,6 +36,7 @@ internal sealed class PassLoop(
     private volatile PlannedRevision? _lastPlanned;
     private volatile FailedPass? _lastFailure;
     private long _completedVersion;
+    private int _isRepetitionRequested;
 
     /// <summary>The version of <see cref="RevisionTracker.Changed"/> that the last pass has covered.</summary>
     public long CompletedVersion => Interlocked.Read(ref _completedVersion);
@@ -46,6 +49,9 @@ internal sealed class PassLoop(
 
     /// <summary>Receives the changes that each pass published. It must be fast and not keep the list.</summary>
     public Action<IReadOnlyList<Change>>? RequestObserver { get; set; }
+
+    /// <summary>Makes the next pass request the missing resources again, without waiting for their retry.</summary>
+    public void RepeatMissing() => Interlocked.Exchange(ref _isRepetitionRequested, 1);
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -85,8 +91,13 @@ internal sealed class PassLoop(
         try
         {
             var observed = observer.Observe() with { Head = head };
+            var repeats = revision.IsValid && Interlocked.Exchange(ref _isRepetitionRequested, 0) == 1;
+            reconciler.Repeated = repeats ? tracker.Declared : null;
             if (await reconciler.PassAsync(revision, observed, cancellationToken) is { } plan)
             {
+                var now = time.GetUtcNow();
+                tracker.Declared = tracker.Declared?.Next(revision, plan, observed, now)
+                    ?? DeclaredResources.First(StoredSource.Find(tracker.Key, observed), revision, plan, observed, now);
                 _lastPlanned = PlannedRevision.AfterPass(reconciler, revision, plan, _lastPlanned);
                 _lastFailure = null;
             }

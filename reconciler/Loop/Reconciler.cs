@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Reconciler.EventClusters;
 using Microsoft.Extensions.Logging;
 
@@ -69,6 +70,9 @@ internal sealed class Reconciler(
     /// <summary>Whether the last pass withheld a deletion that was due.</summary>
     public bool HasWithheldDeletions { get; private set; }
 
+    /// <summary>The next passes request its missing resources even if they are not due; null for none.</summary>
+    public DeclaredResources? Repeated { get; set; }
+
     /// <returns>The plan; null if the revision is rejected.</returns>
     public async Task<Plan?> PassAsync(Revision revision, ObservedState observed, CancellationToken cancellationToken)
     {
@@ -94,7 +98,7 @@ internal sealed class Reconciler(
         var plan = Differences.Attribute(_plans.GetPlan(revision, observed), revision, observed);
         requests.Update(plan);
         _open.Update(plan, revision, observed);
-        var due = plan.Changes.Where(change => requests.IsDue(change) && !_open.IsRedundant(change)).ToList();
+        var due = plan.Changes.Where(IsDue).ToList();
         Unconfirmed = due.FindAll(_open.IsUnconfirmedDrift);
         due = [.. due.Except<Change>(Unconfirmed, ReferenceEqualityComparer.Instance)];
         if (WithholdsDeletions)
@@ -115,6 +119,10 @@ internal sealed class Reconciler(
         logger.PassEnded(plan.Changes.Length, due.Count, time.GetElapsedTime(started).TotalMilliseconds);
         return plan;
     }
+
+    private bool IsDue(Change change) =>
+        (requests.IsDue(change) && !_open.IsRedundant(change))
+        || (change.Blocked is null && Repeated?.IsMissing(change.Key) == true);
 
     /// <summary>Adds the span of a plan after it is complete, because most plans are idle and get none.</summary>
     private static void TracePlan(Plan plan, int due)

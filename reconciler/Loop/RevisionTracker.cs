@@ -4,6 +4,7 @@ using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Reconciler.Loop;
@@ -25,6 +26,7 @@ internal sealed class RevisionTracker(
     private volatile Revision? _current;
     private volatile Revision? _active;
     private volatile DesiredSourceException? _lastError;
+    private volatile DeclaredResources? _declared;
     private long _successfulPolls;
     private long _failedPolls;
     private long _startedPolls;
@@ -44,6 +46,13 @@ internal sealed class RevisionTracker(
     /// head, and after its signer is no longer allowed.
     /// </summary>
     public Revision? Active => _active;
+
+    /// <summary>What exists of the last planned revision; null before the first pass, which sets it.</summary>
+    public DeclaredResources? Declared
+    {
+        get => _declared;
+        set => _declared = value;
+    }
 
     /// <summary>The reason why the last poll failed; null if it succeeded.</summary>
     public DesiredSourceException? LastError => _lastError;

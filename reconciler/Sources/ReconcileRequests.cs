@@ -41,6 +41,7 @@ internal sealed class ReconcileRequests(
             return handled;
         if (_requiredPass is null)
         {
+            passes.RepeatMissing();
             _requiredPass = tracker.Changed.Version + 1;
             tracker.Changed.Raise();
         }

@@ -66,6 +66,7 @@ internal sealed class SourceStatusReporter(
         var report = CreateReport(tracker, passes.LastPlanned) with
         {
             IsSuspended = Suspension.IsInSpec(live) || (FindStored() is { } stored && Suspension.IsAnnotated(stored)),
+            Missing = passes.LastFailure is null && tracker.Active is not null ? tracker.Declared?.Missing : null,
             ReadAt = _readAt,
             HandledRequest = handled,
         };

@@ -218,6 +218,7 @@ public sealed class RecoveryTests(RealPlatform platform, ITestOutputHelper outpu
         var incident = DateTimeOffset.UtcNow;
         await KubectlAsync("delete", "namespace", Namespace, "--timeout=240s");
         LogStep("namespace and volumes deleted");
+        await AssertLossIsReportedAsync();
 
         var started = Stopwatch.GetTimestamp();
         await RunCliAsync(["suspend", .. Source]);
@@ -254,6 +255,19 @@ public sealed class RecoveryTests(RealPlatform platform, ITestOutputHelper outpu
         Assert.Equal(Deposits, clients.Received.Where(Deposits.Contains));
         await WaitForReadyAsync("kafkacluster/vault", "kafkauser/teller", "kafkabackup/vault");
     }
+
+    private Task AssertLossIsReportedAsync() =>
+        Eventually.TrueAsync(
+            async () =>
+                await InvokeCliAsync(["status", "-A"]) is { ExitCode: 1, Output: var text }
+                && text.Contains(
+                    $"ResourceDeleted in KafkaTopic/{Namespace}/{VaultManifests.TopicName}",
+                    StringComparison.Ordinal
+                )
+                && text.Contains($"namespace {Namespace} does not exist", StringComparison.Ordinal),
+            "status to name the lost topic",
+            TimeSpan.FromMinutes(2)
+        );
 
     private async Task AssertAuditLogAsync()
     {
@@ -385,12 +399,12 @@ public sealed class RecoveryTests(RealPlatform platform, ITestOutputHelper outpu
 
     private Task<string> KubectlAsync(params string[] arguments) => platform.Cluster.Kubectl.GetAsync(None, arguments);
 
-    private async Task RunCliAsync(string[] arguments)
+    private async Task RunCliAsync(string[] arguments) => (await InvokeCliAsync(arguments)).EnsureSuccess();
+
+    private Task<ToolRun> InvokeCliAsync(string[] arguments)
     {
         var environment = new Dictionary<string, string?> { ["KUBECONFIG"] = platform.Cluster.KubeconfigPath };
-        (
-            await ToolRun.RunAsync("dotnet", [Checkout.GetProgramPath("cli"), .. arguments], None, environment)
-        ).EnsureSuccess();
+        return ToolRun.RunAsync("dotnet", [Checkout.GetProgramPath("cli"), .. arguments], None, environment);
     }
 
     private async Task CreateBackupSecretsAsync()

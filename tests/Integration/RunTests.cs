@@ -121,12 +121,15 @@ public sealed class RunTests
         Assert.Contains("was rejected", reconcile.Output + reconcile.Error, StringComparison.Ordinal);
         Assert.Contains("RevisionRejected", (await CliAsync("status", "-A")).Output, StringComparison.Ordinal);
 
+        var repositoryStatus = await controlPlane.Kubectl.GetAsync(None, "get", "cm", "-n", "gitopskafka", "-oyaml");
+        Assert.Contains("gitopskafka.io/run-heartbeat: ", repositoryStatus, StringComparison.Ordinal);
         Assert.True(await ConfigMapOutlivesAnotherRunAsync(controlPlane), "the ConfigMap of a live process is kept");
 
         Assert.True(await run.StopAsync(None), run.Log);
         Assert.Equal(0, run.ExitCode);
         var left = await controlPlane.Kubectl.RunAsync(None, "get", "configmaps", "--namespace", "gitopskafka");
         Assert.DoesNotContain("gitopskafka-repository", left.EnsureSuccess().Output, StringComparison.Ordinal);
+        Assert.Contains("ReconcilerNotRunning", (await CliAsync("status", "-A")).Output, StringComparison.Ordinal);
         const string Labels = "--selector=gitopskafka.io/operator=true,app.kubernetes.io/managed-by=gitopskafka-cli";
         Assert.Equal("namespace/gitopskafka", await controlPlane.Kubectl.GetAsync(None, "get", "ns", Labels, "-oname"));
         await AssertOnlyAbandonedConfigMapsAreDeletedAsync(controlPlane);

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Sources;
 
@@ -111,4 +112,13 @@ public sealed record GitSourceStatus : ResourceStatus
 
     [Description("The result of the last request to reconcile this source immediately.")]
     public HandledRequest? LastHandledRequest { get; init; }
+
+    [Description(
+        "The resources that the active commit declares and that do not exist, in at most 100 groups. "
+            + "A resource that is still being created is not listed."
+    )]
+    public IReadOnlyList<MissingResources>? Missing { get; init; }
+
+    [Description("Number of all missing resources, including those that are not listed. Absent if there is none.")]
+    public int? MissingCount { get; init; }
 }

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Sources;
 
@@ -45,6 +46,9 @@ public static class OwnRepository
     private static bool IsComplete(Condition? condition) =>
         condition is { Type: not null, Status: not null, Reason: not null, Message: not null };
 
+    private static bool IsComplete(MissingResources? group) =>
+        group is { Namespace: not null, Kind: not null, Reason: not null, Names: not null };
+
     private static GitSourceStatus? ReadStatus(KubeObject configMap)
     {
         try
@@ -52,7 +56,9 @@ public static class OwnRepository
             var status = configMap.At("data", RepositoryConfigMap.StatusKey)?.GetString() is { } json
                 ? JsonSerializer.Deserialize<GitSourceStatus>(json, ResourceJson.Options)
                 : null;
-            return status?.Conditions?.All(IsComplete) == true ? status : null;
+            return status?.Conditions?.All(IsComplete) == true && (status.Missing ?? []).All(IsComplete)
+                ? status
+                : null;
         }
         catch (JsonException)
         {

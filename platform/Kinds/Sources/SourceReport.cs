@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Sources;
 
@@ -25,6 +26,9 @@ public sealed record SourceReport
 
     /// <summary>Whether the plan of <see cref="Active"/> has no changes left.</summary>
     public bool IsApplied { get; init; }
+
+    /// <summary>The resources of <see cref="Active"/> that do not exist; null if they could not be checked.</summary>
+    public ImmutableArray<MissingResources>? Missing { get; init; }
 
     public bool IsSuspended { get; init; }
 

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Status;
 
@@ -22,20 +24,42 @@ public static class SourceStatus
         if (report is { Latest: null, Error: null } && previous?.ObservedGeneration == generation)
             return previous;
         var health = HealthOf(report);
+        IReadOnlyList<Condition> earlier = previous?.Conditions ?? [];
+        var checks = Conditions.Next(earlier, CheckResources(report, earlier), [], generation, now);
         var next = new GitSourceStatus
         {
             ObservedGeneration = generation,
-            Conditions = Conditions.Next(previous?.Conditions ?? [], health, generation, now),
+            Conditions = [.. Conditions.Next(earlier, health, generation, now), .. checks],
             Commit = report.Active?.Commit.Sha ?? previous?.Commit,
             Head = report.Latest?.Commit.Sha ?? previous?.Head,
             AppliedCommit = report.IsApplied ? report.Active?.Commit.Sha : previous?.AppliedCommit,
             LastReadAt = report.ReadAt ?? previous?.LastReadAt,
             LastHandledRequest = report.HandledRequest ?? previous?.LastHandledRequest,
+            // The last result is kept, because the next process continues from it.
+            Missing = previous?.Missing,
+            MissingCount = previous?.MissingCount,
         };
+        if (report.Missing is { } missing)
+        {
+            // An empty list is omitted, so that an apply removes the field.
+            next = next with
+            {
+                Missing = missing.IsEmpty ? null : MissingResources.Truncate(missing),
+                MissingCount = missing.IsEmpty ? null : missing.Sum(group => group.Count),
+            };
+        }
+
         return
             previous is not null
             && previous.Conditions.SequenceEqual(next.Conditions)
-            && next == previous with { Conditions = next.Conditions, LastReadAt = next.LastReadAt }
+            && MissingResources.AreEqual(previous.Missing ?? [], next.Missing ?? [])
+            && next
+                == previous with
+                {
+                    Conditions = next.Conditions,
+                    LastReadAt = next.LastReadAt,
+                    Missing = next.Missing,
+                }
             ? previous
             : next;
     }
@@ -62,11 +86,31 @@ public static class SourceStatus
                 $"{first.Key}: "
                     + $"{first.Blocked!.Explanation}{(report.HeldByOtherSources.Length > 1 ? $" (and {Print.Count(report.HeldByOtherSources.Length - 1, "more resource")} that other sources own)" : "")}"
             ),
+            // A slow first creation is no reason to fail an installation that waits for the source.
+            { Missing: { } missing } when missing.Any(group => group.Reason == MissingResources.Deleted) =>
+                new Health.Retrying(MissingResources.ConditionReason, DescribeMissing(missing)),
             { Latest: { } revision } => new Health.Ready(
                 "RevisionInForce",
                 $"commit {revision.Commit.ShortSha} of {revision.Commit.Branch} is active"
             ),
         };
+
+    /// <summary>A source that has never been compared has no such condition.</summary>
+    private static ImmutableArray<CheckResult> CheckResources(SourceReport report, IReadOnlyList<Condition> earlier)
+    {
+        const string Type = MissingResources.ConditionType;
+        if (report.Missing is { IsEmpty: false } missing)
+            return [CheckResult.Unhealthy(Type, MissingResources.ConditionReason, DescribeMissing(missing))];
+        if (report is { Missing: not null, Error: null })
+            return [CheckResult.Healthy(Type, "ResourcesPresent", "no declared resource is lost or overdue")];
+        if (report.Missing is null && !earlier.Any(condition => condition.Type == Type))
+            return [];
+        return [CheckResult.Unknown(Type, "ResourcesUnknown", "the branch could not be compared with the cluster")];
+    }
+
+    /// <summary>The message has no names, because the console shows it to people who may not read them.</summary>
+    private static string DescribeMissing(ImmutableArray<MissingResources> missing) =>
+        $"Git declares {Print.Count(missing.Sum(group => group.Count), "resource")} that the cluster lacks";
 
     private static string DescribeRejection(Revision rejected, Revision? active) =>
         $"commit {rejected.Commit.ShortSha} was rejected: "

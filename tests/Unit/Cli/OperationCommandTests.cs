@@ -102,6 +102,34 @@ public sealed class OperationCommandTests : IAsyncLifetime, IDisposable
         Assert.Equal(0, JsonElement.Parse((await waiting).Output).GetProperty("pendingChanges").GetInt32());
     }
 
+    /// <summary>The simulated API server has no Namespace objects, as if the namespace had been deleted.</summary>
+    [Fact]
+    public async Task Deletion_that_was_reported_before_a_restart_fails_status_and_reconcile()
+    {
+        const string Reported = """
+            {"observedGeneration": 1, "conditions": [], "missingCount": 1, "missing": [{"namespace": "payments",
+             "kind": "KafkaTopic", "reason": "ResourceDeleted", "since": "2020-01-01T00:00:00Z",
+             "count": 1, "names": ["invoices"]}]}
+            """;
+        _fixture.PlatformRepository.Commit("main", ("invoices.yaml", Topic));
+        await StartWithOwnRepositoryAsync(Reported, "ResourcesMissing");
+
+        var status = await RunAsync("status", "-A");
+        var reconcile = await RunAsync("reconcile", "--wait");
+
+        Assert.Equal((1, 1), (status.Code, reconcile.Code));
+        Assert.Matches(@"ResourceDeleted in KafkaTopic/payments/invoices\n.*\n  since:   2020-01-01", status.Output);
+        Assert.Contains(
+            "missing: KafkaTopic/payments/invoices; namespace payments does not exist",
+            reconcile.Output,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(2, _fixture.Publisher.Events.OfType<PlatformEvent.ChangeRequested>().Count());
+
+        await _fixture.ApplyTopicAsync("invoices", "platform");
+        await UntilAsync(text => text.Contains("ResourcesPresent", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Reconcile_times_out_without_a_reconciler()
     {
@@ -203,7 +231,7 @@ public sealed class OperationCommandTests : IAsyncLifetime, IDisposable
         Assert.Contains(message, result.Error, StringComparison.Ordinal);
     }
 
-    private async Task StartWithOwnRepositoryAsync()
+    private async Task StartWithOwnRepositoryAsync(string? reported = null, string reason = "RevisionInForce")
     {
         var configMap = JsonNode.Parse(
             """
@@ -211,9 +239,11 @@ public sealed class OperationCommandTests : IAsyncLifetime, IDisposable
              "labels":{"gitopskafka.io/cluster":"repository.gitopskafka"}}}
             """
         )!;
+        if (reported is not null)
+            configMap["data"] = new JsonObject { ["name"] = "platform", ["status"] = reported };
         await _fixture.Api.ApplyAsync(KubeObject.Of(ResourceType.ConfigMaps, configMap), new("kubectl"), default);
         await _fixture.StartAsync();
-        await UntilAsync(status => status.Contains("RevisionInForce", StringComparison.Ordinal));
+        await UntilAsync(status => status.Contains(reason, StringComparison.Ordinal));
     }
 
     /// <summary>Waits until the status in the ConfigMap of the own repository matches.</summary>

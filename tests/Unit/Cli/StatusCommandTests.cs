@@ -239,6 +239,113 @@ public sealed class StatusCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Resources_of_a_deleted_namespace_are_named()
+    {
+        var missing = Condition(
+            "Ready",
+            "False",
+            "ResourcesMissing",
+            "Git declares 41 resources that the cluster lacks"
+        );
+        var source = Resource("GitSource/gitopskafka/platform", missing).ToNode();
+        source["status"]!["missingCount"] = 41;
+        source["status"]!["missing"] = JsonNode.Parse(
+            """
+            [{"namespace": "payments", "kind": "KafkaTopic", "reason": "ResourceDeleted",
+              "count": 41, "names": ["invoices"]}]
+            """
+        );
+        _cli.Kubernetes.Add(KubeObject.Of(ResourceKinds.Get("GitSource").Type, source));
+        const string Summary = "error ResourcesMissing GitSource/gitopskafka/platform";
+        const string Named = "error ResourceDeleted KafkaTopic/payments/invoices";
+        const string Rest = "error ResourceDeleted KafkaTopic/payments/*";
+
+        var all = await _cli.RunAsync("status", "-A", "-o", "json");
+
+        Assert.Equal(1, all.Code);
+        Assert.Equal([Summary, Named, Rest], Findings(all));
+        Assert.Matches("(?s)namespace payments does not exist.*disaster-recovery.*40 more", all.Output);
+        Assert.Equal([Summary, Named, Rest], await FindingsAsync("source/gitopskafka/platform"));
+        Assert.Equal([Named, Rest], await FindingsAsync("-n", "payments"));
+        Assert.Equal([Named], await FindingsAsync("topic/payments/invoices"));
+        Assert.Equal(
+            ["error NotFound KafkaTopic/payments/refunds", Rest],
+            await FindingsAsync("topic/payments/refunds")
+        );
+        Assert.Empty(await FindingsAsync("-n", "streaming"));
+        Assert.Empty(await FindingsAsync("topic/orders"));
+    }
+
+    [Fact]
+    public async Task Health_that_could_not_be_checked_is_one_finding()
+    {
+        Add(
+            "KafkaCluster/streaming/main",
+            Ready,
+            Condition("PartitionsHealthy", "Unknown", "KafkaUnreachable", "Kafka did not respond"),
+            Condition("DiskHealthy", "Unknown", "KafkaUnreachable", "Kafka did not respond")
+        );
+
+        Assert.Equal(["warning KafkaUnreachable KafkaCluster/streaming/main"], await FindingsAsync("-A"));
+        Assert.Equal(1, (await _cli.RunAsync("status", "topic/orders")).Code);
+    }
+
+    [Theory]
+    [InlineData("gitopskafka-reconciler", "ReconcilerNotRunning")]
+    [InlineData("gitopskafka-worker", "WorkerNotRunning")]
+    public async Task Status_is_unknown_a_minute_after_the_last_renewal_of_a_Lease(string name, string reason)
+    {
+        AddLease(name);
+        var whileRunning = await FindingsAsync("-A");
+        _cli.Time.Advance(TimeSpan.FromSeconds(61));
+
+        var topic = await _cli.RunAsync("status", "topic/orders");
+
+        Assert.Empty(whileRunning);
+        Assert.Equal([$"error {reason} GitSource/gitopskafka/*"], await FindingsAsync("-A"));
+        Assert.Equal([$"error {reason} GitSource/gitopskafka/*"], await FindingsAsync("-n", "streaming"));
+        Assert.Equal(1, topic.Code);
+        Assert.StartsWith("KafkaTopic/streaming/orders: unknown\n", topic.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Old_heartbeat_of_run_is_a_finding_until_an_installation_takes_over()
+    {
+        var configMap = JsonNode.Parse(
+            """
+            {"apiVersion": "v1", "kind": "ConfigMap", "data": {"name": "laptop"},
+             "metadata": {"namespace": "gitopskafka",
+             "name": "gitopskafka-repository", "labels": {"gitopskafka.io/cluster": "repository.gitopskafka"},
+             "annotations": {"gitopskafka.io/run-heartbeat": "2026-03-01T14:00:00Z"}}}
+            """
+        )!;
+        configMap["data"]!["status"] = $$"""{"observedGeneration": 1, "conditions": [{{Ready}}]}""";
+        _cli.Kubernetes.Add(KubeObject.Of(ResourceType.ConfigMaps, configMap));
+
+        var killed = await FindingsAsync("-A");
+        AddLease("gitopskafka-reconciler");
+        AddLease("gitopskafka-worker");
+
+        Assert.Equal(
+            ["error ReconcilerNotRunning GitSource/gitopskafka/*", "error WorkerNotRunning GitSource/gitopskafka/*"],
+            killed
+        );
+        Assert.Empty(await FindingsAsync("-A"));
+    }
+
+    [Fact]
+    public async Task Resources_from_Git_without_any_reconciler_are_a_finding()
+    {
+        using var cli = new CliHarness();
+        cli.Kubernetes.Add(Resource("KafkaCluster/streaming/main", Ready));
+
+        var result = await cli.RunAsync("status", "-A", "-o", "json");
+
+        Assert.Equal(1, result.Code);
+        Assert.Equal(["warning ReconcilerNotRunning GitSource/gitopskafka/platform"], Findings(result));
+    }
+
+    [Fact]
     public void Same_reason_has_a_remedy_for_each_section()
     {
         Assert.Equal("Rename the GitSource.", Remedies.Find("NameTaken", Remedies.Sources));
@@ -273,6 +380,21 @@ public sealed class StatusCommandTests : IDisposable
              "status":{"observedGeneration":2,"conditions":[{{string.Join(',', conditions)}}]} }
             """;
         return KubeObject.Of(key.Type, JsonElement.Parse(json));
+    }
+
+    private async Task<string[]> FindingsAsync(params string[] arguments) =>
+        Findings(await _cli.RunAsync(["status", .. arguments, "-o", "json"]));
+
+    private void AddLease(string name)
+    {
+        var lease = JsonNode.Parse(
+            $$"""
+            {"metadata": {"name": "{{name}}", "namespace": "gitopskafka",
+               "labels": {"app.kubernetes.io/name": "gitopskafka"} },
+             "spec": {"leaseDurationSeconds": 15, "renewTime": "2026-03-01T15:00:00.000000Z"} }
+            """
+        )!;
+        _cli.Kubernetes.Add(KubeObject.Of(ResourceType.Leases, lease));
     }
 
     private void Add(string name, params string[] conditions) => _cli.Kubernetes.Add(Resource(name, conditions));

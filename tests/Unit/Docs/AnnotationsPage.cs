@@ -157,6 +157,11 @@ internal static class AnnotationsPage
             "The host name and process ID of the `gitopskafka run` process that deletes the ConfigMap when it stops.",
         ],
         [
+            "gitopskafka.io/run-heartbeat",
+            "ConfigMap `gitopskafka-repository`",
+            "The last time at which `gitopskafka run` was running. It is renewed every 20 seconds.",
+        ],
+        [
             "gitopskafka.io/scaling",
             "KafkaCluster",
             "The lowest desired and the highest actual broker count, such as `3-5`, until partitions have "
@@ -223,6 +228,7 @@ internal static class AnnotationsPage
         ],
         ["gitopskafka-cli", "The annotation `gitopskafka.io/rebalance` when the CLI sets it."],
         ["gitopskafka-cli-reconcile", "The annotation `gitopskafka.io/reconcile-requested-at` when the CLI sets it."],
+        ["gitopskafka-cli-run", "The annotation `gitopskafka.io/run-heartbeat`."],
         ["gitopskafka-cli-suspend", "The annotation `gitopskafka.io/suspend` when the CLI sets it."],
         ["gitopskafka-setup", "The GitSource of a Helm release, and the label on its namespace."],
         ["gitopskafka-install", "The objects that `gitopskafka bootstrap` and `gitopskafka install` apply."],

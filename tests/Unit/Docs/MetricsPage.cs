@@ -74,6 +74,12 @@ internal static class MetricsPage
             "`namespace`, `source`, `channel` (`commit_status`, `notification`), "
             + "`result` (`delivered`, `failed`, `dropped`)",
         ["source.looks"] = "`namespace`, `source`",
+        ["source.missing.resources"] =
+            "`namespace`, `source`, `resource_namespace`, `kind`, "
+            + "`reason` (`ResourceDeleted`, `ResourceNotCreated`, or the reason of a block)",
+        ["source.unready.resources"] =
+            "`namespace`, `source`, `resource_namespace`, `kind`, "
+            + "`state` (`progressing`, `failing`, `unknown`, `terminating`)",
         ["source.ready"] = "`namespace`, `source`",
         ["source.resources"] = "`namespace`, `source`",
         ["webhook.duration"] = "`operation`, `webhook`",

@@ -96,6 +96,7 @@ internal static partial class ReasonScanner
         "ReadWriteOnce",
         "Reconciling",
         "RecoveryPointHealthy",
+        "ResourcesHealthy",
         "RestProxy",
         "RetryPending",
         "RollingUpdate",

@@ -99,6 +99,12 @@ internal static class ReasonsPage
             "Wait. GitOpsKafka retries until the restart has finished.",
         ],
         [
+            "ClusterUnreachable",
+            "`Ready` of a topic or a user is `Unknown`, because its cluster has been unreachable for 2 minutes.",
+            "Run `gitopskafka status` for the cluster. The condition returns to its last value "
+                + "when the cluster responds.",
+        ],
+        [
             "DeadlineExceeded",
             "The change made no progress before its deadline.",
             "The message names what the change was waiting for. Check that object. GitOpsKafka retries the change.",
@@ -465,6 +471,29 @@ internal static class ReasonsPage
                 + "another user.",
             "Check that `git clone` can read the URL, and run `git fsck`. For a local repository of another "
                 + "user, set `safe.directory`.",
+        ],
+        [
+            "ResourceDeleted",
+            "In `status.missing`: a declared resource was deleted outside Git, "
+                + "and has not been recreated for 10 seconds.",
+            "See [Troubleshooting](../troubleshooting.md#a-declared-resource-is-missing).",
+        ],
+        [
+            "ResourceNotCreated",
+            "In `status.missing`: a new resource has not been created, and no creation has completed for a minute.",
+            "Run `gitopskafka audit list --resource KIND/NAMESPACE/NAME` to see why. If the change is only open, check "
+                + "the worker and the event topic.",
+        ],
+        [
+            "ResourcesMissing",
+            "The active commit declares resources that do not exist.",
+            "Run `gitopskafka status -A`, or read `status.missing` of the source.",
+        ],
+        ["ResourcesPresent", "Every declared resource exists or is still being created.", "None."],
+        [
+            "ResourcesUnknown",
+            "The reconciler cannot read the branch, has no valid commit, or has failed to plan it.",
+            "Check the `Ready` condition and the log of the reconciler.",
         ],
         ["RevisionInForce", "The newest commit is active.", "None."],
         [

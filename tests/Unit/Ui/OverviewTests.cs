@@ -1,8 +1,11 @@
 using System.Net;
+using System.Text.Json.Nodes;
 using AngleSharp.Dom;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Undeclared;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
@@ -80,6 +83,64 @@ public sealed class OverviewTests : IAsyncLifetime
         Assert.Equal(reason.Explanation, page.QuerySelector(".attention-list dd")?.TextContent);
         Assert.StartsWith("Reduce it", page.QuerySelector(".remedy")?.TextContent, StringComparison.Ordinal);
         Assert.Empty(await ProblemsAsync());
+    }
+
+    [Fact]
+    public async Task Missing_resources_are_listed_for_their_readers_even_if_the_source_is_hidden()
+    {
+        await _host.ApplyAsync(
+            """
+            {"kind": "GitSource", "metadata": {"name": "platform", "namespace": "gitopskafka"}, "spec": {},
+             "status": {"missingCount": 42, "missing": [
+               {"namespace": "streaming", "kind": "KafkaTopic", "reason": "ResourceDeleted",
+                "count": 1, "names": ["orders.v1"]},
+               {"namespace": "payments", "kind": "KafkaTopic", "reason": "ResourceDeleted",
+                "count": 41, "names": ["invoices.v1"]}]}}
+            """
+        );
+
+        var overview = await _host.GetTextAsync("/");
+        _host.Viewer = Viewer.OfNamespaces("streaming");
+        var ofTenant = await _host.GetTextAsync("/") + await _host.GetTextAsync("/attention");
+
+        Assert.Matches("(?s)40 more resources are missing.*invoices.v1.*orders.v1", overview);
+        Assert.Equal([$"missing {HistoryLog.Orders}"], await ProblemsAsync());
+        Assert.DoesNotMatch("invoices|payments|more resources", ofTenant);
+        await ApplyAsync(HistoryLog.Orders, Ready);
+        Assert.Empty(await ProblemsAsync());
+    }
+
+    [Fact]
+    public async Task Unreachable_cluster_needs_attention_after_a_minute()
+    {
+        var cluster = ResourceKey.Parse("KafkaCluster/streaming/orders");
+        await ApplyAsync(cluster, Ready, "PartitionsHealthy Unknown KafkaUnreachable");
+
+        var early = await ProblemsAsync();
+        _host.Time.Advance(TimeSpan.FromSeconds(61));
+
+        Assert.Empty(early);
+        Assert.Equal([$"unhealthy {cluster}"], await ProblemsAsync());
+    }
+
+    [Fact]
+    public async Task Overview_does_not_claim_that_all_is_well_without_a_worker()
+    {
+        var lease = JsonNode.Parse(
+            """
+            {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease",
+             "spec": {"renewTime": "2026-03-01T11:00:00.000000Z"},
+             "metadata": {"name": "gitopskafka-worker", "namespace": "gitopskafka"}}
+            """
+        )!;
+        await _host.Kubernetes.ApplyAsync(KubeObject.Of(ResourceType.Leases, lease), new ApplyOptions("test"), default);
+        _index.ReportLive();
+
+        await _host.Services.GetRequiredService<ProcessMonitor>().CheckAsync(default);
+        var page = await _host.GetPageAsync("/");
+
+        Assert.Contains("No worker is running", page.Body!.TextContent, StringComparison.Ordinal);
+        Assert.Equal("No known problems", page.QuerySelector("#attention .empty-title")?.TextContent);
     }
 
     [Fact]

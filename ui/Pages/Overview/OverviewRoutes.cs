@@ -12,7 +12,7 @@ internal static class OverviewRoutes
 
     public static void AddOverviewPages(this IServiceCollection services)
     {
-        services.AddSingleton<AttentionScanner>();
+        services.AddSingleton<ProcessMonitor>().AddSingleton<AttentionScanner>();
         services.AddSingleton<AttentionQuery>();
         services.AddSingleton<OverviewQuery>();
         services.AddSingleton<SearchQuery>();

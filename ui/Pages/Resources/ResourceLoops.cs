@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Queries.Groups;
 using GitOpsKafka.Queries.KafkaState;
+using GitOpsKafka.Queries.Overview;
 using GitOpsKafka.Queries.Resources;
 using GitOpsKafka.Queries.Sla;
 using Microsoft.Extensions.Hosting;
@@ -13,6 +14,7 @@ internal sealed class ResourceLoops(
     KafkaStatePoller kafka,
     ConsumerGroups groups,
     SlaHistoryCache histories,
+    ProcessMonitor processes,
     LoopSupervisor supervisor
 ) : BackgroundService
 {
@@ -20,6 +22,7 @@ internal sealed class ResourceLoops(
         Task.WhenAll(
             supervisor.RunAsync("console-kafka-state", kafka.RunAsync, stoppingToken),
             supervisor.RunAsync("console-consumer-lag", groups.RunAsync, stoppingToken),
+            supervisor.RunAsync("console-processes", processes.RunAsync, stoppingToken),
             histories.RunAsync(stoppingToken),
             resources.PreloadAsync(stoppingToken)
         );

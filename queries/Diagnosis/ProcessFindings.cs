@@ -1,0 +1,106 @@
+using System.Globalization;
+using System.Text.Json;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Resources;
+
+namespace GitOpsKafka.Queries.Diagnosis;
+
+/// <summary>
+/// Finds the processes of an installation that have stopped. A stopped process cannot change its conditions to Unknown,
+/// so the reader checks the Leases that the process renews, or the heartbeat of <c>gitopskafka run</c>. Pure.
+/// </summary>
+public static class ProcessFindings
+{
+    public const string ReconcilerNotRunning = nameof(ReconcilerNotRunning);
+    public const string WorkerNotRunning = nameof(WorkerNotRunning);
+
+    internal const string ReconcilerLease = "gitopskafka-reconciler";
+    internal const string WorkerLease = "gitopskafka-worker";
+
+    /// <summary>Allows for a restart, and for a clock that differs from that of the nodes.</summary>
+    private static readonly TimeSpan MaxSilence = TimeSpan.FromMinutes(1);
+
+    public static bool IsAboutProcess(StatusFinding finding) =>
+        finding.Reason is ReconcilerNotRunning or WorkerNotRunning;
+
+    /// <param name="sources">The sources, of which only the repository of <c>run</c> has a heartbeat.</param>
+    internal static IEnumerable<StatusFinding> Of(
+        IReadOnlyCollection<KubeObject> leases,
+        IEnumerable<KubeObject> sources,
+        DateTimeOffset now
+    )
+    {
+        var signs = leases
+            .Where(lease => lease.Key.Name is ReconcilerLease or WorkerLease)
+            .Select(lease => new Sign(lease.Key.Namespace, lease.Key.Name, RenewedAt(lease), DurationOf(lease)))
+            .Concat(sources.SelectMany(HeartbeatsOf))
+            .Where(sign => sign.At is not null);
+        // An installation can leave its Leases to `run`, and `run` can leave its heartbeat to an installation.
+        return signs
+            .GroupBy(sign => (sign.Namespace, sign.Process))
+            .Select(process => process.MaxBy(sign => sign.At)!)
+            .Where(sign => now - sign.At > MaxSilence && now - sign.At > sign.Duration)
+            .OrderBy(sign => sign.Namespace, StringComparer.Ordinal)
+            .ThenBy(sign => sign.Process, StringComparer.Ordinal)
+            .Select(Describe);
+    }
+
+    /// <summary>Describes resources from Git for which neither a source nor a Lease exists.</summary>
+    internal static StatusFinding DescribeAbsence(ResourceKey source) =>
+        new(
+            source,
+            StatusLevel.Warning,
+            ReconcilerNotRunning,
+            "this source has applied resources, but no reconciler reports a source, so every status may be outdated"
+        )
+        {
+            Remedy = "Start 'gitopskafka run', or install GitOpsKafka.",
+        };
+
+    private static IEnumerable<Sign> HeartbeatsOf(KubeObject source)
+    {
+        var at = Parse(source.Annotation(MetadataKeys.RunHeartbeat));
+        return
+        [
+            new(source.Key.Namespace, ReconcilerLease, at, default),
+            new(source.Key.Namespace, WorkerLease, at, default),
+        ];
+    }
+
+    private static StatusFinding Describe(Sign sign)
+    {
+        var (reason, message) =
+            sign.Process == ReconcilerLease
+                ? (
+                    ReconcilerNotRunning,
+                    "no reconciler is running, so commits, drift and missing resources are not detected"
+                )
+                : (WorkerNotRunning, "no worker is running, so no change is applied and every status may be outdated");
+        return new StatusFinding(
+            ResourceKey.Of(LiveResources.SourceKind, sign.Namespace, "*"),
+            StatusLevel.Error,
+            reason,
+            message
+        )
+        {
+            Since = sign.At,
+            Remedy =
+                $"Run 'gitopskafka check -n {sign.Namespace}', or start 'gitopskafka run' again "
+                + "(docs/troubleshooting.md#the-reconciler-or-the-worker-is-not-running).",
+        };
+    }
+
+    private static DateTimeOffset? RenewedAt(KubeObject lease) => Parse(lease.At("spec", "renewTime")?.GetString());
+
+    private static TimeSpan DurationOf(KubeObject lease) =>
+        lease.At("spec", "leaseDurationSeconds") is { ValueKind: JsonValueKind.Number } seconds
+            ? TimeSpan.FromSeconds(seconds.GetInt32())
+            : TimeSpan.Zero;
+
+    private static DateTimeOffset? Parse(string? text) =>
+        DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var time) ? time : null;
+
+    /// <summary>The last sign of life of a process, which is identified by the name of its Lease.</summary>
+    private sealed record Sign(string Namespace, string Process, DateTimeOffset? At, TimeSpan Duration);
+}
