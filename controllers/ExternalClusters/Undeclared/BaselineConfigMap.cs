@@ -1,8 +1,8 @@
-using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Undeclared;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
@@ -22,19 +22,7 @@ internal static class BaselineConfigMap
     /// <summary>The key of the unpublished changes. Its value is empty if there are none.</summary>
     public const string PendingKey = "pending.v1";
 
-    /// <summary>The API server allows 1 MiB of data.</summary>
-    private const int MaxStoredLength = 1_000_000;
-
-    /// <summary>Limits the memory that a ConfigMap with highly compressed data can use.</summary>
-    private const int MaxJsonBytes = 32 << 20;
-
     private const int MaxServerNameLength = 200;
-
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
-    {
-        RespectNullableAnnotations = true,
-        RespectRequiredConstructorParameters = true,
-    };
 
     /// <summary>Returns the key, whose name is like <c>legacy.externalkafkacluster-baseline</c>.</summary>
     public static ObjectKey KeyOf(ObjectKey server)
@@ -59,34 +47,24 @@ internal static class BaselineConfigMap
     /// <returns>Null if the text is empty.</returns>
     /// <exception cref="InvalidDataException">The text is damaged.</exception>
     public static Baseline? ReadBaseline(string text) =>
-        Decode<Baseline>(text, baseline =>
+        CompressedJson.Decode<Baseline>(text, baseline =>
             baseline.Parts.Values.All(part => part is not null && part.Objects.Values.All(fields => fields is not null))
         );
 
     /// <exception cref="InvalidDataException">The text is damaged.</exception>
     public static List<UndeclaredChange> ReadPending(string text) =>
-        Decode<List<UndeclaredChange>>(text, changes =>
+        CompressedJson.Decode<List<UndeclaredChange>>(text, changes =>
             changes.TrueForAll(change => change is not null && change.Fields.All(entry => entry is not null))
         ) ?? [];
 
     /// <exception cref="InvalidDataException">The value is too large.</exception>
-    public static string Encode<T>(T value)
-    {
-        var json = JsonSerializer.SerializeToUtf8Bytes(value, Json);
-        if (json.Length > MaxJsonBytes)
-            throw TooLarge();
-
-        using var compressed = new MemoryStream();
-        using (var gzip = new GZipStream(compressed, CompressionLevel.Optimal, leaveOpen: true))
-            gzip.Write(json);
-        return Convert.ToBase64String(compressed.ToArray());
-    }
+    public static string Encode<T>(T value) => CompressedJson.Encode(value) ?? throw TooLarge();
 
     /// <param name="stored">The ConfigMap to replace, or null. The write fails if it was modified since.</param>
     /// <exception cref="InvalidDataException">The values are too large.</exception>
     public static KubeObject Render(KubeObject server, string baseline, string pending, KubeObject? stored)
     {
-        if (baseline.Length + pending.Length > MaxStoredLength)
+        if (baseline.Length + pending.Length > CompressedJson.MaxStoredLength)
             throw TooLarge();
 
         var key = KeyOf(server.Key);
@@ -120,38 +98,4 @@ internal static class BaselineConfigMap
         new(
             "the baseline does not fit into a ConfigMap; limit the names with spec.ownership or spec.undeclaredChanges"
         );
-
-    private static T? Decode<T>(string text, Func<T, bool> isValid)
-        where T : class
-    {
-        if (text.Length == 0)
-            return null;
-        try
-        {
-            return
-                JsonSerializer.Deserialize<T>(Decompress(Convert.FromBase64String(text)), Json) is { } value
-                && isValid(value)
-                ? value
-                : throw new InvalidDataException("the data has a null entry");
-        }
-        catch (Exception failure) when (failure is FormatException or JsonException)
-        {
-            throw new InvalidDataException("the data is not Base64 or not the expected JSON", failure);
-        }
-    }
-
-    private static byte[] Decompress(byte[] compressed)
-    {
-        using var gzip = new GZipStream(new MemoryStream(compressed), CompressionMode.Decompress);
-        using var json = new MemoryStream();
-        var buffer = new byte[16_384];
-        for (var count = gzip.Read(buffer); count > 0; count = gzip.Read(buffer))
-        {
-            json.Write(buffer, 0, count);
-            if (json.Length > MaxJsonBytes)
-                throw new InvalidDataException("the data is too large");
-        }
-
-        return json.ToArray();
-    }
 }
