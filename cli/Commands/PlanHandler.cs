@@ -2,8 +2,10 @@ using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Platform.Kinds.ExternalServices.Planning;
+using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -37,9 +39,16 @@ internal sealed class PlanHandler(CliServices services)
         );
         plan = ExternalPreview.Refine(plan, revision, observed);
         var notices = PlanNotices.Of(plan, revision, observed, unknown, previews) with { Notes = notes };
+        var retention = new MirrorRetention(plan, revision, observed);
         notices = notices with
         {
-            Warnings = [.. notices.Warnings, .. ExternalPreview.FindDeferredRisks(plan, revision, observed)],
+            Warnings =
+            [
+                .. notices.Warnings,
+                .. ExternalPreview.FindDeferredRisks(plan, revision, observed),
+                .. retention.FindWarnings(),
+            ],
+            Unchecked = [.. notices.Unchecked, .. retention.FindUnchecked()],
         };
         await PrintAsync(request, plan, revision, observed, notices, cancellationToken);
         foreach (var warning in notices.Notes.Concat(notices.Unknown).Concat(notices.Warnings))
@@ -241,6 +250,8 @@ internal sealed class PlanHandler(CliServices services)
         observed = await reader.AddViewsAsync(observed, cancellationToken);
         var draft = Planner.Preview(revision, observed, policy);
         observed = await reader.AddPreviewStateAsync(observed, draft, cancellationToken);
+        var mirrored = new MirrorRetention(draft, revision, observed).FindClusters().Except(reader.FailedServers);
+        observed = await MirrorRetentionReader.AddViewsAsync(kafka, mirrored, observed, OnFailure, cancellationToken);
         var plan = Planner.Preview(revision, observed, policy);
         var context = new PreviewContext(plan, observed, services.Time.GetUtcNow())
         {

@@ -16,6 +16,9 @@ public sealed class ViewReader(IEnumerable<KindObserver> observers, Action<Resou
     /// <summary>The desired resources. Their live servers are queried even if no live resource uses them yet.</summary>
     public IEnumerable<DesiredResource> Desired { get; init; } = [];
 
+    /// <summary>The servers whose query has failed.</summary>
+    public IReadOnlySet<ResourceKey> FailedServers => _failed;
+
     /// <summary>Adds the views of every server that responds.</summary>
     public async Task<ObservedState> AddViewsAsync(ObservedState observed, CancellationToken cancellationToken)
     {

@@ -65,8 +65,8 @@ public sealed partial class ModuleTests
         ("cli/Import/", [AnyModule]),
         // The coverage of deleted topics and the preview of restores in a plan.
         ("cli/Backups/", ["Backups"]),
-        // The risks that the mode of an external server adds to a plan.
-        ("cli/Commands/PlanHandler.cs", ["ExternalServices"]),
+        // The risks that the mode of an external server and the retention of a mirror add to a plan.
+        ("cli/Commands/PlanHandler.cs", ["ExternalServices", "Mirrors"]),
         // The commands that create and check the GitSource of an installation.
         ("cli/Install/", ["Sources"]),
         ("cli/Check/", ["Sources"]),

@@ -25,7 +25,7 @@ public static class MirrorSettings
     /// </summary>
     internal const int DefaultsVersion = 2;
 
-    private const string TopicDefaultsSetting = "use.defaults.from";
+    internal const string TopicDefaultsSetting = "use.defaults.from";
 
     private const string Package = "org.apache.kafka.connect.mirror";
 
@@ -85,6 +85,13 @@ public static class MirrorSettings
     /// the source's defaults for all settings or for none, and Kafka's 7 days must not replace an archive's retention.
     /// </summary>
     public static bool HasOwnTopicDefaults(KafkaCluster target) => TopicDefaultKeys.Any(target.Spec.Config.ContainsKey);
+
+    /// <summary>
+    /// Returns whether the mirror continues at the end of a partition whose position is out of range.
+    /// </summary>
+    public static bool ResetsToEnd(KafkaMirror mirror) =>
+        mirror.Spec.Config.TryGetValue("consumer.auto.offset.reset", out var reset)
+        && !reset.Text.Trim().Equals("earliest", StringComparison.OrdinalIgnoreCase);
 
     public static bool IsTunable(string key) => TunableKeys.Contains(key);
 

@@ -1,0 +1,173 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Mirrors;
+
+/// <summary>
+/// Compares the retention times of the topics of each mirror that a plan affects. Records keep their timestamps, so a
+/// target with a shorter retention deletes records that the source still has. Immutable.
+/// </summary>
+public sealed class MirrorRetention
+{
+    private const string RetentionKey = "retention.ms";
+    private const string PolicyKey = "cleanup.policy";
+
+    private static readonly long KafkaDefault = MillisecondsOf(
+        TopicDefaults.Of(new Dictionary<string, string>())
+    )!.Value;
+
+    private readonly Plan _plan;
+    private readonly Revision _revision;
+    private readonly ObservedState _observed;
+    private readonly LiveRelatedResources _live;
+    private readonly HashSet<ResourceKey> _changed;
+    private readonly HashSet<ResourceKey> _deleted;
+
+    public MirrorRetention(Plan plan, Revision revision, ObservedState observed)
+    {
+        _plan = plan;
+        _revision = revision;
+        _observed = observed;
+        _live = new LiveRelatedResources(observed);
+        var byDeletion = plan.Changes.ToLookup(
+            change => change.Operation == ChangeOperation.Delete,
+            change => change.Key
+        );
+        _changed = [.. byDeletion[false]];
+        _deleted = [.. byDeletion[true]];
+    }
+
+    /// <summary>Returns the live clusters whose <see cref="RetentionView"/> the comparison can use.</summary>
+    public IEnumerable<ResourceKey> FindClusters() =>
+        FindAffectedMirrors()
+            .SelectMany(affected => new[] { affected.Mirror.SourceKey, affected.Target })
+            .Distinct()
+            .Where(cluster => _live.Find(cluster) is not null);
+
+    /// <summary>Returns one sentence for each mirror that has a topic with a shorter retention in the target.</summary>
+    public IEnumerable<string> FindWarnings()
+    {
+        foreach (var (mirror, target) in FindAffectedMirrors())
+        {
+            var shorter = FindShorter(mirror, target).ToList();
+            if (shorter is not [var first, ..])
+                continue;
+            var others = shorter.Count > 1 ? $", and likewise for {Print.Count(shorter.Count - 1, "other topic")}" : "";
+            yield return $"{mirror.Key}: the retention of topic {first.Topic} is {Format(first.Target)} in the target "
+                + $"but {Format(first.Source)} in the source{others}; the target deletes older records as soon as they "
+                + $"are copied, so set {RetentionKey} in a KafkaTopic of the target";
+        }
+    }
+
+    /// <summary>Returns one sentence for each new mirror whose source was not queried.</summary>
+    public IEnumerable<string> FindUnchecked() =>
+        from change in _plan.Changes
+        where change.Operation == ChangeOperation.Create
+        let mirror = change.Desired?.Value as KafkaMirror
+        where mirror is not null && !_observed.ViewsOf<RetentionView>().ContainsKey(mirror.SourceKey)
+        where mirror!.SourceKey.Kind != KafkaCluster.KindName || _live.Find(mirror.SourceKey) is not null
+        select $"{mirror!.SourceKey} may have topics with a longer retention than the target of {mirror.Key}";
+
+    /// <summary>Returns whether the configuration of a topic determines its retention without the defaults.</summary>
+    public static bool IsOwn(IReadOnlyDictionary<string, string> config) => MillisecondsOf(config) is not null;
+
+    private static string Format(long milliseconds) =>
+        milliseconds == TopicRetention.Unlimited ? "unlimited" : Print.Duration(milliseconds);
+
+    /// <returns>Null if the configuration does not determine the retention.</returns>
+    private static long? MillisecondsOf(IReadOnlyDictionary<string, string> config)
+    {
+        if (SettingComparison.Items(config, PolicyKey) is { } policy && !policy.Contains("delete"))
+            return TopicRetention.Unlimited;
+        if (SettingComparison.Limit(config, RetentionKey) is not { } limit)
+            return null;
+        return limit >= TopicRetention.MaxMilliseconds ? TopicRetention.Unlimited : (long)limit;
+    }
+
+    private IEnumerable<(KafkaMirror Mirror, ResourceKey Target)> FindAffectedMirrors()
+    {
+        foreach (var mirror in All<KafkaMirror>())
+        {
+            if (Find(mirror.ConnectKey) is not KafkaConnect { Spec.ClusterRef: { } reference })
+                continue;
+            var target = ResourceKey.Of(KafkaCluster.KindName, mirror.Metadata.Namespace, reference.Name);
+            var changesTopic = _plan.Changes.Any(change =>
+                change.Desired?.Value is KafkaTopic topic
+                && (topic.ClusterKey == target || topic.ClusterKey == mirror.SourceKey)
+            );
+            if (changesTopic || AffectsAllTopics(mirror, target))
+                yield return (mirror, target);
+        }
+    }
+
+    private bool AffectsAllTopics(KafkaMirror mirror, ResourceKey target) =>
+        _changed.Overlaps([mirror.Key, mirror.SourceKey, target]);
+
+    private IEnumerable<(string Topic, long Source, long Target)> FindShorter(KafkaMirror mirror, ResourceKey target)
+    {
+        var source = RetentionIn(mirror.SourceKey);
+        var existing = RetentionIn(target);
+        var selection = MirrorSelection.TopicsOf(mirror, new MirrorConnection { Target = target.Name });
+        foreach (var (topic, inSource) in source.OrderBy(entry => entry.Key, StringComparer.Ordinal))
+        {
+            var inTarget = existing.GetValueOrDefault(MirrorSelection.TargetNameOf(mirror, topic));
+            var isAffected = AffectsAllTopics(mirror, target) || inSource.IsChanged || inTarget?.IsChanged == true;
+            if (!isAffected || !selection.Matches(topic))
+                continue;
+            var retention = inTarget?.Milliseconds ?? PredictRetention(mirror, inSource, target);
+            if (retention < inSource.Milliseconds)
+                yield return (topic, inSource.Milliseconds, retention.Value);
+        }
+    }
+
+    /// <summary>
+    /// Returns the retention of a topic that MirrorMaker creates. It copies what the topic itself sets.
+    /// </summary>
+    private long? PredictRetention(KafkaMirror mirror, TopicRetention inSource, ResourceKey target)
+    {
+        var config = SettingComparison.ConfigOf(mirror.Spec.Config);
+        var copiesDefaults = SettingComparison.Has(config, MirrorSettings.TopicDefaultsSetting, "source");
+        return inSource.IsOwn || (copiesDefaults && inSource.Milliseconds == KafkaDefault)
+            ? inSource.Milliseconds
+            : MillisecondsOf(DefaultsOf(target));
+    }
+
+    /// <summary>Returns the retention after the plan. What Kafka reports applies unless the plan changes it.</summary>
+    private Dictionary<string, TopicRetention> RetentionIn(ResourceKey cluster)
+    {
+        var view = _observed.ViewsOf<RetentionView>().GetValueOrDefault(cluster);
+        var topics = view?.Topics.ToDictionary(StringComparer.Ordinal) ?? new(StringComparer.Ordinal);
+        var defaults = DefaultsOf(cluster);
+        foreach (var topic in All<KafkaTopic>().Where(topic => topic.ClusterKey == cluster))
+        {
+            var isChanged = _changed.Contains(topic.Key);
+            if (!isChanged && !_changed.Contains(cluster) && topics.ContainsKey(topic.TopicName))
+                continue;
+            var own = SettingComparison.ConfigOf(topic.Spec.Config);
+            var effective = own.UnionBy(defaults, setting => setting.Key).ToDictionary(StringComparer.Ordinal);
+            if (MillisecondsOf(effective) is { } milliseconds)
+                topics[topic.TopicName] = new TopicRetention(milliseconds, IsOwn(own)) { IsChanged = isChanged };
+        }
+
+        return topics;
+    }
+
+    /// <summary>The defaults of an external cluster are unknown.</summary>
+    private Dictionary<string, string> DefaultsOf(ResourceKey cluster) =>
+        Find(cluster) is KafkaCluster managed ? TopicDefaults.Of(SettingComparison.ConfigOf(managed.Spec.Config)) : [];
+
+    private Resource? Find(ResourceKey key) => _revision.Resources.GetValueOrDefault(key)?.Value ?? _live.Find(key);
+
+    private IEnumerable<T> All<T>()
+        where T : Resource =>
+        _revision
+            .Resources.Values.Select(desired => desired.Value)
+            .OfType<T>()
+            .UnionBy(_live.InAllNamespaces(typeof(T).Name).OfType<T>(), resource => resource.Key)
+            .Where(resource => !_deleted.Contains(resource.Key));
+}
