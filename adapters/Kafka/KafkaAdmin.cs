@@ -317,6 +317,11 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         CancellationToken cancellationToken
     ) => _offsets.FindNextRecordsAsync(ranges, cancellationToken);
 
+    public Task<IReadOnlyDictionary<string, string>> DescribeTopicIdsAsync(
+        IReadOnlyCollection<string> topics,
+        CancellationToken cancellationToken
+    ) => _offsets.DescribeTopicIdsAsync(topics, cancellationToken);
+
     public Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken

@@ -3,10 +3,13 @@ using System.Globalization;
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka;
 
-/// <summary>Reads the offsets of partitions from their leaders, and the retention of topics. Thread-safe.</summary>
+/// <summary>
+/// Reads the offsets of partitions from their leaders, and the IDs and retention of topics. Thread-safe.
+/// </summary>
 internal sealed class KafkaOffsets(KafkaMetadata metadata, BrokerCalls calls)
 {
     private const int PartitionsPerRequest = 5000;
@@ -36,6 +39,24 @@ internal sealed class KafkaOffsets(KafkaMetadata metadata, BrokerCalls calls)
         IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
         CancellationToken cancellationToken
     ) => new NextRecordFinder(metadata, calls).FindAsync(ranges, cancellationToken);
+
+    public async Task<IReadOnlyDictionary<string, string>> DescribeTopicIdsAsync(
+        IReadOnlyCollection<string> topics,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var cluster = await metadata.RequestAsync(Records.TopicIdsMessage.Create(topics), cancellationToken);
+            return cluster
+                .Topics.Values.Where(topic => topic.Id != Guid.Empty)
+                .ToDictionary(topic => topic.Name, topic => $"{topic.Id:N}", StringComparer.Ordinal);
+        }
+        catch (KafkaAdminException failure) when (failure.InnerException is UnsupportedApiVersionException)
+        {
+            return ImmutableDictionary<string, string>.Empty; // The brokers are older than Kafka 3.1.
+        }
+    }
 
     public async Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,

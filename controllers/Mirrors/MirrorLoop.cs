@@ -16,6 +16,8 @@ internal sealed class MirrorLoop(
     WorkerAssignment assignment,
     MirrorMonitor monitor,
     MirrorProgressReader progress,
+    MirrorGapTracker gaps,
+    MirrorMetrics metrics,
     TimeProvider time
 ) : ILoop
 {
@@ -38,6 +40,8 @@ internal sealed class MirrorLoop(
 
                 var owned = caches.Of(MirrorKind.Instance.Type).Snapshot.Values.Where(IsMonitored).ToList();
                 progress.Retain(owned.Select(live => live.Uid));
+                gaps.Retain(owned.Select(live => live.Uid));
+                metrics.Set(owned);
                 foreach (var live in owned.Where(live => !passes.ContainsKey(live.Uid)))
                     passes[live.Uid] = monitor.ReconcileAsync(live, cancellationToken);
                 await Task.Delay(Interval, time, cancellationToken);

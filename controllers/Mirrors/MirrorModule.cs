@@ -12,6 +12,8 @@ internal static class MirrorModule
             .AddSingleton<MirrorConnectionReader>()
             .AddSingleton<MirrorSecretWriter>()
             .AddSingleton<MirrorProgressReader>()
+            .AddSingleton<MirrorGapTracker>()
+            .AddSingleton<MirrorMetrics>()
             .AddSingleton<MirrorMonitor>()
             .AddSingleton<MirrorRemover>()
             .AddLoop<MirrorLoop>()

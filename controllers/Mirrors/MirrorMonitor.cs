@@ -11,12 +11,13 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Controllers.Mirrors;
 
 /// <summary>
-/// Keeps the Secret of a mirror current, restarts its failed connectors, and reports their state and the lag. Not
-/// thread-safe for the same mirror.
+/// Keeps the Secret of a mirror current, restarts its failed connectors, and reports their state, the lag and the gaps.
+/// Not thread-safe for the same mirror.
 /// </summary>
 internal sealed class MirrorMonitor(
     MirrorSecretWriter secrets,
     MirrorProgressReader progress,
+    MirrorGapTracker gaps,
     IConnectApiProvider connects,
     ConnectorMonitor connectors,
     UncachedObserver observer,
@@ -26,6 +27,7 @@ internal sealed class MirrorMonitor(
 )
 {
     private readonly MessageDeduplicator _failures = new(time);
+    private readonly MessageDeduplicator _unknownFailures = new(time);
 
     public async Task ReconcileAsync(KubeObject live, CancellationToken cancellationToken)
     {
@@ -40,6 +42,8 @@ internal sealed class MirrorMonitor(
             var observed = connection is null
                 ? new Observed<MirrorProgress>.Unknown(error!)
                 : await progress.ReadAsync(mirror, connection, cancellationToken);
+            var reading = (observed as Observed<MirrorProgress>.Known)?.Value.Reading;
+            var (found, doubt) = await gaps.UpdateAsync(mirror, connection, reading, cancellationToken);
 
             // Reading the lag can take long, and a change may have written the status in the meantime.
             var latest = await observer.GetLiveAsync(mirror.Key, cancellationToken);
@@ -49,10 +53,12 @@ internal sealed class MirrorMonitor(
             )
                 return;
             var status = MirrorStatus.Read(latest) with { Connection = connection, ConnectionError = error };
+            if (found is not null)
+                status = status.WithGaps(found);
             status = await SuperviseAsync(latest, mirror with { Status = status }, cancellationToken);
             await writer.WriteIfUnchangedAsync(
                 latest,
-                status.WithProgress(latest, observed, time.GetUtcNow()),
+                status.WithProgress(latest, observed, time.GetUtcNow(), doubt),
                 cancellationToken
             );
             _failures.Clear(live);
@@ -61,6 +67,24 @@ internal sealed class MirrorMonitor(
         {
             if (_failures.IsNew(live, failure.Message))
                 logger.StatusUpdateFailed(failure, $"{mirror.Key}");
+            if (!failure.IsConflict)
+                await ReportUnknownAsync(live, failure.Message, cancellationToken);
+        }
+    }
+
+    /// <summary>Replaces the lag of an earlier check, on which a user could otherwise base a cutover.</summary>
+    private async Task ReportUnknownAsync(KubeObject live, string cause, CancellationToken cancellationToken)
+    {
+        var unknown = new Observed<MirrorProgress>.Unknown($"failed to check the mirror: {cause}");
+        try
+        {
+            var status = MirrorStatus.Read(live).WithProgress(live, unknown, time.GetUtcNow());
+            await writer.WriteIfUnchangedAsync(live, status, cancellationToken);
+        }
+        catch (KubernetesApiException failure)
+        {
+            if (_unknownFailures.IsNew(live, failure.Message))
+                logger.StatusUpdateFailed(failure, $"{ResourceKinds.ResourceOf(live.Key)}");
         }
     }
 

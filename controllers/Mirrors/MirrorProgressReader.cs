@@ -47,17 +47,19 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
         try
         {
             var connector = MirrorConnectors.SourceNameOf(mirror.Metadata.Name);
-            var stored = await connects.For(server).DescribeOffsetsAsync(connector, cancellationToken);
-            var positions = new MirrorPositions(mirror, stored);
+            var connect = connects.For(server);
+            var view = (await connect.DescribeConnectorsAsync(cancellationToken)).GetValueOrDefault(connector);
+            var positions = new MirrorPositions(
+                mirror,
+                await connect.DescribeOffsetsAsync(connector, cancellationToken)
+            );
 
             server = mirror.SourceKey;
             var partitions = await ListPartitionsAsync(mirror, connection, cancellationToken);
-            var unchanged = partitions.ToDictionary(partition => partition);
-            var inSource = await ReadOffsetsAsync(mirror, server, unchanged, cancellationToken);
-            var backlog = await _idle
-                .GetOrAdd(mirror.Metadata.Uid ?? "", _ => new IdlePartitions())
-                .TrimAsync(kafka.For(server), positions.BacklogIn(inSource), cancellationToken);
+            var topics = partitions.Select(partition => partition.Topic).ToHashSet(StringComparer.Ordinal);
+            var ids = await kafka.For(server).DescribeTopicIdsAsync(topics, cancellationToken);
 
+            // A PartitionReading needs the end of the target from before the source is read, and the groups from after.
             server = target;
             var renamed = partitions.ToDictionary(partition =>
                 partition with
@@ -65,13 +67,48 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
                     Topic = MirrorSelection.TargetNameOf(mirror, partition.Topic),
                 }
             );
+            var targetEnds = (await kafka.For(server).ListOffsetsAsync(renamed.Keys, cancellationToken)).ToDictionary(
+                range => renamed[range.Key],
+                range => Require(range.Value).End
+            );
+
+            server = mirror.SourceKey;
+            var unchanged = partitions.ToDictionary(partition => partition);
+            var inSource = await ReadOffsetsAsync(mirror, server, unchanged, cancellationToken);
+            var backlog = await _idle
+                .GetOrAdd(mirror.Metadata.Uid ?? "", _ => new IdlePartitions())
+                .TrimAsync(kafka.For(server), positions.BacklogIn(inSource), cancellationToken);
+            var laterIds = await kafka.For(server).DescribeTopicIdsAsync(topics, cancellationToken);
+            if (laterIds.Count != ids.Count || laterIds.Except(ids).Any())
+                throw new KafkaAdminException(isRejection: false, "a topic was deleted or created in the meantime");
+            var reading = new MirrorReading(
+                view is { IsSettled: true } ? view.TargetState : null,
+                MirrorSelection.TopicsOf(mirror, connection),
+                positions,
+                inSource.Partitions.ToDictionary(
+                    range => range.Key,
+                    range => new PartitionReading(
+                        positions.Of(range.Key),
+                        targetEnds.GetValueOrDefault(range.Key),
+                        range.Value,
+                        backlog[range.Key].Start,
+                        ids.GetValueOrDefault(range.Key.Topic)
+                    )
+                )
+            )
+            {
+                ResetsToEnd = MirrorSettings.ResetsToEnd(mirror),
+            };
+
+            server = target;
             var inTarget = await ReadOffsetsAsync(mirror, server, renamed, cancellationToken);
 
             server = mirror.SourceKey;
             var ahead = await _rewinds
                 .GetOrAdd(mirror.Metadata.Uid ?? "", _ => new GroupRewinds())
                 .FindAsync(kafka.For(server), positions, backlog, inSource, inTarget, cancellationToken);
-            return new Observed<MirrorProgress>.Known(MirrorProgress.Of(positions, backlog, inSource, inTarget, ahead));
+            var progress = MirrorProgress.Of(positions, backlog, inSource, inTarget, ahead);
+            return new Observed<MirrorProgress>.Known(progress with { Reading = reading });
         }
         catch (KafkaAdminException failure)
         {

@@ -44,6 +44,22 @@ tests:
               summary: 1 nodes of KafkaCluster streaming/orders are not ready
               description: The Ready condition shows what the nodes are waiting for.
 
+  - name: A mirror has a gap until it is accepted, and another has none
+    interval: 1m
+    input_series:
+      - {series: 'gitopskafka_mirror_gaps{namespace="streaming",mirror="legacy"}', values: '0x4 1x89 0x10'}
+      - {series: 'gitopskafka_mirror_gaps{namespace="streaming",mirror="standby"}', values: '0x100'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: KafkaMirrorGaps, exp_alerts: []}
+      - eval_time: 94m
+        alertname: KafkaMirrorGaps
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: streaming, mirror: legacy}
+            exp_annotations:
+              summary: KafkaMirror streaming/legacy has skipped or may have skipped records
+              description: The field status.gaps lists the offsets. Do not move producers to the target until you have restored the records or accepted the gaps.
+      - {eval_time: 95m, alertname: KafkaMirrorGaps, exp_alerts: []}
+
   - name: All brokers of one cluster are unreachable, and a new cluster is still starting
     interval: 1m
     input_series:

@@ -26,6 +26,8 @@ internal static class EventTypes
             [PlatformEvent.WriteStarted.TypeName] = typeof(PlatformEvent.WriteStarted),
             [PlatformEvent.WriteFinished.TypeName] = typeof(PlatformEvent.WriteFinished),
             [PlatformEvent.DiskLost.TypeName] = typeof(PlatformEvent.DiskLost),
+            [PlatformEvent.GapDetected.TypeName] = typeof(PlatformEvent.GapDetected),
+            [PlatformEvent.GapAccepted.TypeName] = typeof(PlatformEvent.GapAccepted),
             [PlatformEvent.CheckpointStored.TypeName] = typeof(PlatformEvent.CheckpointStored),
             [PlatformEvent.DrillFinished.TypeName] = typeof(PlatformEvent.DrillFinished),
             [PlatformEvent.RestoreStarted.TypeName] = typeof(PlatformEvent.RestoreStarted),

@@ -472,6 +472,56 @@ public abstract record PlatformEvent
         public override string EventId => $"{PreviousId}/{Id}/lost";
     }
 
+    /// <summary>A mirror has not copied a range of its source, or may not have copied it.</summary>
+    /// <param name="Topic">The name of the topic in the source.</param>
+    /// <param name="Partition">The number of the partition.</param>
+    /// <param name="FirstOffset">The first offset of the range.</param>
+    /// <param name="LastOffset">The last offset of the range.</param>
+    /// <param name="Reason">
+    /// <c>Skipped</c> if the range was not copied. With <c>Unverified</c>, <c>TopicRecreated</c>, <c>TopicDeleted</c>
+    /// or <c>LogTruncated</c>, the target may have its records.
+    /// </param>
+    /// <param name="DetectedAt">The time at which a worker detected the gap.</param>
+    public sealed record GapDetected(
+        ResourceKey Resource,
+        string Topic,
+        int Partition,
+        long FirstOffset,
+        long LastOffset,
+        string Reason,
+        DateTimeOffset DetectedAt
+    ) : PlatformEvent
+    {
+        public const string TypeName = "io.gitopskafka.gap.detected.v1";
+        public override string EventType => TypeName;
+        public override ResourceKey About => Resource;
+        public override string EventId =>
+            Planner.Hash([$"{Resource}", $"{Topic}/{Partition}/{FirstOffset}/{LastOffset}", Reason, $"{DetectedAt:O}"])
+            + "/gap";
+    }
+
+    /// <summary>A user accepted a gap of a mirror.</summary>
+    /// <param name="Topic">The name of the topic in the source.</param>
+    /// <param name="Partition">The number of the partition.</param>
+    /// <param name="FirstOffset">The first offset of the range.</param>
+    /// <param name="LastOffset">The last offset of the range.</param>
+    /// <param name="GapsId">The value of the annotation <c>gitopskafka.io/accept-gaps</c>.</param>
+    public sealed record GapAccepted(
+        ResourceKey Resource,
+        string Topic,
+        int Partition,
+        long FirstOffset,
+        long LastOffset,
+        string GapsId
+    ) : PlatformEvent
+    {
+        public const string TypeName = "io.gitopskafka.gap.accepted.v1";
+        public override string EventType => TypeName;
+        public override ResourceKey About => Resource;
+        public override string EventId =>
+            Planner.Hash([$"{Resource}", $"{Topic}/{Partition}/{FirstOffset}/{LastOffset}", GapsId]) + "/accepted";
+    }
+
     /// <summary>A backup stored a complete checkpoint, to which a restore can return.</summary>
     /// <param name="Checkpoint">The sequence number of the checkpoint in its storage location.</param>
     /// <param name="Time">The checkpoint covers the records that were committed before this time.</param>

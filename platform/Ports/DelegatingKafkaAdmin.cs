@@ -320,6 +320,16 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         CancellationToken cancellationToken
     ) => ReadAsync("find-records", admin => admin.FindNextRecordsAsync(ranges, cancellationToken), cancellationToken);
 
+    public virtual Task<IReadOnlyDictionary<string, string>> DescribeTopicIdsAsync(
+        IReadOnlyCollection<string> topics,
+        CancellationToken cancellationToken
+    ) =>
+        ReadAsync(
+            "describe-topic-ids",
+            admin => admin.DescribeTopicIdsAsync(topics, cancellationToken),
+            cancellationToken
+        );
+
     public virtual Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken

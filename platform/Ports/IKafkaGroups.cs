@@ -42,6 +42,15 @@ public interface IKafkaGroups
     );
 
     /// <summary>
+    /// Reads the IDs of topics, which change when a topic is recreated. A topic that does not exist is omitted, and so
+    /// are all topics of a cluster before Kafka 3.1.
+    /// </summary>
+    Task<IReadOnlyDictionary<string, string>> DescribeTopicIdsAsync(
+        IReadOnlyCollection<string> topics,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>
     /// Reads the effective <c>retention.ms</c> of topics. A topic that does not delete records by age is omitted.
     /// </summary>
     Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(

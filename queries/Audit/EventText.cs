@@ -110,6 +110,10 @@ public static class EventText
             PlatformEvent.WriteFinished write => $"{write.Description}: {DescribeResult(write.Result)}",
             PlatformEvent.DiskLost { Pvc: { } pvc } loss => $"{loss.Pod} lost its disk: PVC {pvc} was replaced",
             PlatformEvent.DiskLost loss => $"{loss.Pod} lost its disk: directory {loss.Id} replaced {loss.PreviousId}",
+            PlatformEvent.GapDetected gap =>
+                $"offsets {gap.FirstOffset} to {gap.LastOffset} of {gap.Topic}-{gap.Partition} [{gap.Reason}]",
+            PlatformEvent.GapAccepted gap =>
+                $"offsets {gap.FirstOffset} to {gap.LastOffset} of {gap.Topic}-{gap.Partition}, as {gap.GapsId}",
             PlatformEvent.CheckpointStored stored =>
                 $"checkpoint {stored.Checkpoint} at {Durations.FormatTime(stored.Time)}"
                     + (stored.Commit is { } sha ? $", commit {ShortId(sha)}" : "")
@@ -166,6 +170,7 @@ public static class EventText
             or PlatformEvent.RevisionRejected
             or PlatformEvent.TopicRecreated
             or PlatformEvent.DiskLost
+            or PlatformEvent.GapDetected
             or PlatformEvent.WriteFinished { Result: WriteResult.Rejected or WriteResult.Unknown }
             or PlatformEvent.DrillFinished
             or PlatformEvent.RestoreFinished

@@ -305,6 +305,17 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
             cancellationToken
         );
 
+    /// <summary>Returns no IDs, as Kafka did before 3.1.</summary>
+    public Task<IReadOnlyDictionary<string, string>> DescribeTopicIdsAsync(
+        IReadOnlyCollection<string> topics,
+        CancellationToken cancellationToken
+    ) =>
+        cluster.RespondAsync<IReadOnlyDictionary<string, string>>(
+            isWrite: false,
+            () => new Dictionary<string, string>(),
+            cancellationToken
+        );
+
     public Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken

@@ -163,6 +163,15 @@ groups:
           summary: The lag of some consumer groups of KafkaCluster {{ $labels.namespace }}/{{ $labels.cluster }} is not exported
           description: Lag alerts cannot fire for these groups. If gitopskafka_lag_groups counts dropped groups, raise spec.monitoring.consumerLag.maxSeries. Otherwise, check the PartitionsHealthy condition and the worker log.
 
+  - name: gitopskafka-mirrors
+    rules:
+      - alert: KafkaMirrorGaps
+        expr: max by (namespace, mirror) (gitopskafka_mirror_gaps) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: KafkaMirror {{ $labels.namespace }}/{{ $labels.mirror }} has skipped or may have skipped records
+          description: The field status.gaps lists the offsets. Do not move producers to the target until you have restored the records or accepted the gaps.
+
   # A backup whose pods do not run has no metrics. GitOpsKafkaResourcesNotReady reports it.
   - name: gitopskafka-backups
     rules:

@@ -35,6 +35,18 @@ public sealed record KafkaMirrorStatus : ResourceStatus
     [Description("Since when records have been waiting without a change of the position.")]
     public DateTimeOffset? WaitingSince { get; init; }
 
+    [Description("The minute in which the lag was last measured. It does not advance while no worker runs.")]
+    public DateTimeOffset? CheckedAt { get; init; }
+
+    [Description("Number of gaps that have not been accepted. Absent if there are none.")]
+    public int? GapCount { get; init; }
+
+    [Description("Up to 100 ranges of source offsets that were not copied, or may not have been copied.")]
+    public IReadOnlyList<MirrorGap> Gaps { get; init; } = [];
+
+    [Description("The value of the annotation gitopskafka.io/accept-gaps that accepts all current gaps.")]
+    public string? GapsId { get; init; }
+
     [Description("The 20 topics with the highest lag.")]
     public IReadOnlyList<MirroredTopic> Topics { get; init; } = [];
 

@@ -18,6 +18,8 @@ public static class MirrorChecks
 
     public const string GroupTypeUnsupported = nameof(GroupTypeUnsupported);
 
+    private const string RecordsUnverified = nameof(RecordsUnverified);
+
     private const string LogHint = "if this persists, check the ACLs of the mirror and the log of the Connect workers";
 
     /// <summary>Several times the default interval in which Kafka Connect stores the position of a connector.</summary>
@@ -33,10 +35,47 @@ public static class MirrorChecks
         [CheckRecords(progress, sinceProgress), CheckGroups(progress, wantsGroups)];
 
     /// <summary>
+    /// Replaces the result of <c>CaughtUp</c>, which must not be true unless every offset is accounted for.
+    /// </summary>
+    /// <param name="doubt">Why the gaps in the status may be incomplete. Null if they are complete.</param>
+    internal static ImmutableArray<CheckResult> WithGaps(
+        ImmutableArray<CheckResult> results,
+        KafkaMirrorStatus status,
+        string? doubt
+    ) => [.. results.Select(result => result.Type == CaughtUp ? CheckGaps(result, status, doubt) : result)];
+
+    /// <summary>
     /// Returns whether records are certainly waiting. In a source before Kafka 3.1, a transaction marker counts as lag,
     /// so a lag of one offset in a partition can be permanent.
     /// </summary>
     internal static bool HasBacklog(MirrorProgress progress) => progress.MaxPartitionLag > 1;
+
+    private static CheckResult CheckGaps(CheckResult lag, KafkaMirrorStatus status, string? doubt)
+    {
+        if (status.Gaps is not [var gap, ..])
+            return doubt is null || lag.Status != "True"
+                ? lag
+                : CheckResult.Unknown(CaughtUp, RecordsUnverified, doubt);
+
+        var range = MirrorGaps.Describe(gap);
+        var remedy =
+            $"check {Print.Count(status.GapCount ?? status.Gaps.Count, "range")} in status.gaps, and accept the loss "
+            + $"with the annotation {MirrorGaps.AcceptAnnotation}={status.GapsId}";
+        return gap.Reason switch
+        {
+            MirrorGapReason.Skipped => CheckResult.Unhealthy(
+                CaughtUp,
+                "RecordsSkipped",
+                $"the mirror has skipped {range}; {remedy}"
+            ),
+            MirrorGapReason.TopicRecreated => CheckResult.Unhealthy(
+                CaughtUp,
+                "SourceTopicRecreated",
+                $"the topic was recreated in the source, so the mirror may skip {range}; {remedy}"
+            ),
+            _ => CheckResult.Unknown(CaughtUp, RecordsUnverified, $"the target may lack {range}; {remedy}"),
+        };
+    }
 
     private static CheckResult CheckRecords(MirrorProgress progress, TimeSpan sinceProgress)
     {

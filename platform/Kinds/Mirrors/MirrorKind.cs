@@ -57,7 +57,8 @@ public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKin
 
     public override ImmutableArray<ResourceType> WatchedTypes => [];
 
-    public override ImmutableArray<string> AllowedAnnotations { get; } = [NodeAnnotations.RestartReason];
+    public override ImmutableArray<string> AllowedAnnotations { get; } =
+    [NodeAnnotations.RestartReason, MirrorGaps.AcceptAnnotation];
 
     /// <summary>Kafka Connect rejects the connectors until its workers mount the generated Secret.</summary>
     public override bool IsRetriedAfterParentRollout => true;

@@ -22,6 +22,9 @@ public sealed record MirrorProgress(
     /// <summary>The selected groups that the source lists, but does not let the worker describe.</summary>
     public IReadOnlyList<string> DeniedGroups { get; init; } = [];
 
+    /// <summary>The offsets from which gaps are detected. Null if they were not read.</summary>
+    public MirrorReading? Reading { get; init; }
+
     /// <param name="backlog">The offsets of each partition in the source that remain to be copied.</param>
     /// <param name="ahead">The groups whose offsets in the target may be beyond a record that they need.</param>
     public static MirrorProgress Of(

@@ -14,6 +14,7 @@ public static class MirrorStatus
 {
     private const int MaxTopics = 20;
     private const int MaxGroups = 100;
+    private const int MaxGaps = 100;
 
     /// <summary>Returns the status of a live resource, or an empty status if there is none.</summary>
     public static KafkaMirrorStatus Read(KubeObject? live) =>
@@ -67,18 +68,29 @@ public static class MirrorStatus
         };
     }
 
+    /// <summary>Reports the gaps that have not been accepted. <see cref="WithProgress"/> must follow.</summary>
+    public static KafkaMirrorStatus WithGaps(this KafkaMirrorStatus status, IReadOnlyList<MirrorGap> gaps) =>
+        status with
+        {
+            GapCount = gaps.Count == 0 ? null : gaps.Count,
+            Gaps = [.. gaps.OrderBy(gap => gap.Reason).Take(MaxGaps)],
+            GapsId = MirrorGaps.IdOf(gaps),
+        };
+
     /// <summary>Reports the lag and the groups. Unknown progress removes the figures, which would be stale.</summary>
+    /// <param name="doubt">Why the gaps in the status may be incomplete. Null if they are complete.</param>
     public static KafkaMirrorStatus WithProgress(
         this KafkaMirrorStatus status,
         KubeObject live,
         Observed<MirrorProgress> observed,
-        DateTimeOffset now
+        DateTimeOffset now,
+        string? doubt = null
     )
     {
         if (observed is not Observed<MirrorProgress>.Known { Value: var progress })
         {
             var unknown = MirrorChecks.Unknown(((Observed<MirrorProgress>.Unknown)observed).Reason);
-            return status.WithChecks(live, unknown, now) with { Lag = null, Topics = [], Groups = [] };
+            return status.WithChecks(live, unknown, doubt, now) with { Lag = null, Topics = [], Groups = [] };
         }
 
         DateTimeOffset? waitingSince = null;
@@ -89,8 +101,10 @@ public static class MirrorStatus
         }
 
         var wantsGroups = !ResourceJson.Read<KafkaMirror>(live.Json).Spec.Groups.Exclude.Contains("*");
-        return status.WithChecks(live, MirrorChecks.Of(progress, now - (waitingSince ?? now), wantsGroups), now) with
+        var checks = MirrorChecks.Of(progress, now - (waitingSince ?? now), wantsGroups);
+        return status.WithChecks(live, checks, doubt, now) with
         {
+            CheckedAt = DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds() / 60 * 60),
             Lag = progress.Lag,
             Position = progress.Position,
             WaitingSince = waitingSince,
@@ -104,6 +118,7 @@ public static class MirrorStatus
         this KafkaMirrorStatus status,
         KubeObject live,
         ImmutableArray<CheckResult> results,
+        string? doubt,
         DateTimeOffset now
     ) =>
         status with
@@ -113,7 +128,13 @@ public static class MirrorStatus
                 .. status.Conditions.Where(condition =>
                     !MirrorChecks.Types.Contains(condition.Type) && condition.Type != ReportedBlock.ConditionType
                 ),
-                .. Conditions.Next(status.Conditions, results, MirrorChecks.Types, live.Generation, now),
+                .. Conditions.Next(
+                    status.Conditions,
+                    MirrorChecks.WithGaps(results, status, doubt),
+                    MirrorChecks.Types,
+                    live.Generation,
+                    now
+                ),
             ],
         };
 

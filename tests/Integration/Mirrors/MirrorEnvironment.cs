@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -7,6 +8,7 @@ using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
@@ -31,7 +33,7 @@ namespace GitOpsKafka.Tests.Integration.Mirrors;
 /// A real Connect worker for the mirror <c>legacy</c> between two real brokers. The resources are in a simulated API
 /// server. The test decides when the monitor runs and when the kubelet updates the mounted Secret.
 /// </summary>
-internal sealed class MirrorEnvironment : IKafkaAdminProvider, IAsyncDisposable
+internal sealed class MirrorEnvironment : IKafkaAdminProvider, IEventPublisher, IAsyncDisposable
 {
     /// <summary>The in-cluster address of the target, which is replaced with the address of its broker.</summary>
     private const string TargetAddress = "payments-bootstrap.streaming.svc:9092";
@@ -67,6 +69,7 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IAsyncDisposable
         _worker = TestWorkerServices
             .Create(_api, this, TimeProvider.System)
             .AddSingleton<IConnectApiProvider>(_connect)
+            .AddSingleton<IEventPublisher>(this)
             .BuildServiceProvider();
     }
 
@@ -75,6 +78,8 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IAsyncDisposable
     public IKafkaAdmin TargetAdmin => _targetAdmin;
 
     public IConnectApi ConnectApi => _connect;
+
+    public ConcurrentQueue<PlatformEvent> Events { get; } = new();
 
     /// <summary>Returns a Kafka installation, or skips the test if there is none that includes MirrorMaker.</summary>
     public static KafkaDistribution RequireKafka(string version)
@@ -90,6 +95,36 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IAsyncDisposable
     }
 
     public IKafkaAdmin For(ResourceKey cluster) => cluster.Kind == KafkaCluster.KindName ? _targetAdmin : _sourceAdmin;
+
+    public Task PublishAsync(IReadOnlyList<PlatformEvent> events, CancellationToken cancellationToken)
+    {
+        foreach (var data in events)
+            Events.Enqueue(data);
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Discards what the monitor keeps in memory, as a restart of the worker does.</summary>
+    public void RestartMonitor()
+    {
+        _worker.GetRequiredService<MirrorProgressReader>().Retain([]);
+        _worker.GetRequiredService<MirrorGapTracker>().Retain([]);
+    }
+
+    public Task AnnotateMirrorAsync(string name, string value)
+    {
+        var patch = new JsonObject
+        {
+            ["apiVersion"] = Mirror.Type.ApiVersion,
+            ["kind"] = Mirror.Type.Kind,
+            ["metadata"] = new JsonObject
+            {
+                ["name"] = Mirror.Name,
+                ["namespace"] = Mirror.Namespace,
+                ["annotations"] = new JsonObject { [name] = value },
+            },
+        };
+        return _api.ApplyAsync(KubeObject.Of(Mirror.Type, patch), Kubectl, default);
+    }
 
     /// <summary>Creates the target cluster and the KafkaConnect, and starts the Connect worker.</summary>
     public async Task StartConnectAsync(string javaOptions = "")

@@ -11,6 +11,11 @@ internal static class AnnotationsPage
     private static readonly string[][] Requests =
     [
         [
+            "gitopskafka.io/accept-gaps",
+            "KafkaMirror",
+            "Accepts the current [gaps](../guides/mirroring.md#gaps). The value is that of `status.gapsId`.",
+        ],
+        [
             "gitopskafka.io/accept-schema-id-loss",
             "SchemaRegistry, ExternalSchemaRegistry",
             "Each new value accepts one [loss of schema IDs](../guides/schemas.md#lost-schema-ids).",

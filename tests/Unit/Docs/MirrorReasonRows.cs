@@ -5,10 +5,12 @@ internal static class MirrorReasonRows
 {
     private const string CheckAcls = "If this persists, check the mirror's ACLs and the log of the Connect workers.";
 
+    private const string AcceptGaps = "Restore the records, or [accept the gaps](../guides/mirroring.md#gaps).";
+
     public static readonly string[][] All =
     [
         ["AllGroupsSynced", "Every selected consumer group has its offsets in the target.", "None."],
-        ["AllRecordsCopied", "The lag is 0.", "None."],
+        ["AllRecordsCopied", "The lag is 0, and the mirror has no gaps.", "None."],
         [
             "ConnectionNotReady",
             "The source, a KafkaUser or a Secret cannot be used. The connectors keep their previous settings.",
@@ -51,6 +53,17 @@ internal static class MirrorReasonRows
             "NoTopicsSelected",
             "No topic in the source matches `spec.topics`.",
             "Check the patterns and the source's ACLs.",
+        ],
+        ["RecordsSkipped", "The mirror has not copied the offsets in `status.gaps`, and never will.", AcceptGaps],
+        [
+            "RecordsUnverified",
+            "The target may lack the offsets in `status.gaps`. Without gaps, the check is pending or has failed.",
+            $"Follow the message. {AcceptGaps}",
+        ],
+        [
+            "SourceTopicRecreated",
+            "A topic was recreated in the source, so the mirror may skip the offsets in `status.gaps`.",
+            AcceptGaps,
         ],
         ["TargetTopicMissing", "A topic or some of its partitions do not exist in the target yet.", CheckAcls],
         [

@@ -7,6 +7,7 @@ using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Clusters.Lag;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
+using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Sla;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Reconciler.Sources;
@@ -49,6 +50,7 @@ public sealed partial class AlertTests
         listener.Start();
         _ = new BusMetrics(meters);
         _ = new LoopSupervisor(meters, TimeProvider.System, NullLogger<LoopSupervisor>.Instance);
+        _ = new MirrorMetrics(meters);
         _ = new HealthMetrics(meters);
         _ = new SlaMetrics(meters, new ProbeRecorder(TimeProvider.System));
         _ = new CertificateMetrics(meters, TimeProvider.System);

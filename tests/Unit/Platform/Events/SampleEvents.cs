@@ -81,6 +81,8 @@ internal static class SampleEvents
             new PlatformEvent.WriteStarted(topic, "add-voter", "add voter 1001", "worker-0", Commit.Time),
             new PlatformEvent.WriteFinished(topic, "add-voter", "add voter 1001", Commit.Time, WriteResult.Applied),
             new PlatformEvent.DiskLost(topic, "orders-brokers-1", "data-0-orders-brokers-1", "uid-1", "uid-2"),
+            new PlatformEvent.GapDetected(topic, "orders.v1", 2, 100, 1099, "Skipped", Commit.Time),
+            new PlatformEvent.GapAccepted(topic, "orders.v1", 2, 100, 1099, "gaps-0123456789"),
             new PlatformEvent.CheckpointStored(topic, 7, Commit.Time, "ab12", Commit.Sha),
             new PlatformEvent.DrillFinished(topic, Commit.Time, 7, 1000, 1500, null, null),
             new PlatformEvent.RestoreStarted(topic, "uid-1", 7, "ab12", 2, 1000),

@@ -118,6 +118,40 @@ public sealed class MirrorProgressTests
         Assert.All(status.Conditions, condition => Assert.Equal("Unknown", condition.Status));
     }
 
+    [Theory]
+    [InlineData(MirrorGapReason.Skipped, "False", "RecordsSkipped")]
+    [InlineData(MirrorGapReason.TopicRecreated, "False", "SourceTopicRecreated")]
+    [InlineData(MirrorGapReason.Unverified, "Unknown", "RecordsUnverified")]
+    public void Mirror_with_a_gap_is_not_caught_up(MirrorGapReason cause, string expected, string reason)
+    {
+        var gap = new MirrorGap
+        {
+            Topic = "orders.v1",
+            FirstOffset = 5,
+            LastOffset = 9,
+            Reason = cause,
+        };
+        var others = Enumerable.Repeat(gap with { Partition = 1, Reason = MirrorGapReason.Unverified }, 100);
+        MirrorGap[] gaps = cause == MirrorGapReason.Unverified ? [gap, .. others] : [.. others, gap];
+
+        var status = Report(new KafkaMirrorStatus().WithGaps(gaps), Progress(9, Cluster(0, 10), Cluster(0, 5)), Now);
+
+        var condition = status.Conditions.Single(each => each.Type == MirrorChecks.CaughtUp);
+        Assert.Equal((expected, reason), (condition.Status, condition.Reason));
+        Assert.Contains("offsets 5 to 9 of orders.v1-0; check 101 ranges", condition.Message, StringComparison.Ordinal);
+        Assert.EndsWith($"accept-gaps={status.GapsId}", condition.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Mirror_is_not_caught_up_while_its_gaps_may_be_incomplete()
+    {
+        var progress = new Observed<MirrorProgress>.Known(Progress(9, Cluster(0, 10), Cluster(0, 10)));
+
+        var status = new KafkaMirrorStatus().WithProgress(MirrorPlanningTests.Mirror.Manifest, progress, Now, "doubt");
+
+        Assert.Equal("RecordsUnverified", Reason(status, MirrorChecks.CaughtUp));
+    }
+
     private static KafkaMirrorStatus Report(KafkaMirrorStatus status, MirrorProgress progress, DateTimeOffset now) =>
         status.WithProgress(MirrorPlanningTests.Mirror.Manifest, new Observed<MirrorProgress>.Known(progress), now);
 

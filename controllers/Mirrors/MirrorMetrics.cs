@@ -1,0 +1,32 @@
+using System.Diagnostics.Metrics;
+using GitOpsKafka.Platform.Kinds.Mirrors;
+using GitOpsKafka.Platform.Objects;
+
+namespace GitOpsKafka.Controllers.Mirrors;
+
+/// <summary>Exports the number of gaps that the status of each mirror of this worker reports. Thread-safe.</summary>
+internal sealed class MirrorMetrics
+{
+    public const string Name = "GitOpsKafka.Mirrors";
+
+    private volatile IReadOnlyList<KubeObject> _mirrors = [];
+
+    public MirrorMetrics(IMeterFactory meters) =>
+        meters
+            .Create(Name)
+            .CreateObservableGauge(
+                "gitopskafka.mirror.gaps",
+                Measure,
+                "{gap}",
+                "Offset ranges that a mirror has skipped or may have skipped, and that have not been accepted"
+            );
+
+    public void Set(IReadOnlyList<KubeObject> mirrors) => _mirrors = mirrors;
+
+    private IEnumerable<Measurement<int>> Measure() =>
+        _mirrors.Select(live => new Measurement<int>(
+            MirrorStatus.Read(live).GapCount ?? 0,
+            new("namespace", live.Key.Namespace),
+            new("mirror", live.Key.Name)
+        ));
+}

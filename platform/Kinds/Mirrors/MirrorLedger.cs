@@ -1,0 +1,146 @@
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Mirrors;
+
+/// <summary>
+/// Records how far each partition of a mirror is accounted for, and the gaps that have not been accepted. A worker
+/// stores it as JSON, so it also finds what happened while no worker ran. Immutable. See decision 0062.
+/// </summary>
+public sealed record MirrorLedger
+{
+    /// <summary>The KafkaConnect and the source alias, to which the positions belong.</summary>
+    public string Scope { get; init; } = "";
+
+    public string? SourceClusterId { get; init; }
+
+    /// <summary>The topics that the mirror selected at the last check.</summary>
+    public NameSelection Topics { get; init; } = new();
+
+    public IReadOnlyList<LedgerRow> Partitions { get; init; } = [];
+
+    public IReadOnlyList<MirrorGap> Gaps { get; init; } = [];
+
+    /// <summary>What the audit log may not have yet, in order.</summary>
+    public IReadOnlyList<GapNotice> Unpublished { get; init; } = [];
+
+    /// <summary>
+    /// Returns the stored ledger if it belongs to the mirror's positions. Otherwise returns a new ledger, which keeps
+    /// the gaps that the status lists.
+    /// </summary>
+    public static MirrorLedger For(KafkaMirror mirror, string? sourceClusterId, MirrorLedger? stored)
+    {
+        var scope = $"{mirror.Spec.ConnectRef.Name}/{mirror.SourceAlias}";
+        var clusterId = sourceClusterId ?? stored?.SourceClusterId;
+        var ledger =
+            stored is not null && stored.Scope == scope && (stored.SourceClusterId ?? clusterId) == clusterId
+                ? stored
+                : new MirrorLedger { Scope = scope, Gaps = mirror.Status?.Gaps ?? [] };
+        return ledger with { SourceClusterId = clusterId };
+    }
+
+    /// <summary>Removes the gaps if the value of the annotation is their ID.</summary>
+    public MirrorLedger Accept(string? id) =>
+        id is null || id != MirrorGaps.IdOf(Gaps)
+            ? this
+            : this with
+            {
+                Gaps = [],
+                Unpublished = [.. Unpublished, .. Gaps.Select(gap => new GapNotice(gap, id))],
+            };
+
+    /// <summary>
+    /// Returns the ranges of the source whose number of records can show that the mirror has skipped.
+    /// </summary>
+    public Dictionary<PartitionId, OffsetRange> FindRangesToCount(MirrorReading reading)
+    {
+        var ranges = new Dictionary<PartitionId, OffsetRange>();
+        foreach (var (partition, entry) in Partitions)
+        {
+            if (
+                reading.Partitions.GetValueOrDefault(partition) is { } now
+                && entry.Next < now.Source.Start
+                && now.Source.Start < now.Position
+                && now.Position <= now.Source.End
+                && now.TargetEnd - entry.TargetMin <= now.Position - now.Source.Start
+            )
+                ranges[partition] = new OffsetRange(now.Source.Start, now.Position);
+        }
+
+        return ranges;
+    }
+
+    /// <summary>Accounts for the offsets since the last check.</summary>
+    /// <param name="overdue">The pending partitions that must not wait any longer for a position.</param>
+    /// <returns>The next ledger, and the partitions that wait for a position.</returns>
+    public (MirrorLedger Ledger, List<PartitionId> Pending) Check(
+        MirrorReading reading,
+        IReadOnlySet<PartitionId> overdue,
+        DateTimeOffset now
+    )
+    {
+        var entries = Partitions.ToDictionary(row => row.Partition, row => row.Entry);
+        var partitions = reading
+            .Partitions.Keys.Union(entries.Keys.Where(partition => reading.Topics.Matches(partition.Topic)))
+            .OrderBy(partition => partition.Topic, StringComparer.Ordinal)
+            .ThenBy(partition => partition.Number);
+        var rows = new List<LedgerRow>();
+        var found = new List<MirrorGap>();
+        var pending = new List<PartitionId>();
+        foreach (var partition in partitions)
+        {
+            var check = new PartitionCheck(reading.State, reading.ResetsToEnd, overdue.Contains(partition));
+            var entry = entries.GetValueOrDefault(partition);
+            var isNew = entry is null && entries.Count > 0 && Topics.Matches(partition.Topic);
+            var next = reading.Partitions.TryGetValue(partition, out var current)
+                ? check.Check(entry, current, isNew)
+                : check.CheckMissing(entry!, reading.Positions.Of(partition));
+            rows.Add(new LedgerRow(partition, next));
+            if (check.IsPending)
+                pending.Add(partition);
+            found.AddRange(
+                check.Gaps.Select(gap => new MirrorGap
+                {
+                    Topic = partition.Topic,
+                    Partition = partition.Number,
+                    FirstOffset = gap.From,
+                    LastOffset = gap.To - 1,
+                    Reason = gap.Reason,
+                    DetectedAt = DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds()),
+                })
+            );
+        }
+
+        var ledger = this with
+        {
+            Topics = reading.Topics,
+            Partitions = rows,
+            Gaps = MirrorGaps.Append(Gaps, found),
+            Unpublished = [.. Unpublished, .. found.Select(gap => new GapNotice(gap, null))],
+        };
+        return (ledger, pending);
+    }
+}
+
+/// <summary>The entry of one partition in a <see cref="MirrorLedger"/>. Immutable.</summary>
+public sealed record LedgerRow(PartitionId Partition, LedgerEntry Entry);
+
+/// <summary>A gap that was detected or accepted. Immutable.</summary>
+/// <param name="AcceptedAs">The value of the annotation that accepted the gap. Null if the gap was detected.</param>
+public sealed record GapNotice(MirrorGap Gap, string? AcceptedAs)
+{
+    public PlatformEvent ToEvent(ResourceKey mirror) =>
+        AcceptedAs is { } id
+            ? new PlatformEvent.GapAccepted(mirror, Gap.Topic, Gap.Partition, Gap.FirstOffset, Gap.LastOffset, id)
+            : new PlatformEvent.GapDetected(
+                mirror,
+                Gap.Topic,
+                Gap.Partition,
+                Gap.FirstOffset,
+                Gap.LastOffset,
+                $"{Gap.Reason}",
+                Gap.DetectedAt
+            );
+}
