@@ -122,7 +122,7 @@ internal sealed class MirrorMonitor(
         catch (KafkaAdminException failure)
         {
             logger.ConnectorQueryFailed(failure, mirror.ConnectKey);
-            return status;
+            return status.WithOutage(live, failure.Message, time.GetUtcNow());
         }
     }
 }

@@ -12,6 +12,7 @@ namespace GitOpsKafka.Platform.Kinds.Mirrors;
 /// <summary>Computes the status of a KafkaMirror. Each method updates one part and keeps the others. Pure.</summary>
 public static class MirrorStatus
 {
+    private const string MirrorReady = nameof(MirrorReady);
     private const int MaxTopics = 20;
     private const int MaxGroups = 100;
     private const int MaxGaps = 100;
@@ -65,6 +66,40 @@ public static class MirrorStatus
             ],
             Restarts = restarts,
             RestartedFor = live.Annotation(NodeAnnotations.RestartReason) is null ? null : status.RestartedFor,
+        };
+    }
+
+    /// <summary>
+    /// Reports that Kafka Connect does not respond. The conditions of a pending or rejected change are kept, because
+    /// the reconciler decides from them what to request.
+    /// </summary>
+    public static KafkaMirrorStatus WithOutage(
+        this KafkaMirrorStatus status,
+        KubeObject live,
+        string cause,
+        DateTimeOffset now
+    )
+    {
+        var reportsOnlyState =
+            status.ObservedGeneration == live.Generation
+            && status.Conditions.FirstOrDefault(condition => condition.Type == "Ready")?.Reason
+                is MirrorReady
+                    or ReconcileProgress.TasksNotReady
+                    or ConnectorOutages.ConnectUnreachable;
+        var next = reportsOnlyState ? status.WithHealth(live, ConnectorOutages.HealthOf(cause), now) : status;
+        return next with
+        {
+            State = status.State is null ? null : ConnectorOutages.UnknownState,
+            Connectors =
+            [
+                .. status.Connectors.Select(connector =>
+                    connector with
+                    {
+                        State = ConnectorOutages.UnknownState,
+                        Tasks = [],
+                    }
+                ),
+            ],
         };
     }
 
@@ -162,6 +197,6 @@ public static class MirrorStatus
                 return health with { Message = $"{name}: {health.Message}{RemedyFor(views[name].Failure)}" };
         }
 
-        return new Health.Ready("MirrorReady", $"both connectors are {views[names[0]].State.ToLowerInvariant()}");
+        return new Health.Ready(MirrorReady, $"both connectors are {views[names[0]].State.ToLowerInvariant()}");
     }
 }

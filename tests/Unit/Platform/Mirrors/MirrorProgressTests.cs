@@ -1,6 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Tests.Unit.Platform.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Mirrors;
@@ -150,6 +151,21 @@ public sealed class MirrorProgressTests
         var status = new KafkaMirrorStatus().WithProgress(MirrorPlanningTests.Mirror.Manifest, progress, Now, "doubt");
 
         Assert.Equal("RecordsUnverified", Reason(status, MirrorChecks.CaughtUp));
+    }
+
+    [Theory]
+    [InlineData("MirrorReady", "ConnectUnreachable")]
+    [InlineData("WaitingForSecret", "WaitingForSecret")]
+    public void Outage_of_Connect_replaces_the_state_but_not_a_pending_change(string before, string after)
+    {
+        var live = MirrorPlanningTests.Mirror.Manifest;
+        Health health =
+            before == "MirrorReady" ? new Health.Ready(before, "ok") : new Health.Progressing(before, "wait");
+        var status = new KafkaMirrorStatus { State = "RUNNING" }.WithHealth(live, health, Now);
+
+        status = status.WithOutage(live, "down", Now);
+
+        Assert.Equal((after, "UNKNOWN"), (Reason(status, "Ready"), status.State));
     }
 
     private static KafkaMirrorStatus Report(KafkaMirrorStatus status, MirrorProgress progress, DateTimeOffset now) =>
