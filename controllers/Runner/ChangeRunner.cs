@@ -1,6 +1,6 @@
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -16,12 +16,11 @@ namespace GitOpsKafka.Controllers.Runner;
 internal sealed class ChangeRunner(
     KindControllers controllers,
     ProgressDeadlineFactory deadlines,
-    UncachedObserver observer,
     CachedReader cache,
     TenantGuard tenants,
     IdentityGuard identities,
     HoldGuard holds,
-    DeletionGate deletions,
+    DeletionSteps deletions,
     OutcomeReporter reporter,
     ImpactMeter impact,
     TimeProvider time
@@ -46,7 +45,10 @@ internal sealed class ChangeRunner(
             watched,
             supersededToken
         );
-        var run = controller.CreateRun(new RunContext(request, resource, dependency), desired);
+        var run = controller.CreateRun(
+            new RunContext(request, resource, dependency, time.GetUtcNow(), supersededToken),
+            desired
+        );
         return await impact.MeasureAsync(run, Dependencies.Of(desired.Manifest), () =>
             RunAsync(
                 run,
@@ -77,15 +79,14 @@ internal sealed class ChangeRunner(
         var key = ResourceKinds.ObjectOf(request.Resource);
         var manifest = KubeObject.Of(key.Type, request.Manifest);
         using var dependency = deadlines.StartDependencyWait(Dependencies.Of(manifest), key.Type, supersededToken);
-        var run = new DeleteRun(new RunContext(request, new TrackedResource(key), dependency));
+        var run = new DeleteRun(
+            new RunContext(request, new TrackedResource(key), dependency, time.GetUtcNow(), supersededToken)
+        );
         return await impact.MeasureAsync(run, Dependencies.Of(manifest), () =>
             RunAsync(
                 run,
                 new RunWaiter(controller, run, parent: null, deadlines, cache, reporter, time),
-                async () =>
-                    await PlanDeleteAsync(run, supersededToken, stoppingToken)
-                    ?? await deletions.CheckAsync(controller, run, stoppingToken)
-                    ?? await controller.DeleteAsync(run, stoppingToken),
+                () => deletions.TakeAsync(controller, run, stoppingToken),
                 supersededToken,
                 stoppingToken
             )
@@ -101,7 +102,7 @@ internal sealed class ChangeRunner(
     )
     {
         using var trace = new StepTrace();
-        using var writes = WriteScope.BeginChange();
+        using var writes = WriteScope.BeginChange(run);
         Task<StepResult> TakeTracedStepAsync() => trace.RunAsync(takeStep);
         while (true)
         {
@@ -134,6 +135,10 @@ internal sealed class ChangeRunner(
         try
         {
             result = await takeStep();
+        }
+        catch (DeletionDeniedException denial)
+        {
+            result = denial.Result;
         }
         catch (AdmissionDeniedException denial)
         {
@@ -171,46 +176,5 @@ internal sealed class ChangeRunner(
             StepResult.Requeue wait => await waiter.WaitForDependencyAsync(wait, null, supersededToken, stoppingToken),
             _ => throw new System.Diagnostics.UnreachableException(),
         };
-    }
-
-    /// <summary>Plans the deletion from the live resource, until its object has been deleted.</summary>
-    /// <returns>The result if the deletion must not proceed; otherwise null.</returns>
-    private async Task<StepResult?> PlanDeleteAsync(
-        DeleteRun run,
-        CancellationToken supersededToken,
-        CancellationToken stoppingToken
-    )
-    {
-        if (run.IsObjectDeleted)
-            return null;
-        var request = run.Request;
-        run.Resource.Confirm(await observer.GetLiveAsync(request.Resource, stoppingToken));
-        // The change id derives from the UID, so an object that was recreated under the same name is not deleted.
-        var change = Planner.PlanDelete(request.Resource, request.Cause.ActiveCommit, run.Resource.ToObservedState());
-        if (change is not null && Handovers.Of(change) is var handover && handover.Id == request.ChangeId)
-            change = handover;
-        if (change is null || change.Id != request.ChangeId)
-            return new StepResult.Done(new Outcome.Unchanged());
-        if (change.Blocked is { } blocked)
-            return new StepResult.Failed(blocked);
-        if (supersededToken.IsCancellationRequested)
-            return new StepResult.Done(new Outcome.Superseded(0));
-        if (
-            !Handovers.IsHandover(change)
-            && await tenants.FindReasonToKeepAsync(run.Resource.Live!, stoppingToken) is { } reason
-        )
-            change = KeptObjects.Keep(change, reason);
-        if (!KeptObjects.IsKept(change))
-        {
-            if (await identities.HasSuccessorAsync(run.Resource.Live!, stoppingToken))
-                change = Handovers.Of(change);
-            else if (Handovers.FindReportedBlock(run.Resource.Live!) is { } block)
-                return new StepResult.Requeue(block.Code, block.Explanation);
-        }
-
-        foreach (var kept in change.Effects.OfType<Effect.LeaveInKafka>())
-            run.RecordOnce(kept);
-        run.SetPlan(change, run.Resource.Live!);
-        return null;
     }
 }

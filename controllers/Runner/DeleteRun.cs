@@ -19,6 +19,12 @@ internal sealed class DeleteRun(RunContext context) : Run(context)
     /// </summary>
     public bool IsObjectDeleted { get; set; }
 
+    /// <summary>Whether the run has seen or written the mark of <see cref="ConfirmedDeletions"/>.</summary>
+    public bool IsMarked { get; set; }
+
+    /// <summary>Whether the API server has rejected that mark.</summary>
+    public bool IsMarkRejected { get; set; }
+
     /// <summary>The progress that was last reported in the audit log.</summary>
     public string LastProgress { get; set; } = "";
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -27,7 +28,7 @@ internal sealed class IdentityGuard(WatchCaches caches, IKubernetesApi kubernete
 
         // A write does not wait for the caches. The webhook and the planner check it too.
         if (
-            CachesOf(resource).Any(cache => !cache.IsSynced)
+            CachesOf(ResourceKinds.Of(resource)).Any(cache => !cache.IsSynced)
             || Duplicates.Check(resource, await ObserveAsync(resource, cancellationToken)) is not { } block
         )
             return null;
@@ -42,6 +43,22 @@ internal sealed class IdentityGuard(WatchCaches caches, IKubernetesApi kubernete
         Declarations.ReadServerObject(live) is { } resource
         && Declarations.HasSuccessor(resource, await ObserveAsync(resource, cancellationToken));
 
+    /// <summary>
+    /// Returns whether another resource declares an object that a resource manages under a further name.
+    /// </summary>
+    public async Task<bool> HasOtherOwnerAsync(KubeObject live, string name, CancellationToken cancellationToken)
+    {
+        var kind = ResourceKinds.Get(live.Key.Type.Kind);
+        if (
+            ResourceJson.TryRead(kind, live.Json, out _) is not { } resource
+            || !Declarations.IsFurtherName(resource, name)
+        )
+            return false;
+        var alike = ResourceKinds.All.Where(other => other.Deletion.Destroys == kind.Deletion.Destroys);
+        var observed = await ObserveAsync(alike.SelectMany(CachesOf).Distinct(), cancellationToken);
+        return Declarations.HasOtherOwner(resource, name, observed);
+    }
+
     /// <summary>Returns whether the finalizer of a terminating resource must leave its server unchanged.</summary>
     public async Task<bool> IsHandedOverAsync(KubeObject live, CancellationToken cancellationToken) =>
         Declarations.ReadServerObject(live)?.IsYielding() == true || await HasSuccessorAsync(live, cancellationToken);
@@ -50,10 +67,16 @@ internal sealed class IdentityGuard(WatchCaches caches, IKubernetesApi kubernete
     /// Returns the live resources that have the kind of a resource or of its parent. A cache that is not current must
     /// not look empty, so its type is listed instead.
     /// </summary>
-    public async Task<ObservedState> ObserveAsync(Resource resource, CancellationToken cancellationToken)
+    public Task<ObservedState> ObserveAsync(Resource resource, CancellationToken cancellationToken) =>
+        ObserveAsync(CachesOf(ResourceKinds.Of(resource)), cancellationToken);
+
+    private async Task<ObservedState> ObserveAsync(
+        IEnumerable<WatchCache> selected,
+        CancellationToken cancellationToken
+    )
     {
         var objects = ObservedState.Unknown.Objects;
-        foreach (var cache in CachesOf(resource))
+        foreach (var cache in selected)
             objects = objects.Add(
                 cache.Scope.Type,
                 cache.IsStale ? await ListAsync(cache.Scope, cancellationToken) : cache.Snapshot
@@ -61,11 +84,8 @@ internal sealed class IdentityGuard(WatchCaches caches, IKubernetesApi kubernete
         return new ObservedState(objects);
     }
 
-    private IEnumerable<WatchCache> CachesOf(Resource resource)
-    {
-        var kind = ResourceKinds.Of(resource);
-        return kind.Parent!.Kinds.Prepend(kind.Name).Select(name => caches.Of(ResourceKinds.Get(name).Type));
-    }
+    private IEnumerable<WatchCache> CachesOf(KindDefinition kind) =>
+        kind.Parent!.Kinds.Prepend(kind.Name).Select(name => caches.Of(ResourceKinds.Get(name).Type));
 
     private async Task<ImmutableDictionary<ObjectKey, KubeObject>> ListAsync(
         WatchScope scope,

@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -167,7 +168,7 @@ internal abstract class RemovalLoop(
             _failures.Clear(live);
             return RemovalResult.Done;
         }
-        catch (KubernetesApiException failure)
+        catch (Exception failure) when (failure is KubernetesApiException or DeletionDeniedException)
         {
             // This may be permanent: an older API server rejects updates to a resource that does not match the current
             // schema. The other resources can still be removed.

@@ -35,7 +35,16 @@ internal abstract class ResourceRemover(IKubernetesApi kubernetes, UncachedObser
             return true;
         }
 
-        if (await TryRemoveFromClusterAsync(live, cluster, cancellationToken) is { } error)
+        if (ConfirmedDeletions.IsAwaited(live))
+        {
+            // The reconciler answers with a change, which marks the resource or releases it.
+            if (
+                await MustRemoveAsync(live, cluster, cancellationToken)
+                && !await observer.IsBeingDeletedAsync(cluster, cancellationToken)
+            )
+                return true;
+        }
+        else if (await TryRemoveFromClusterAsync(live, cluster, cancellationToken) is { } error)
         {
             await ReportHealthAsync(
                 live,
@@ -49,7 +58,9 @@ internal abstract class ResourceRemover(IKubernetesApi kubernetes, UncachedObser
         return true;
     }
 
-    /// <summary>Returns whether the cluster may contain something to remove. By default, it only has to exist.</summary>
+    /// <summary>
+    /// Returns whether the cluster may contain something to remove. By default, it only has to exist.
+    /// </summary>
     protected virtual Task<bool> MustRemoveAsync(
         KubeObject live,
         ResourceKey cluster,

@@ -25,6 +25,11 @@ internal abstract class Run(RunContext context)
     /// <summary>Whether the run may end in favor of a newer change of the same resource.</summary>
     public virtual bool CanBeSuperseded => true;
 
+    /// <summary>Whether a newer change of the same resource is queued, and the run may end in its favor.</summary>
+    public bool IsSuperseded => context.SupersededToken.IsCancellationRequested && CanBeSuperseded;
+
+    public DateTimeOffset StartedAt => context.StartedAt;
+
     /// <summary>Records an effect that a later step may repeat, unless it is already recorded.</summary>
     public void RecordOnce(Effect effect)
     {

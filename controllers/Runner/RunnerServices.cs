@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Sla;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Sla;
@@ -20,8 +21,7 @@ internal static class RunnerServices
         return services
             .AddWriteRecording()
             .AddHostedService<KindControllerCheck>()
-            .AddSingleton<DeletionGate>()
-            .AddHostedService(provider => provider.GetRequiredService<DeletionGate>())
+            .AddDeletionGate()
             .AddSingleton(CreateDeadlineFactory)
             .AddSingleton<WorkTracker>()
             .AddSingleton<WorkerAssignment>()

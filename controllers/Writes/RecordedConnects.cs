@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -11,28 +10,10 @@ internal sealed class RecordedConnects(IConnectApiProvider inner, WriteRecorder 
 {
     public IConnectApi For(ResourceKey connect) => new Api(inner.For(connect), connect, recorder);
 
-    private sealed class Api(IConnectApi inner, ResourceKey connect, WriteRecorder recorder) : IConnectApi
+    private sealed class Api(IConnectApi inner, ResourceKey connect, WriteRecorder recorder)
+        : DelegatingConnectApi(inner)
     {
-        public Task ProbeAsync(CancellationToken cancellationToken) => inner.ProbeAsync(cancellationToken);
-
-        public Task<ImmutableSortedDictionary<string, ConnectorView>> DescribeConnectorsAsync(
-            CancellationToken cancellationToken
-        ) => inner.DescribeConnectorsAsync(cancellationToken);
-
-        public Task<ImmutableArray<ConnectorConfigError>> ValidateConnectorAsync(
-            IReadOnlyDictionary<string, string> config,
-            CancellationToken cancellationToken
-        ) => inner.ValidateConnectorAsync(config, cancellationToken);
-
-        public Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken) =>
-            inner.DescribePluginsAsync(cancellationToken);
-
-        public Task<ImmutableArray<ConnectorOffset>> DescribeOffsetsAsync(
-            string name,
-            CancellationToken cancellationToken
-        ) => inner.DescribeOffsetsAsync(name, cancellationToken);
-
-        public Task CreateConnectorAsync(
+        public override Task CreateConnectorAsync(
             string name,
             ConnectorState state,
             IReadOnlyDictionary<string, string> config,
@@ -41,11 +22,11 @@ internal sealed class RecordedConnects(IConnectApiProvider inner, WriteRecorder 
             RecordAsync(
                 "create-connector",
                 $"create connector {name}",
-                () => inner.CreateConnectorAsync(name, state, config, cancellationToken),
+                () => base.CreateConnectorAsync(name, state, config, cancellationToken),
                 cancellationToken
             );
 
-        public Task ConfigureConnectorAsync(
+        public override Task ConfigureConnectorAsync(
             string name,
             IReadOnlyDictionary<string, string> config,
             CancellationToken cancellationToken
@@ -53,30 +34,30 @@ internal sealed class RecordedConnects(IConnectApiProvider inner, WriteRecorder 
             RecordAsync(
                 "configure-connector",
                 $"configure connector {name}",
-                () => inner.ConfigureConnectorAsync(name, config, cancellationToken),
+                () => base.ConfigureConnectorAsync(name, config, cancellationToken),
                 cancellationToken
             );
 
-        public Task SetStateAsync(string name, ConnectorState state, CancellationToken cancellationToken) =>
+        public override Task SetStateAsync(string name, ConnectorState state, CancellationToken cancellationToken) =>
             RecordAsync(
                 "set-connector-state",
                 $"set the state of connector {name} to {Print.EnumValue(state)}",
-                () => inner.SetStateAsync(name, state, cancellationToken),
+                () => base.SetStateAsync(name, state, cancellationToken),
                 cancellationToken
             );
 
-        public Task RestartFailedAsync(string name, CancellationToken cancellationToken) =>
+        public override Task RestartFailedAsync(string name, CancellationToken cancellationToken) =>
             RecordAsync(
                 "restart-connector",
                 $"restart the failed tasks of connector {name}",
-                () => inner.RestartFailedAsync(name, cancellationToken),
+                () => base.RestartFailedAsync(name, cancellationToken),
                 cancellationToken
             );
 
-        public Task<bool> DeleteConnectorAsync(string name, CancellationToken cancellationToken) =>
+        public override Task<bool> DeleteConnectorAsync(string name, CancellationToken cancellationToken) =>
             recorder.RecordAsync(
                 new ServerWrite(connect, "delete-connector", $"delete connector {name}"),
-                () => inner.DeleteConnectorAsync(name, cancellationToken),
+                () => base.DeleteConnectorAsync(name, cancellationToken),
                 cancellationToken
             );
 

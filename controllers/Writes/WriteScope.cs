@@ -1,10 +1,11 @@
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Writes;
 
 /// <summary>
-/// States on whose behalf the current asynchronous flow writes to Kafka or Kafka Connect. It is ambient, because
-/// changes and loops share the classes that write. A write outside any scope is recorded as a write of its server.
+/// States on whose behalf the current asynchronous flow writes. It is ambient, because changes and loops share the
+/// classes that write. A write outside any scope is recorded as a write of its server, and may destroy nothing.
 /// </summary>
 internal sealed class WriteScope : IDisposable
 {
@@ -12,10 +13,10 @@ internal sealed class WriteScope : IDisposable
 
     private readonly WriteScope? _outer = Ambient.Value;
 
-    private WriteScope(ResourceKey? resource)
+    private WriteScope(ResourceKey? resource, Run? run)
     {
         Resource = resource;
-        IsChange = resource is null || _outer?.IsChange == true;
+        Run = run ?? _outer?.Run;
         Ambient.Value = this;
     }
 
@@ -24,13 +25,16 @@ internal sealed class WriteScope : IDisposable
     /// <summary>The resource that the writes are about; null for a change.</summary>
     public ResourceKey? Resource { get; }
 
-    /// <summary>Whether the writes belong to a change, whose request and outcome already record them.</summary>
-    public bool IsChange { get; }
+    /// <summary>The change that the writes belong to; null for those of a loop.</summary>
+    public Run? Run { get; }
 
-    public static WriteScope BeginChange() => new(resource: null);
+    /// <summary>Whether the writes belong to a change, whose request and outcome already record them.</summary>
+    public bool IsChange => Run is not null;
+
+    public static WriteScope BeginChange(Run run) => new(resource: null, run);
 
     /// <summary>Begins the writes for one resource, so that those who may read it can see their events.</summary>
-    public static WriteScope Begin(ResourceKey resource) => new(resource);
+    public static WriteScope Begin(ResourceKey resource) => new(resource, run: null);
 
     public void Dispose() => Ambient.Value = _outer;
 }

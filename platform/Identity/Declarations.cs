@@ -33,6 +33,29 @@ public static class Declarations
                 other.HoldsName() && Duplicates.IsCredible(other, resource, new LiveRelatedResources(observed))
             );
 
+    /// <summary>
+    /// Returns whether a name is not the one that the resource declares, as for a connector of a mirror.
+    /// </summary>
+    public static bool IsFurtherName(Resource resource, string name) =>
+        ResourceKinds.Of(resource).GuardedNameOf(resource) != name;
+
+    /// <summary>Returns whether a live resource declares a further name of another one, on the same server.</summary>
+    public static bool HasOtherOwner(Resource resource, string name, ObservedState observed)
+    {
+        var own = ResourceKinds.Of(resource);
+        var related = new LiveRelatedResources(observed);
+        return own.ParentOf(resource) is { } server
+            && ResourceKinds
+                .All.Where(kind => kind.Deletion.Destroys == own.Deletion.Destroys)
+                .SelectMany(kind => kind.FindByGuardedName(related, server.Namespace, name))
+                .Any(other =>
+                    other.Key != resource.Key
+                    && other.TryParentKey() == server
+                    && other.HoldsName()
+                    && related.MayBeEntitled(other)
+                );
+    }
+
     /// <summary>Returns the other live resources that declare the same object and are entitled to it.</summary>
     public static IEnumerable<Resource> FindOthers(Resource resource, ObservedState observed) =>
         FindOthers(resource, new LiveRelatedResources(observed), (own, other) => own.IsSameAs(other));

@@ -17,6 +17,11 @@ public sealed record DeletionPolicy(RiskClass Risk, ProtectionRule Protection, b
     public string? ServerObject { get; init; }
 
     /// <summary>
+    /// What the changes of a resource may destroy. The deletion gate denies anything else. The default is nothing.
+    /// </summary>
+    public DestructibleType? Destroys { get; init; }
+
+    /// <summary>
     /// Whether a deletion with kubectl is planned as a change, so that the audit log records it. Default false.
     /// </summary>
     public bool PlansUnmanagedDeletion { get; init; }

@@ -57,6 +57,7 @@ public static class Planner
             .Select(planResource.Invoke)
             .OfType<Change>()
             .Select(change => PropagatedDeletions.ReplaceIfPending(change, observed))
+            .Select(change => ConfirmedDeletions.ReleaseIfAwaited(change, observed))
             .OrderBy(change => ResourceKinds.Rank(change.Key.Kind))
             .ToList();
         var parents = new ParentGate(desiredChanges, observed);

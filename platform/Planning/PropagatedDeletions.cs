@@ -41,12 +41,20 @@ public static class PropagatedDeletions
     {
         var handovers = new Handovers(revision, observed);
         return inventory
-            .NotInRevision.Where(live => IsPending(live) && IsResponsible(live.Label(MetadataKeys.Source)))
-            .Select(live => ResourceKinds.ResourceOf(live.Key))
-            .Where(key => !observed.Others.Contain(key))
-            .Order()
-            .Select(key => PlanOne(key, revision.Commit, observed))
-            .Select(handovers.Apply);
+            .NotInRevision.Where(live => live.IsTerminating && IsResponsible(live.Label(MetadataKeys.Source)))
+            .OrderBy(live => ResourceKinds.ResourceOf(live.Key))
+            .Select(PlanTerminating)
+            .OfType<Change>();
+
+        Change? PlanTerminating(KubeObject live)
+        {
+            var key = ResourceKinds.ResourceOf(live.Key);
+            if (ConfirmedDeletions.IsAwaited(live))
+                return ConfirmedDeletions.Plan(key, revision.Commit, observed, handovers);
+            return IsPending(live) && !observed.Others.Contain(key)
+                ? handovers.Apply(PlanOne(key, revision.Commit, observed))
+                : null;
+        }
 
         bool IsResponsible(string? sourceLabel) =>
             sourceLabel == revision.Commit.SourceLabel

@@ -87,7 +87,10 @@ internal static class Pruning
         if (observed.Find(objectKey) is not { } live)
             return null;
         // Another tool started a propagated deletion, so it belongs to no source and to no commit.
-        var isUnmanaged = UnmanagedResources.IsUnmanaged(live) || PropagatedDeletions.IsPending(live);
+        var isUnmanaged =
+            UnmanagedResources.IsUnmanaged(live)
+            || PropagatedDeletions.IsPending(live)
+            || ConfirmedDeletions.IsAwaited(live);
         if (!isUnmanaged && live.Label(MetadataKeys.Source) != commit.SourceLabel)
             return null;
         var id = Planner.Hash([isUnmanaged ? "" : commit.Sha, key.ToString(), "delete", live.Uid]);

@@ -61,6 +61,9 @@ public static class MetadataKeys
     /// <summary>The field manager of the annotation that marks an incomplete configuration change.</summary>
     public const string PendingSettingsManager = "gitopskafka-pending-config";
 
+    /// <summary>The field manager of the mark of a confirmed deletion.</summary>
+    public const string DeletionManager = "gitopskafka-deletion";
+
     /// <summary>
     /// The field managers that write without any user action, which are all of the above except those of the CLI.
     /// </summary>
@@ -77,6 +80,7 @@ public static class MetadataKeys
         EvictionManager,
         ValidationManager,
         PendingSettingsManager,
+        DeletionManager,
     ];
 
     /// <summary>The prefix of the labels and annotations that GitOpsKafka defines.</summary>

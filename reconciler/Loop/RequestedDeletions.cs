@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -75,7 +76,7 @@ internal sealed class RequestedDeletions
 
     /// <summary>Another tool deleted the resource, which is drift if Git still contains it.</summary>
     private static bool IsPropagated(Change deletion) =>
-        deletion.IsUnmanaged && ResourceKinds.Get(deletion.Key.Kind).Deletion.HasOptionalTeardown;
+        deletion.IsUnmanaged && ResourceKinds.Get(deletion.Key.Kind).Category == KindCategory.ServerObject;
 
     private static KubeObject WithoutHash(KubeObject live)
     {

@@ -44,6 +44,7 @@ public sealed partial class ModuleTests
         ("adapters/Connect/", ["Connect", "Connectors", "ExternalServices"]),
         ("adapters/Registries/", ["ExternalClusters", "ExternalServices", "Karapace", "Registries", "Schemas"]),
         ("platform/Ports/ISchemaRegistry.cs", ["Schemas"]),
+        ("controllers/Deletions/GatedRegistry.cs", ["Schemas"]),
         // The ACL fields of a KafkaUser are also the model of the ACLs that Kafka reports.
         ("platform/Observation/AclBinding.cs", ["Users"]),
         ("adapters/Kafka/Protocol/AclFields.cs", ["Users"]),

@@ -1,5 +1,7 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -37,13 +39,14 @@ internal sealed class TeardownLoop(
         // No watch event signals that the cluster was reassigned to this worker, so it is checked again shortly.
         if (!assignment.Owns(ResourceKinds.ResourceOf(cluster.Key)))
             return false;
+        using var writes = WriteScope.Begin(ResourceKinds.ResourceOf(cluster.Key));
         try
         {
             var hasAdvanced = await AdvanceAsync(cluster, observed, cancellationToken);
             _failures.Clear(cluster);
             return hasAdvanced;
         }
-        catch (KubernetesApiException exception)
+        catch (Exception exception) when (exception is KubernetesApiException or DeletionDeniedException)
         {
             if (_failures.IsNew(cluster, exception.Message))
                 logger.TeardownFailed(exception, ResourceKinds.ResourceOf(cluster.Key));

@@ -51,6 +51,7 @@ public sealed class ClusterKind
     public override DeletionPolicy Deletion { get; } =
         new(RiskClass.DataLoss, ProtectionRule.General, NeedsTeardown: true)
         {
+            Destroys = DestructibleType.Volume,
             PlansUnmanagedDeletion = true,
             ForegroundWarning =
                 "foreground deletion terminates brokers and controllers concurrently, before the worker can stop "

@@ -47,7 +47,8 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
 
     public override KindCategory Category => KindCategory.ServerObject;
 
-    public override DeletionPolicy Deletion { get; } = new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: true);
+    public override DeletionPolicy Deletion { get; } =
+        new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: true) { Destroys = DestructibleType.Connector };
 
     public override ImmutableArray<ResourceType> GeneratedTypes => [];
 

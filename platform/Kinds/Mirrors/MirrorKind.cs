@@ -51,7 +51,10 @@ public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKin
     public override KindCategory Category => KindCategory.ServerObject;
 
     public override DeletionPolicy Deletion { get; } =
-        new(RiskClass.Availability, ProtectionRule.General, NeedsTeardown: true);
+        new(RiskClass.Availability, ProtectionRule.General, NeedsTeardown: true)
+        {
+            Destroys = DestructibleType.Connector,
+        };
 
     public override ImmutableArray<ResourceType> GeneratedTypes => [];
 

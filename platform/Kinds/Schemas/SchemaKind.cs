@@ -45,7 +45,11 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
     public override KindCategory Category => KindCategory.ServerObject;
 
     public override DeletionPolicy Deletion { get; } =
-        new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: false) { ServerObject = "subject in the registry" };
+        new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: false)
+        {
+            ServerObject = "subject in the registry",
+            Destroys = DestructibleType.Subject,
+        };
 
     public override ImmutableArray<ResourceType> GeneratedTypes => [];
 

@@ -58,6 +58,7 @@ public sealed class TopicKind
         new(RiskClass.DataLoss, ProtectionRule.Own, NeedsTeardown: false)
         {
             ServerObject = "topic in Kafka",
+            Destroys = DestructibleType.Topic,
             HasOptionalTeardown = true,
         };
 

@@ -42,7 +42,8 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
 
     public override KindCategory Category => KindCategory.ServerObject;
 
-    public override DeletionPolicy Deletion { get; } = new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: true);
+    public override DeletionPolicy Deletion { get; } =
+        new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: true) { Destroys = DestructibleType.Credential };
 
     public override ImmutableArray<ResourceType> GeneratedTypes => [];
 

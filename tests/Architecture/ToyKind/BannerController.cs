@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -11,6 +12,7 @@ internal sealed class BannerController(
     ResourceApplier resources,
     CachedReader cache,
     DependentDeleter deleter,
+    DeletionGate gate,
     StatusWriter status,
     NoticeBoards boards
 ) : DependentController(resources, cache)
@@ -22,7 +24,13 @@ internal sealed class BannerController(
     public override Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
         deleter.DeleteFromParentAsync(
             run,
-            (cluster, effect) => Task.FromResult(boards.Remove(cluster, ((BannerEffect.RemoveBanner)effect).Name)),
+            async (cluster, effect) =>
+            {
+                // The clients of Kafka, Connect and registries call the gate themselves. A new client does not.
+                var name = ((BannerEffect.RemoveBanner)effect).Name;
+                await gate.RequireAsync(new Destruction(BannerKind.BannerType, name, cluster), cancellationToken);
+                return boards.Remove(cluster, name);
+            },
             cancellationToken
         );
 

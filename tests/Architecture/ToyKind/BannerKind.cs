@@ -12,6 +12,9 @@ namespace GitOpsKafka.Tests.Architecture.ToyKind;
 /// <summary>The definition of <see cref="Banner"/>.</summary>
 internal sealed class BannerKind() : KindDefinition<Banner>("banners")
 {
+    /// <summary>It precedes <see cref="Instance"/>, whose initializer reads it.</summary>
+    public static DestructibleType BannerType { get; } = new("banner");
+
     public static BannerKind Instance { get; } = new();
 
     public override ImmutableArray<string> ShortNames { get; } = ["gkb"];
@@ -29,7 +32,11 @@ internal sealed class BannerKind() : KindDefinition<Banner>("banners")
     public override KindCategory Category => KindCategory.ServerObject;
 
     public override DeletionPolicy Deletion { get; } =
-        new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: false) { ServerObject = "text on the board" };
+        new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: false)
+        {
+            ServerObject = "text on the board",
+            Destroys = BannerType,
+        };
 
     public override ImmutableArray<ResourceType> GeneratedTypes => [];
 

@@ -6,6 +6,7 @@ using GitOpsKafka.Adapters.Connect;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Events;
@@ -243,7 +244,8 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IEventPublisher, 
     /// <summary>Deletes the mirror, and runs its teardown.</summary>
     public async Task DeleteMirrorAsync()
     {
-        await _api.DeleteAsync(Mirror, null, default);
+        await _api.DeleteConfirmedAsync(Mirror);
+        using var scope = WriteScope.Begin(ResourceKinds.ResourceOf(Mirror));
         var live = await GetAsync(Mirror);
         var remover = _worker.GetRequiredService<MirrorRemover>();
         await Eventually.TrueAsync(() => remover.RemoveAsync(live, Connect, default), "the teardown");

@@ -98,6 +98,55 @@ public sealed class HandoverTests
             await history.AssertDeletedAsync();
         });
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Deletion_with_kubectl_keeps_what_Git_declares(bool isReconcilerRestarted) =>
+        _platform.Run(async () =>
+        {
+            var history = new HandoverHistory(_platform);
+            await history.StartAsync(hasWebhook: true);
+            var key = ResourceKinds.ObjectOf(history.Declared["KafkaConnector"]);
+            var uid = (await _platform.FindAsync(key))!.Uid;
+
+            if (isReconcilerRestarted)
+                _platform.KillReconciler();
+            await _platform.Environment.Kubernetes.DeleteAsync(key, uid, default);
+
+            await history.AssertUndisturbedAsync(seconds: 90);
+            await history.AssertConvergedAsync();
+            Assert.NotEqual(uid, (await _platform.FindAsync(key))!.Uid);
+        });
+
+    [Fact]
+    public void Deletion_with_kubectl_completes_a_removal_that_is_blocked() =>
+        _platform.Run(async () =>
+        {
+            var history = new HandoverHistory(_platform);
+            await history.StartAsync(hasWebhook: true);
+            var keys = history
+                .Declared.Values.Select(ResourceKinds.ObjectOf)
+                .Where(key => key.Type.Kind != "KafkaTopic")
+                .ToList();
+            var suspend = new JsonObject { ["annotations"] = new JsonObject { [MetadataKeys.Suspend] = "true" } };
+            foreach (var key in keys)
+                await _platform.Environment.Kubernetes.PatchAsync(
+                    key,
+                    new JsonObject { ["metadata"] = suspend.DeepClone() },
+                    "kubectl",
+                    default
+                );
+            history.Declared.Clear();
+            await history.CommitAsync();
+            Assert.NotNull(await _platform.FindAsync(keys[0]));
+
+            foreach (var key in keys)
+                await _platform.Environment.Kubernetes.DeleteAsync(key, null, default);
+            await _platform.WaitAsync(minutes: 1);
+
+            await history.AssertDeletedAsync();
+        });
+
     private static byte[] DenyCreations(ReadOnlyMemory<byte> review)
     {
         var request = JsonNode.Parse(review.Span)!["request"]!;

@@ -19,7 +19,8 @@ internal sealed class WriteInvariants(SimulatedKubernetes api, SimulatedKafka ka
     {
         recorder.Increment("objects applied");
         var request = RequireRequest(process, desired.Key, "applied");
-        if (request?.Operation == ChangeOperation.Delete)
+        var isOnlyMark = ConfirmedDeletions.IsMarked(desired) && desired.At("spec") is null;
+        if (request?.Operation == ChangeOperation.Delete && !isOnlyMark)
             recorder.RecordViolation($"{desired.Key} was applied during a deletion");
         // A write of only labels and annotations does not come from a commit.
         if (ResourceKinds.Find(desired.Key.Type.Kind) is not null && desired.At("spec") is not null)

@@ -1,8 +1,11 @@
+using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Worker;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -25,6 +28,25 @@ internal static class TestWorkerServices
             .AddSingleton(new WorkerName("worker-0"))
             .AddSingleton(new WatchCaches(api, null, clock, new Random(1), NullLoggerFactory.Instance))
             .AddChangeHandling();
+
+    /// <summary>
+    /// Deletes an object. A resource from Git is marked first, as if the reconciler had confirmed that.
+    /// </summary>
+    public static async Task DeleteConfirmedAsync(this IKubernetesApi api, ObjectKey key)
+    {
+        if (
+            key.Type.Group == ResourceKinds.Group
+            && await api.GetAsync(key, default) is { } live
+            && ConfirmedDeletions.NeedsMark(live)
+        )
+        {
+            var mark = new JsonObject { [MetadataKeys.DesiredHash] = ConfirmedDeletions.Mark };
+            var patch = live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = mark });
+            await api.ApplyAsync(patch, new ApplyOptions(MetadataKeys.DeletionManager), default);
+        }
+
+        await api.DeleteAsync(key, null, default);
+    }
 
     /// <summary>Applies one change with the controller of its kind.</summary>
     public static Task<Outcome> ApplyAsync(

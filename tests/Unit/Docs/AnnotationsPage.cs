@@ -142,7 +142,8 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/desired-hash",
             "Resource",
-            "The hash of the last applied manifest. It distinguishes a new commit from drift.",
+            "The hash of the last applied manifest. It distinguishes a new commit from drift. The value is `deleting`"
+                + " once a worker has started to delete what the resource manages.",
         ],
         [
             "gitopskafka.io/host-addresses",
@@ -226,6 +227,7 @@ internal static class AnnotationsPage
     [
         ["gitopskafka", "Resources from Git, and generated objects."],
         ["gitopskafka-blocks", "The condition `Blocked`."],
+        ["gitopskafka-deletion", "The value `deleting` of `gitopskafka.io/desired-hash`."],
         ["gitopskafka-rejections", "The condition `ApplyHealthy`."],
         [
             "gitopskafka-certificates",

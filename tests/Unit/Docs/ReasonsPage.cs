@@ -110,8 +110,13 @@ internal static class ReasonsPage
             "The message names what the change was waiting for. Check that object. GitOpsKafka retries the change.",
         ],
         [
+            "DeletionDenied",
+            "The deletion gate stopped a write that would destroy what the resource does not manage.",
+            "Nothing was deleted. If another resource declares the object, rename or remove that resource.",
+        ],
+        [
             "DeletionUnconfirmed",
-            "Git may have changed since a deletion was requested, because the worker restarted or a head is unknown.",
+            "Git may have changed since a deletion was requested, because the request is old or a head is unknown.",
             "Wait. The reconciler requests the deletion again if the manifest is still missing.",
         ],
         [

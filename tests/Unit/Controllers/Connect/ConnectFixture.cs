@@ -41,7 +41,7 @@ internal sealed class ConnectFixture
 
     public Task<KubeObject?> FindAsync(ObjectKey key) => _platform.Api.GetAsync(key, default);
 
-    public Task DeleteAsync(ObjectKey key) => _platform.Api.DeleteAsync(key, null, default);
+    public Task DeleteAsync(ObjectKey key) => _platform.Api.DeleteConfirmedAsync(key);
 
     /// <summary>Requests a restart of the connector, as <c>kubectl annotate</c> would.</summary>
     public Task RequestRestartAsync(string reason) =>

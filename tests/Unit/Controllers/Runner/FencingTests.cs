@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Leases;
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
@@ -72,7 +73,7 @@ public sealed class FencingTests
                 await HandleAsync(worker, Request(World.Topic(), term));
                 await _fixture.Platform.WaitAsync(1);
                 var deletion = Planner.PlanDelete(World.OrdersTopic, World.Commit, new ObservedState(caches.Observe()));
-                await worker.GetServices<DeletionGate>().Single().StartAsync(default);
+                await worker.GetServices<DeletionCheck>().Single().StartAsync(default);
 
                 await HandleAsync(
                     worker,

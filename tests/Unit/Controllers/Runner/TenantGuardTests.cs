@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Users;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -180,8 +181,9 @@ public sealed class TenantGuardTests
                 default
             );
             await ShareAsync(grant);
-            await _platform.Api.DeleteAsync(Web.Manifest.Key, null, default);
+            await _platform.Api.DeleteConfirmedAsync(Web.Manifest.Key);
             var terminating = (await _platform.Api.GetAsync(Web.Manifest.Key, default))!;
+            using var scope = WriteScope.Begin(Web.Key);
 
             Assert.True(
                 await worker.GetRequiredService<UserRemover>().RemoveAsync(terminating, World.OrdersCluster, default)

@@ -84,7 +84,7 @@ internal sealed class UserFixture
 
     public Task<KubeObject?> FindAsync(ObjectKey key) => _platform.Api.GetAsync(key, default);
 
-    public Task DeleteAsync(ObjectKey key) => _platform.Api.DeleteAsync(key, null, default);
+    public Task DeleteAsync(ObjectKey key) => _platform.Api.DeleteConfirmedAsync(key);
 
     public Task RotateAsync(string value) =>
         _platform.Api.PatchAsync(

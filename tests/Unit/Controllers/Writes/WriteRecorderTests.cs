@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Ports;
@@ -29,7 +30,7 @@ public sealed class WriteRecorderTests
         );
 
     [Fact]
-    public async Task Worker_reaches_the_real_servers_only_through_the_recorder()
+    public async Task Worker_reaches_the_real_servers_only_through_the_gate_and_the_recorder()
     {
         await using var services = new ServiceCollection()
             .AddLogging()
@@ -48,8 +49,12 @@ public sealed class WriteRecorderTests
             ))
             .BuildServiceProvider();
 
-        Assert.IsType<RecordedKafka>(services.GetRequiredService<IKafkaAdminProvider>());
-        Assert.IsType<RecordedConnects>(services.GetRequiredService<IConnectApiProvider>());
+        Assert.IsType<GatedKafka>(services.GetRequiredService<IKafkaAdminProvider>());
+        Assert.IsType<GatedConnects>(services.GetRequiredService<IConnectApiProvider>());
+        Assert.IsType<GatedKubernetes>(services.GetRequiredService<IKubernetesApi>());
+        // Each decorator registers the client that it wraps under a key.
+        Assert.Single(services.GetKeyedServices<IKafkaAdminProvider>(KeyedService.AnyKey).OfType<RecordedKafka>());
+        Assert.Single(services.GetKeyedServices<IConnectApiProvider>(KeyedService.AnyKey).OfType<RecordedConnects>());
     }
 
     [Fact]

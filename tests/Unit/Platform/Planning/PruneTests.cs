@@ -200,10 +200,11 @@ public sealed class PruneTests
                 .Has(World.Cluster())
                 .Has(user, json => json["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z")
                 .Plan()
-                .Changes
+                .Changes,
+            change => change.Key == World.OrdersCluster
         );
 
-        Assert.Equal((World.OrdersCluster, block), (change.Key, change.Blocked?.Code));
+        Assert.Equal(block, change.Blocked?.Code);
     }
 
     [Fact]

@@ -1,0 +1,113 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Planning;
+using Microsoft.Extensions.Hosting;
+
+namespace GitOpsKafka.Controllers.Deletions;
+
+/// <summary>
+/// Plans a requested deletion from the live resource, and checks that the request can still be trusted. It runs before
+/// each step and before each destructive write. A revert normally reaches the worker as a newer request, but not if it
+/// was rejected or a process was restarted in between. The deletion then ends, and the reconciler requests it again if
+/// a valid head still lacks the resource. Thread-safe.
+/// </summary>
+internal sealed class DeletionCheck(
+    UncachedObserver observer,
+    TenantGuard tenants,
+    IdentityGuard identities,
+    LeaderFence fence,
+    TimeProvider time
+) : IHostedService
+{
+    /// <summary>The reason of a deletion that the reconciler must request again.</summary>
+    public const string Unconfirmed = "DeletionUnconfirmed";
+
+    /// <summary>A request can wait in a spool for longer than the reconciler that would withdraw it runs.</summary>
+    private static readonly TimeSpan MaxRequestAge = TimeSpan.FromMinutes(10);
+
+    private static readonly StepResult Superseded = new StepResult.Done(new Outcome.Superseded(0));
+
+    private DateTimeOffset? _startedAt;
+
+    public Task StartAsync(CancellationToken cancellationToken)
+    {
+        _startedAt = time.GetUtcNow();
+        return Task.CompletedTask;
+    }
+
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    /// <returns>The result of the step; null if the deletion may proceed.</returns>
+    public async Task<StepResult?> CheckAsync(DeleteRun run, CancellationToken cancellationToken)
+    {
+        if (run.IsObjectDeleted)
+            return null;
+        if (await PlanAsync(run, cancellationToken) is { } result)
+            return result;
+        var hasStarted = run.Live.IsTerminating && !ConfirmedDeletions.IsAwaited(run.Live);
+        if (hasStarted || KeptObjects.IsKept(run.Change))
+            return null;
+
+        // Only the manifest removes the mark, so the resource has returned to Git.
+        if (run.IsMarked && !ConfirmedDeletions.IsMarked(run.Live))
+            return Superseded;
+        // A new leader does not know this request, so it would not withdraw it.
+        if (await fence.HasTermEndedAsync(run.Request, cancellationToken))
+            return Superseded;
+        if (FindDoubt(run) is not { } doubt)
+            return null;
+        return new StepResult.Failed(
+            Unconfirmed,
+            $"{doubt}, so the reconciler must confirm the deletion",
+            IsRetried: true
+        );
+    }
+
+    private async Task<StepResult?> PlanAsync(DeleteRun run, CancellationToken cancellationToken)
+    {
+        var request = run.Request;
+        var live = await observer.GetLiveAsync(request.Resource, cancellationToken);
+        run.Resource.Confirm(live);
+        // The change id derives from the UID, so an object that was recreated under the same name is not deleted.
+        var change = Planner.PlanDelete(request.Resource, request.Cause.ActiveCommit, run.Resource.ToObservedState());
+        if (live is null || change is null)
+            return new StepResult.Done(new Outcome.Unchanged());
+        var handover = ConfirmedDeletions.IsAwaited(live)
+            ? Handovers.Of(change, ConfirmedDeletions.Successor)
+            : Handovers.Of(change);
+        if (handover.Id == request.ChangeId)
+            change = handover;
+        if (change.Id != request.ChangeId)
+            return new StepResult.Done(new Outcome.Unchanged());
+        if (change.Blocked is { } blocked)
+            return new StepResult.Failed(blocked);
+        if (run.IsSuperseded)
+            return Superseded;
+
+        if (!Handovers.IsHandover(change) && await tenants.FindReasonToKeepAsync(live, cancellationToken) is { } reason)
+            change = KeptObjects.Keep(change, reason);
+        if (!KeptObjects.IsKept(change))
+        {
+            if (await identities.HasSuccessorAsync(live, cancellationToken))
+                change = Handovers.Of(change);
+            else if (Handovers.FindReportedBlock(live) is { } block)
+                return new StepResult.Requeue(block.Code, block.Explanation);
+        }
+
+        foreach (var kept in change.Effects.OfType<Effect.LeaveInKafka>())
+            run.RecordOnce(kept);
+        run.SetPlan(change, live);
+        return null;
+    }
+
+    private string? FindDoubt(DeleteRun run)
+    {
+        if (!run.Live.IsTerminating && UnknownHeads.IsCauseOf(ReportedBlock.Of(run.Live)?.Reason))
+            return "the newest commit of a source is unread or has errors";
+        if (run.Request.PublishedAt < _startedAt)
+            return "the request is from before the start of this worker";
+        return run.StartedAt - run.Request.PublishedAt > MaxRequestAge
+            ? $"the request is more than {MaxRequestAge.Minutes} minutes old"
+            : null;
+    }
+}

@@ -1,0 +1,137 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Writes;
+using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Deletions;
+
+/// <summary>
+/// The check immediately before every write that cannot be undone. The worker's clients call it, so a kind cannot skip
+/// it. It learns from the <see cref="WriteScope"/> on whose behalf the write is sent, and it decides from a new read of
+/// that resource. Thread-safe. See decision 0067.
+/// </summary>
+internal sealed class DeletionGate(DeletionCheck deletions, UncachedObserver observer, IdentityGuard identities)
+{
+    /// <summary>Returns if an object may be destroyed now.</summary>
+    /// <exception cref="DeletionDeniedException">The write must not be sent.</exception>
+    public async Task RequireAsync(Destruction target, CancellationToken cancellationToken)
+    {
+        var scope = WriteScope.Current;
+        // The canary's topic belongs to no resource, and it holds only the worker's own probes.
+        if (scope is null && target.Type == DestructibleType.Topic && target.Name == CanaryTopic.Name)
+            return;
+
+        var owner = scope switch
+        {
+            { Run: DeleteRun run } => await RequireDeletionAsync(run, $"{target}", cancellationToken),
+            { Run: { } run } when target.Type.CanBeRemovedByUpdate => await RequireCurrentAsync(
+                run,
+                $"{target}",
+                cancellationToken
+            ),
+            { Run: null, Resource: { } resource } => await RequireFinalizationAsync(
+                resource,
+                target,
+                cancellationToken
+            ),
+            _ => throw new DeletionDeniedException($"{target}", "no deletion of its resource is in progress"),
+        };
+        if (await FindForeignUseAsync(owner, target, cancellationToken) is { } reason)
+            throw new DeletionDeniedException($"{target}", reason);
+    }
+
+    /// <summary>Returns if a resource may be deleted now. Its finalizer then destroys what it manages.</summary>
+    /// <inheritdoc cref="RequireAsync" path="/exception"/>
+    public async Task RequireForResourceAsync(ObjectKey key, CancellationToken cancellationToken)
+    {
+        if (WriteScope.Current?.Run is not DeleteRun run || run.Resource.Key != key)
+            throw new DeletionDeniedException($"{key}", "no change requests its deletion");
+        var startsTeardown = ResourceKinds.Get(key.Type.Kind).Deletion.NeedsTeardown && !run.Live.IsTerminating;
+        if (startsTeardown && !KeptObjects.IsKept(run.Change))
+            await RequireDeletionAsync(run, $"{key}", cancellationToken);
+    }
+
+    /// <summary>
+    /// Returns if the configuration of a topic may change now. Only a change that can lose data is checked.
+    /// </summary>
+    /// <inheritdoc cref="RequireAsync" path="/exception"/>
+    public async Task RequireForConfigAsync(string topic, CancellationToken cancellationToken)
+    {
+        if (
+            WriteScope.Current?.Run is ChangeRun run
+            && run.Request.Effects.Any(effect => effect.Risk == RiskClass.DataLoss)
+        )
+            await RequireCurrentAsync(run, $"the data of topic {topic}", cancellationToken);
+    }
+
+    /// <summary>Repeats the check of the step, which may have waited for a server or a checkpoint since.</summary>
+    private async Task<KubeObject> RequireDeletionAsync(
+        DeleteRun run,
+        string target,
+        CancellationToken cancellationToken
+    )
+    {
+        if (KeptObjects.IsKept(run.Change))
+            throw new DeletionDeniedException(target, "the deletion of its resource must keep it");
+        if (await deletions.CheckAsync(run, cancellationToken) is not null || KeptObjects.IsKept(run.Change))
+            throw new DeletionDeniedException(target, "the request is no longer valid", new StepResult.Replan());
+        return run.Live;
+    }
+
+    /// <summary>Checks that an update is still the newest desired state of its resource.</summary>
+    private async Task<KubeObject> RequireCurrentAsync(Run run, string target, CancellationToken cancellationToken)
+    {
+        var current = new TrackedResource(run.Resource.Key);
+        current.Confirm(await observer.GetLiveAsync(run.Request.Resource, cancellationToken));
+        var newer = current.FindNewerCommit(run.Request);
+        var isReplaced =
+            run is ChangeRun { Desired: var desired }
+            && UnmanagedResources.IsSuperseded(desired, current.ToObservedState());
+        if (current.Live is { } live && newer is null && !isReplaced && !run.IsSuperseded)
+            return live;
+        var outcome = new StepResult.Done(newer ?? new Outcome.Superseded(0));
+        throw new DeletionDeniedException(target, "its resource has a newer desired state", outcome);
+    }
+
+    /// <summary>Checks the finalizer of a resource, which acts outside a change.</summary>
+    private async Task<KubeObject> RequireFinalizationAsync(
+        ResourceKey resource,
+        Destruction target,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = await observer.GetLiveAsync(resource, cancellationToken);
+        if (live is not { IsTerminating: true } || !TeardownFinalizer.IsSetOn(live))
+            throw new DeletionDeniedException($"{target}", $"{resource} is not being deleted");
+        if (DeletionProtection.IsEnabled(live))
+            throw new DeletionDeniedException($"{target}", $"{resource} has deletion protection");
+        if (ConfirmedDeletions.IsAwaited(live))
+            throw new DeletionDeniedException($"{target}", $"Git may still contain {resource}");
+        if (await identities.IsHandedOverAsync(live, cancellationToken))
+            throw new DeletionDeniedException($"{target}", "another resource declares the same name");
+        return live;
+    }
+
+    /// <returns>Why the object is not the resource's to destroy, as a phrase that follows "because", or null.</returns>
+    private async Task<string?> FindForeignUseAsync(
+        KubeObject owner,
+        Destruction target,
+        CancellationToken cancellationToken
+    )
+    {
+        var kind = ResourceKinds.Get(owner.Key.Type.Kind);
+        if (kind.Deletion.Destroys != target.Type)
+            return $"a {kind.Name} manages no {target.Type.Noun}";
+        if (target.Server is null)
+            return null;
+        if (kind.ParentOf(owner) != target.Server)
+            return $"{owner.Key} does not refer to {target.Server}";
+        return await identities.HasOtherOwnerAsync(owner, target.Name, cancellationToken)
+            ? "another resource declares it"
+            : null;
+    }
+}

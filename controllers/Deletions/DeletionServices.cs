@@ -1,0 +1,26 @@
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.Ports;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Controllers.Deletions;
+
+/// <summary>Registers the deletion gate.</summary>
+internal static class DeletionServices
+{
+    /// <summary>
+    /// Decorates the clients, so that no controller or loop can destroy anything without the gate. Call it after the
+    /// clients are registered.
+    /// </summary>
+    public static IServiceCollection AddDeletionGate(this IServiceCollection services) =>
+        services
+            .AddSingleton<DeletionCheck>()
+            .AddHostedService(provider => provider.GetRequiredService<DeletionCheck>())
+            .AddSingleton<DeletionMarker>()
+            .AddSingleton<DeletionGate>()
+            .AddSingleton<DeletionSteps>()
+            .Decorate<IKafkaAdminProvider, DeletionGate>((inner, gate) => new GatedKafka(inner, gate))
+            .Decorate<IConnectApiProvider, DeletionGate>((inner, gate) => new GatedConnects(inner, gate))
+            .Decorate<IKubernetesApi, IServiceProvider>(
+                (inner, provider) => new GatedKubernetes(inner, provider.GetRequiredService<DeletionGate>)
+            );
+}

@@ -1,0 +1,29 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Deletions;
+
+/// <summary>
+/// Runs the part of a deletion that is the same for every kind, and then the kind's own step. Thread-safe.
+/// </summary>
+internal sealed class DeletionSteps(DeletionCheck check, DeletionMarker marker)
+{
+    public async Task<StepResult> TakeAsync(
+        IKindController controller,
+        DeleteRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = await check.CheckAsync(run, cancellationToken);
+        if (result is StepResult.Failed { Reason: DeletionCheck.Unconfirmed } failed)
+        {
+            // The reconciler learns from the status that it must request the deletion again.
+            var health = new Health.Retrying(failed.Reason, failed.Message) { IsRetryPending = true };
+            await controller.ReportAsync(run, health, cancellationToken);
+        }
+
+        return result
+            ?? await marker.MarkAsync(run, cancellationToken)
+            ?? await controller.DeleteAsync(run, cancellationToken);
+    }
+}

@@ -1,0 +1,11 @@
+using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Deletions;
+
+/// <summary>A write that cannot be undone. Immutable.</summary>
+/// <param name="Server">The resource of the server that has the object; null for a Kubernetes object.</param>
+internal sealed record Destruction(DestructibleType Type, string Name, ResourceKey? Server = null)
+{
+    public override string ToString() => $"{Type.Noun} {Name}";
+}

@@ -1,0 +1,47 @@
+using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Deletions;
+
+/// <summary>
+/// Passes the destructive writes to Kafka and to registries through the <see cref="DeletionGate"/>. Thread-safe.
+/// </summary>
+internal sealed class GatedKafka(IKafkaAdminProvider inner, DeletionGate gate) : IKafkaAdminProvider
+{
+    public IKafkaAdmin For(ResourceKey cluster) => new Admin(inner.For(cluster), cluster, gate);
+
+    public ISchemaRegistry ForRegistry(ResourceKey registry) =>
+        new GatedRegistry(inner.ForRegistry(registry), registry, gate);
+
+    private sealed class Admin(IKafkaAdmin inner, ResourceKey cluster, DeletionGate gate) : DelegatingKafkaAdmin
+    {
+        public override async Task<bool> DeleteTopicAsync(string name, CancellationToken cancellationToken)
+        {
+            await gate.RequireAsync(new Destruction(DestructibleType.Topic, name, cluster), cancellationToken);
+            return await inner.DeleteTopicAsync(name, cancellationToken);
+        }
+
+        public override async Task<bool> RemovePasswordAsync(string user, CancellationToken cancellationToken)
+        {
+            await gate.RequireAsync(new Destruction(DestructibleType.Credential, user, cluster), cancellationToken);
+            return await inner.RemovePasswordAsync(user, cancellationToken);
+        }
+
+        public override async Task AlterTopicConfigAsync(
+            string name,
+            IReadOnlyDictionary<string, string?> changes,
+            CancellationToken cancellationToken
+        )
+        {
+            await gate.RequireForConfigAsync(name, cancellationToken);
+            await inner.AlterTopicConfigAsync(name, changes, cancellationToken);
+        }
+
+        protected override Task<T> CallAsync<T>(
+            KafkaCall call,
+            Func<IKafkaAdmin, Task<T>> invoke,
+            CancellationToken cancellationToken
+        ) => invoke(inner);
+    }
+}

@@ -1,0 +1,10 @@
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.Deletions;
+
+internal static partial class Log
+{
+    [LoggerMessage(2190, LogLevel.Warning, "Failed to mark {ResourceKey} for deletion; deleting it without the mark")]
+    public static partial void DeletionNotMarked(this ILogger logger, Exception exception, ResourceKey resourceKey);
+}

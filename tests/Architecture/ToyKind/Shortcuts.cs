@@ -1,0 +1,28 @@
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Tests.Architecture.ToyKind.Shortcuts;
+
+/// <summary>Applies a destructive effect with a client of its own, and omits the gate.</summary>
+internal sealed class BannerShredder(NoticeBoards boards)
+{
+    public bool Apply(ResourceKey cluster, BannerEffect.RemoveBanner effect) => boards.Remove(cluster, effect.Name);
+}
+
+/// <summary>Obtains the client behind the decorator.</summary>
+internal sealed class TopicShredder(KafkaAdmins admins)
+{
+    public Task<bool> ApplyAsync(ResourceKey cluster, string topic) =>
+        ((IKafkaAdminProvider)admins).For(cluster).DeleteTopicAsync(topic, default);
+}
+
+/// <summary>Sends the request without any of the worker's clients.</summary>
+internal sealed class SubjectShredder(HttpClient http)
+{
+    public async Task ApplyAsync(Uri subject)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Delete, subject);
+        using var response = await http.SendAsync(request);
+    }
+}

@@ -1,0 +1,193 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Writes;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
+
+/// <summary>Acts as a kind that uses the worker's clients to destroy what Git has not removed.</summary>
+public sealed class DeletionGateTests
+{
+    private const string Topic = "orders.v1";
+
+    private static readonly ResourceKey Cluster = ResourceKey.Of("KafkaCluster", "streaming", "orders");
+    private static readonly DesiredResource Orders = Resource("KafkaTopic", Topic);
+    private static readonly DesiredResource Payments = Resource("KafkaTopic", "payments.v1");
+    private static readonly DesiredResource Checkout = Resource("KafkaUser", "checkout");
+
+    private readonly WorkerFixture _worker = new();
+
+    [Fact]
+    public void Loop_can_destroy_nothing() =>
+        Run(async services =>
+        {
+            var kubernetes = services.GetRequiredService<IKubernetesApi>();
+            var kafka = services.GetRequiredService<IKafkaAdminProvider>();
+            Func<Task>[] writes =
+            [
+                () => kafka.For(Cluster).DeleteTopicAsync(Topic, default),
+                () => kafka.For(Cluster).RemovePasswordAsync("checkout", default),
+                () => kubernetes.DeleteAsync(Orders.Manifest.Key, null, default),
+                () =>
+                    kubernetes.DeleteAsync(new ObjectKey(ResourceType.Secrets, "streaming", "checkout"), null, default),
+                () =>
+                    kubernetes.DeleteAsync(
+                        new ObjectKey(ResourceType.PersistentVolumeClaims, "streaming", "data"),
+                        null,
+                        default
+                    ),
+            ];
+
+            foreach (var write in writes)
+            {
+                await Assert.ThrowsAsync<DeletionDeniedException>(write);
+                using var scope = WriteScope.Begin(Orders.Key);
+                await Assert.ThrowsAsync<DeletionDeniedException>(write);
+            }
+        });
+
+    [Fact]
+    public void Update_cannot_delete_a_topic() =>
+        Run(async services =>
+        {
+            var run = new ChangeRun(ContextOf(ChangeRequests.Of(Orders), default), Orders);
+
+            await AssertTopicIsDeniedAsync(services, run, "no deletion of its resource is in progress");
+        });
+
+    [Fact]
+    public void Deletion_cannot_delete_the_topic_of_another_resource() =>
+        Run(async services =>
+            await AssertTopicIsDeniedAsync(
+                services,
+                await StartDeletionAsync(services, Payments, default),
+                "another resource declares it"
+            )
+        );
+
+    [Fact]
+    public void Deletion_cannot_destroy_another_type_of_object() =>
+        Run(async services =>
+            await AssertTopicIsDeniedAsync(
+                services,
+                await StartDeletionAsync(services, Checkout, default),
+                "a KafkaUser manages no topic"
+            )
+        );
+
+    [Fact]
+    public void Revert_that_is_queued_after_the_check_of_the_step_stops_the_write() =>
+        Run(async services =>
+        {
+            using var superseded = new CancellationTokenSource();
+            var run = await StartDeletionAsync(services, Orders, superseded.Token);
+
+            superseded.Cancel();
+
+            await AssertTopicIsDeniedAsync(services, run, "the request is no longer valid");
+        });
+
+    [Fact]
+    public void Revert_that_another_worker_applies_stops_the_write() =>
+        Run(async services =>
+        {
+            var run = await StartDeletionAsync(services, Orders, default);
+
+            await _worker.ApplyElsewhereAsync(Orders, sequence: 9);
+
+            await AssertTopicIsDeniedAsync(services, run, "the request is no longer valid");
+        });
+
+    [Fact]
+    public void Request_that_waited_in_a_spool_needs_a_new_confirmation() =>
+        Run(async services =>
+        {
+            var request = await RequestDeletionAsync(Orders) with
+            {
+                PublishedAt = _worker.Platform.Clock.GetUtcNow() - TimeSpan.FromMinutes(11),
+            };
+
+            var outcome = await services.GetRequiredService<ChangeRunner>().DeleteAsync(request, default, default);
+
+            Assert.Equal("DeletionUnconfirmed", Assert.IsType<Outcome.Failed>(outcome).Reason);
+        });
+
+    private static DesiredResource Resource(string kind, string name) =>
+        DesiredResource.FromManifest(
+            KubeObject.Of(
+                ResourceKinds.Get(kind).Type,
+                JsonNode.Parse(
+                    $$"""
+                    {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "{{kind}}",
+                     "metadata": {"name": "{{name}}", "namespace": "streaming"},
+                     "spec": {"clusterRef": {"name": "orders"} } }
+                    """
+                )!
+            )
+        );
+
+    private static async Task AssertTopicIsDeniedAsync(IServiceProvider services, Run run, string reason)
+    {
+        using var scope = WriteScope.BeginChange(run);
+        var admin = services.GetRequiredService<IKafkaAdminProvider>().For(Cluster);
+
+        var denial = await Assert.ThrowsAsync<DeletionDeniedException>(() => admin.DeleteTopicAsync(Topic, default));
+
+        Assert.Equal($"topic {Topic} was not deleted, because {reason}", denial.Message);
+    }
+
+    /// <summary>Runs a scenario, and asserts that the topic has survived it.</summary>
+    private void Run(Func<IServiceProvider, Task> scenario) =>
+        _worker.Run(
+            async (services, _) =>
+            {
+                foreach (var resource in new[] { Orders, Payments, Checkout })
+                    await _worker.HandleAsync(resource);
+                await _worker.Platform.WaitAsync(1);
+
+                await scenario(services);
+
+                Assert.Contains(
+                    Topic,
+                    (await _worker.Platform.Kafka.For(Cluster).DescribeTopicsAsync(null, default)).Keys
+                );
+            }
+        );
+
+    /// <summary>Returns a deletion that has passed the check of its first step.</summary>
+    private async Task<DeleteRun> StartDeletionAsync(
+        IServiceProvider services,
+        DesiredResource resource,
+        CancellationToken superseded
+    )
+    {
+        var run = new DeleteRun(ContextOf(await RequestDeletionAsync(resource), superseded));
+        Assert.Null(await services.GetRequiredService<DeletionCheck>().CheckAsync(run, CancellationToken.None));
+        Assert.Null(await services.GetRequiredService<DeletionMarker>().MarkAsync(run, CancellationToken.None));
+        return run;
+    }
+
+    private async Task<PlatformEvent.ChangeRequested> RequestDeletionAsync(DesiredResource resource)
+    {
+        var request = ChangeRequests.Of(resource);
+        var observed = UncachedObserver.ToObservedState(resource.Manifest.Key, await _worker.FindAsync(resource));
+        var change = Planner.PlanDelete(resource.Key, request.Cause.ActiveCommit, observed)!;
+        return request with { ChangeId = change.Id, Operation = ChangeOperation.Delete };
+    }
+
+    /// <summary>The gate calls no server of a parent, so the run needs no wait for one.</summary>
+    private RunContext ContextOf(PlatformEvent.ChangeRequested request, CancellationToken superseded) =>
+        new(
+            request,
+            new TrackedResource(ResourceKinds.ObjectOf(request.Resource)),
+            null!,
+            _worker.Platform.Clock.GetUtcNow(),
+            superseded
+        );
+}
