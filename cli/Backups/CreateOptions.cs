@@ -1,6 +1,7 @@
 using System.CommandLine;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Kinds.Backups;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Backups;
 

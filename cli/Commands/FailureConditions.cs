@@ -13,7 +13,8 @@ internal static class FailureConditions
         ("denied", (_, notices) => notices.Denials.Count + notices.Rejections.Count > 0),
         ("blocked", (plan, _) =>
             plan.Changes.Any(change =>
-                change is { Blocked: { } block, Cause: not Cause.FromDrift } && !OrderingBlocks.Contain(block)
+                change is { Blocked: { } block, IsScheduled: false, Cause: not Cause.FromDrift }
+                && !OrderingBlocks.Contain(block)
             )
         ),
         ("data-loss", (plan, _) => HasRisk(plan, RiskClass.DataLoss)),

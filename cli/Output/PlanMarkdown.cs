@@ -94,7 +94,7 @@ internal static class PlanMarkdown
     private static string? LabelOf(Change change) =>
         change switch
         {
-            { Blocked: not null } => "Blocked",
+            { Blocked: not null, IsScheduled: false } => "Blocked",
             { Risk: RiskClass.Safe } => null,
             _ => Capitalize(string.Join(", ", change.Hazards.Reverse().Select(hazard => Hazard.NameOf(hazard.Risk)))),
         };

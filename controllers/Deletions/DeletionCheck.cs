@@ -51,6 +51,13 @@ internal sealed class DeletionCheck(
         // Only the manifest removes the mark, so the resource has returned to Git.
         if (run.IsMarked && !ConfirmedDeletions.IsMarked(run.Live))
             return Superseded;
+        // A user can postpone the deadline until the write.
+        if (
+            !run.Live.IsTerminating
+            && DeletionDelays.IsReported(run.Live)
+            && !(DeletionDelays.DeadlineOf(run.Live) <= time.GetUtcNow())
+        )
+            return Superseded;
         // A new leader does not know this request, so it would not withdraw it.
         if (await fence.HasTermEndedAsync(run.Request, cancellationToken))
             return Superseded;

@@ -1,10 +1,11 @@
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.Deletions;
 
-/// <summary>Registers the deletion gate.</summary>
+/// <summary>Registers the deletion gate and the deletion delay.</summary>
 internal static class DeletionServices
 {
     /// <summary>
@@ -18,6 +19,8 @@ internal static class DeletionServices
             .AddSingleton<DeletionMarker>()
             .AddSingleton<DeletionGate>()
             .AddSingleton<DeletionSteps>()
+            .AddSingleton<DelayReporter>()
+            .AddLoop<DelayLoop>()
             .Decorate<IKafkaAdminProvider, DeletionGate>((inner, gate) => new GatedKafka(inner, gate))
             .Decorate<IConnectApiProvider, DeletionGate>((inner, gate) => new GatedConnects(inner, gate))
             .Decorate<IKubernetesApi, IServiceProvider>(

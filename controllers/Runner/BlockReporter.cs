@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -15,6 +16,7 @@ namespace GitOpsKafka.Controllers.Runner;
 internal sealed class BlockReporter(
     UncachedObserver observer,
     LeaderFence fence,
+    DelayReporter delays,
     StatusWriter status,
     KubernetesEventRecorder events,
     ILogger<BlockReporter> logger
@@ -70,17 +72,18 @@ internal sealed class BlockReporter(
         CancellationToken stoppingToken
     )
     {
-        if (reported?.Reason == blocked.Reason)
+        (live, var block) = await delays.PrepareAsync(live, blocked, stoppingToken);
+        if (block is null || reported?.Reason == block)
             return;
         await status.WriteBlockAsync(
             live,
-            Conditions.Blocked(reported, blocked.Reason, live.Generation, status.Now),
+            Conditions.Blocked(reported, block, live.Generation, status.Now),
             stoppingToken
         );
         await events.RecordAsync(
             live,
             "ChangeBlocked",
-            $"{blocked.Operation} {blocked.Cause.Origin}: {blocked.Reason.Explanation} [{blocked.Reason.Code}]",
+            $"{blocked.Operation} {blocked.Cause.Origin}: {block.Explanation} [{block.Code}]",
             isWarning: true,
             stoppingToken
         );
@@ -88,7 +91,7 @@ internal sealed class BlockReporter(
 
     private async Task ClearAsync(KubeObject live, ReportedBlock reported, CancellationToken stoppingToken)
     {
-        await status.WriteBlockAsync(live, null, stoppingToken);
+        await status.WriteBlockAsync(await delays.CancelAsync(live, stoppingToken), null, stoppingToken);
         await events.RecordAsync(
             live,
             "ChangeUnblocked",

@@ -80,7 +80,20 @@ internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time,
     /// the remaining status can ignore it.
     /// </summary>
     /// <param name="block">The condition; null to remove it.</param>
-    public Task WriteBlockAsync(KubeObject live, Condition? block, CancellationToken cancellationToken)
+    public Task WriteBlockAsync(KubeObject live, Condition? block, CancellationToken cancellationToken) =>
+        ApplyBlockAsync(live, block, resourceVersion: null, cancellationToken);
+
+    /// <summary>Like <see cref="WriteBlockAsync"/>, but on the condition that the resource has not changed.</summary>
+    /// <exception cref="KubernetesApiException">The resource was changed or deleted.</exception>
+    public Task WriteBlockOrConflictAsync(KubeObject live, Condition block, CancellationToken cancellationToken) =>
+        ApplyBlockAsync(live, block, live.ResourceVersion, cancellationToken);
+
+    private Task<KubeObject> ApplyBlockAsync(
+        KubeObject live,
+        Condition? block,
+        string? resourceVersion,
+        CancellationToken cancellationToken
+    )
     {
         if (HasAtomicConditions(live))
         {
@@ -90,7 +103,7 @@ internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time,
 
         var status = block is null ? new object() : new { Conditions = new[] { block } };
         var json = JsonSerializer.SerializeToElement(status, ResourceJson.Options);
-        return ApplyAsync(live, json, MetadataKeys.BlockManager, resourceVersion: null, cancellationToken);
+        return ApplyAsync(live, json, MetadataKeys.BlockManager, resourceVersion, cancellationToken);
     }
 
     /// <summary>

@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -10,6 +11,7 @@ internal static class SchemaModule
         services
             .AddKindController<SchemaController>()
             .AddSingleton<SubjectWriter>()
+            .AddSingleton<IClientReader, SubjectClientReader>()
             .AddSingleton<SchemaIdTracker>()
             .AddLoop<SchemaMonitor>();
 }

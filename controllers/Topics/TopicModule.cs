@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -10,6 +11,8 @@ internal static class TopicModule
         services
             .AddKindController<TopicController>()
             .AddSingleton<TopicWriter>()
+            .AddSingleton<TopicClientReader>()
+            .AddSingleton<IClientReader>(provider => provider.GetRequiredService<TopicClientReader>())
             .AddSingleton<TopicReplicator>()
             .AddSingleton<TopicReleaser>()
             .AddSingleton<TenantPartitionGuard>()

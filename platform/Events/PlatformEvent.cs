@@ -132,6 +132,10 @@ public abstract record PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.blocked.v1";
 
+        /// <summary>The length of a deletion delay that starts with this event. Absent for other blocks.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public long? DelaySeconds { get; init; }
+
         /// <summary>The term of the reconciler that published the event. Absent without leader election.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public LeaderTerm? Leader { get; init; }

@@ -60,6 +60,12 @@ public sealed record Change(
     /// <summary>For a deletion, whether the same source has also removed the parent of the resource.</summary>
     public bool IsParentRemoved { get; init; }
 
+    /// <summary>For a deletion whose delay has not started yet, its length; otherwise null.</summary>
+    public TimeSpan? Delay { get; init; }
+
+    /// <summary>Whether the change waits only for the end of a deletion delay, which is not a failure.</summary>
+    public bool IsScheduled => DeletionDelays.IsCauseOf(Blocked?.Code);
+
     /// <summary>Whether the resource is not managed by Git.</summary>
     public bool IsUnmanaged => Desired?.IsUnmanaged ?? Cause is Cause.FromKubectl;
 

@@ -77,7 +77,7 @@ public static class PlanPrinter
 
     private static string SummarizeChanges(Plan plan)
     {
-        var allowed = plan.Changes.Where(change => change.Blocked is null).ToList();
+        var allowed = plan.Changes.Where(change => change.Blocked is null || change.IsScheduled).ToList();
         var parts = Enum.GetValues<ChangeOperation>()
             .Select(operation =>
                 (Count: allowed.Count(change => change.Operation == operation), Word: OperationName(operation))
@@ -87,14 +87,16 @@ public static class PlanPrinter
             .ToList();
         var blocked = plan.Changes.Length - allowed.Count;
         var restarts = allowed.SelectMany(change => change.Effects).Sum(effect => effect.CountRestarts());
+        var delayed = allowed.Count(change => change.IsScheduled);
         return string.Join(", ", parts.Concat(blocked > 0 ? [$"{blocked} blocked"] : []))
+            + (delayed > 0 ? $"; {delayed} delayed" : "")
             + (restarts > 0 ? $"; {Rules.Print.Count(restarts, "node")} to restart" : "");
     }
 
     private static char Symbol(Change change) =>
         change switch
         {
-            { Blocked: not null } => '!',
+            { Blocked: not null, IsScheduled: false } => '!',
             { Operation: ChangeOperation.Create } => '+',
             { Operation: ChangeOperation.Delete } => '-',
             _ => '~',
@@ -105,7 +107,7 @@ public static class PlanPrinter
             ? []
             : change
                 .Effects.Select((effect, index) => $"    {index + 1}. {effect.Describe()}")
-                .Prepend(change.Blocked is null ? "  effects" : "  effects if it were allowed");
+                .Prepend(change.Blocked is null || change.IsScheduled ? "  effects" : "  effects if it were allowed");
 
     private static IEnumerable<string> PrintRemarks(Change change)
     {
@@ -120,7 +122,7 @@ public static class PlanPrinter
         if (change.Desired is { Location.Length: > 0 } desired)
             yield return $"from {desired.Location}";
         if (change.Blocked is { } blocked)
-            yield return $"blocked: {blocked.Explanation} [{blocked.Code}]";
+            yield return $"{(change.IsScheduled ? "delayed" : "blocked")}: {blocked.Explanation} [{blocked.Code}]";
     }
 
     /// <summary>Formats one value of a field, which the caller must have redacted.</summary>

@@ -63,7 +63,7 @@ public static class Planner
         var parents = new ParentGate(desiredChanges, observed);
         var sourceBlock = Suspension.CheckSource(revision.Commit.Source, observed);
         var handovers = new Handovers(revision, observed);
-        var deletions = Pruning.Plan(inventory, revision, observed, policy, handovers).ToList();
+        var deletions = Pruning.Plan(inventory, revision, observed, policy, handovers);
         var risks = new RiskContext(observed, revision);
         var changes = desiredChanges
             .Concat(ownedElsewhere)
@@ -72,6 +72,7 @@ public static class Planner
             .Concat(PropagatedDeletions.Plan(inventory, revision, observed, policy))
             .Concat(deletions)
             .Select(change => TenantPlanning.BlockEarlyRevocation(change, deletions, inventory, observed))
+            .Select(change => DeletionDelays.OrderUpdate(change, deletions, observed))
             .Select(change => ResourceKinds.Get(change.Key.Kind).CheckAgainstDeletions(change, deletions, observed))
             .Select(change => ManifestRisks.Rate(change, handovers.PredecessorOf(change.Key), risks))
             .Select(change => ResourceKinds.Get(change.Key.Kind).CheckInFullPlan(change, observed))

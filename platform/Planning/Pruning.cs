@@ -19,7 +19,29 @@ internal static class Pruning
         "the resource is deleted after its dependents have been handed over"
     );
 
-    public static IEnumerable<Change> Plan(
+    public static List<Change> Plan(
+        LiveInventory inventory,
+        Revision revision,
+        ObservedState observed,
+        PlanPolicy policy,
+        Handovers handovers
+    )
+    {
+        var deletions = PlanImmediate(inventory, revision, observed, policy, handovers).ToList();
+        // A delay must not run while nothing is applied, because resuming would then delete without one.
+        if (
+            deletions.Count == 0
+            || policy.IsPaused
+            || Suspension.CheckSource(revision.Commit.Source, observed) is not null
+        )
+            return deletions;
+        var delayed = deletions.ConvertAll(deletion =>
+            deletion.Blocked is null ? DeletionDelays.Apply(deletion, revision, observed) : deletion
+        );
+        return [.. DeletionDelays.HoldServers(delayed, observed)];
+    }
+
+    private static IEnumerable<Change> PlanImmediate(
         LiveInventory inventory,
         Revision revision,
         ObservedState observed,
@@ -43,8 +65,12 @@ internal static class Pruning
             .OfType<Change>()
             .Select(deletion => handovers.Apply(KeptObjects.Apply(deletion, observed)))
             .ToList();
-        // A handover deletes nothing but the resource, so a move of any size is within the limits.
-        var deletionCount = planned.Count(change => !ignored.ContainsKey(change.Key) && !Handovers.IsHandover(change));
+        // A handover deletes nothing but the resource, so a move of any size is within the limits. A deletion with a
+        // deadline has passed them, and must not add up with those of later commits.
+        bool IsLimited(Change change) =>
+            !Handovers.IsHandover(change)
+            && !DeletionDelays.HasStarted(observed.Find(ResourceKinds.ObjectOf(change.Key))!);
+        var deletionCount = planned.Count(change => !ignored.ContainsKey(change.Key) && IsLimited(change));
         var limitBlock = CheckDeletionLimits(revision, deletionCount, policy);
         // Dependents come before the resources that they reference, so it is known by then which dependents remain.
         var deleting = new HashSet<ResourceKey>();
@@ -57,7 +83,8 @@ internal static class Pruning
                 ?? (change.Blocked is { } own && !OrderingBlocks.Contain(own) ? own : null)
                 ?? Suspension.CheckResource(change, observed)
                 ?? UnknownHeads.CheckOwn(observed.Head)
-                ?? (isHandover ? null : limitBlock ?? UnknownHeads.CheckOthers(change.Key, observed.Others))
+                ?? (IsLimited(change) ? limitBlock : null)
+                ?? (isHandover ? null : UnknownHeads.CheckOthers(change.Key, observed.Others))
                 ?? CheckInUse(change.Key, observed, deleting)
                 ?? change.Blocked
                 ?? (awaitingHandovers.Contains(change.Key) ? AwaitHandovers : null);

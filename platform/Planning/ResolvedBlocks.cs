@@ -26,10 +26,16 @@ internal static class ResolvedBlocks
             .Where(change => change.Blocked is not null || Handovers.IsHandover(change))
             .Select(change => change.Key)
             .ToHashSet();
+        // The end of its block would make the resource lose its deadline before the deletion is complete.
+        var deleted = changes
+            .Where(change => change.Operation == ChangeOperation.Delete)
+            .Select(change => change.Key)
+            .ToHashSet();
         return
         [
             .. inventory
                 .Blocks.Where(reported => !blocked.Contains(reported.Key))
+                .Where(reported => reported.Reason.Code != DeletionDelays.Due || !deleted.Contains(reported.Key))
                 .Where(reported =>
                     observed.Find(ResourceKinds.ObjectOf(reported.Key)) is { IsTerminating: false } live
                     && IsCoveredByPlan(live, revision, observed.Others, policy)

@@ -64,6 +64,9 @@ public static class MetadataKeys
     /// <summary>The field manager of the mark of a confirmed deletion.</summary>
     public const string DeletionManager = "gitopskafka-deletion";
 
+    /// <summary>The field manager of <see cref="DeleteAt"/>.</summary>
+    public const string DelayManager = "gitopskafka-deletion-delay";
+
     /// <summary>
     /// The field managers that write without any user action, which are all of the above except those of the CLI.
     /// </summary>
@@ -81,6 +84,7 @@ public static class MetadataKeys
         ValidationManager,
         PendingSettingsManager,
         DeletionManager,
+        DelayManager,
     ];
 
     /// <summary>The prefix of the labels and annotations that GitOpsKafka defines.</summary>
@@ -138,10 +142,16 @@ public static class MetadataKeys
     public const string Scaling = Prefix + "scaling";
 
     /// <summary>
+    /// The annotation with the time at which a delayed deletion is due. A user can replace it with another time, or
+    /// with <c>now</c>.
+    /// </summary>
+    public const string DeleteAt = Prefix + "delete-at";
+
+    /// <summary>
     /// The label and annotations that record where an object came from. They are not part of the desired state.
     /// </summary>
     public static ImmutableArray<string> Provenance { get; } =
-    [Source, TakenFrom, DesiredHash, Commit, ChangedIn, Sequence, Change, AppliedSpec];
+    [Source, TakenFrom, DesiredHash, Commit, ChangedIn, Sequence, Change, AppliedSpec, DeleteAt];
 
     /// <summary>
     /// The annotation on a KafkaCluster that names the version whose upgrade may be finalized, if
@@ -162,7 +172,9 @@ public static class MetadataKeys
     /// </summary>
     public const string Rotate = Prefix + "rotate";
 
-    /// <summary>The annotation on a user's Secret with the name of the credential that is in its grace period.</summary>
+    /// <summary>
+    /// The annotation on a user's Secret with the name of the credential that is in its grace period.
+    /// </summary>
     public const string PreviousUserName = Prefix + "previous-user-name";
 
     /// <summary>The annotation on a user's Secret with the start of that grace period.</summary>

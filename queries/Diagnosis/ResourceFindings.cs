@@ -34,7 +34,14 @@ public static class ResourceFindings
             { } block
         )
             findings.Add(
-                Describe(key, block, StatusLevel.Error, Remedies.Blocks, Remedies.Failures, Remedies.ExternalClusters)
+                Describe(
+                    key,
+                    block,
+                    ResourceState.LevelOfBlock(block.Reason),
+                    Remedies.Blocks,
+                    Remedies.Failures,
+                    Remedies.ExternalClusters
+                )
             );
         // A suspension or a block already explains why the status is missing or outdated.
         if (findings.Count == 0 && DescribeMissingStatus(key, live, conditions) is { } missing)

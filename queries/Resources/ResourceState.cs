@@ -21,6 +21,10 @@ public sealed record ResourceState(string Name, StatusLevel Level, string Reason
         return state with { Name = "suspended", Level = StatusLevel.Warning, Message = message };
     }
 
+    /// <summary>A delayed deletion works as intended, but its deadline needs attention.</summary>
+    internal static StatusLevel LevelOfBlock(string reason) =>
+        DeletionDelays.IsCauseOf(reason) ? StatusLevel.Warning : StatusLevel.Error;
+
     private static ResourceState OfConditions(KubeObject live)
     {
         if (FindCondition(live, "Ready") is not { } ready)
@@ -28,7 +32,7 @@ public sealed record ResourceState(string Name, StatusLevel Level, string Reason
         var (name, level) = Classify(live, ready);
         // The resource is ready with its last applied spec, but a newer change is blocked.
         return name == "ready" && ReportedBlock.Of(live) is { Reason: var reason }
-            ? new ResourceState("blocked", StatusLevel.Error, reason.Code, reason.Explanation)
+            ? new ResourceState("blocked", LevelOfBlock(reason.Code), reason.Code, reason.Explanation)
             : new ResourceState(name, level, StringProperty(ready, "reason"), StringProperty(ready, "message"));
     }
 

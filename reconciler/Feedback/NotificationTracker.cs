@@ -188,7 +188,8 @@ internal sealed class NotificationTracker(
             return failed.Problem;
         return
             ReportedBlock.Of(live)?.Reason is { } block
-            && block.Code is not (ObserveMode.BlockCode or ReportedProgress.SuspendedReason or DeletionDelays.Reason)
+            && block.Code is not (ObserveMode.BlockCode or ReportedProgress.SuspendedReason)
+            && !DeletionDelays.IsCauseOf(block.Code)
             && !OrderingBlocks.Contain(block)
             ? block
             : null;

@@ -54,9 +54,10 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
     private void AssessChange(Change change, Findings findings, ObservedState observed)
     {
         var key = change.Key;
-        if (change.Blocked is { Code: DeletionDelays.Reason } delay)
+        // Only the block that a worker has reported has the deadline and the clients.
+        if (change is { IsScheduled: true, IsBlockUnreported: false })
         {
-            findings.Scheduled[key] = Problem.Of(ProblemType.Scheduled, key, delay);
+            findings.Scheduled[key] = Problem.Of(ProblemType.Scheduled, key, change.Blocked!);
             findings.Assessed.Add(key);
             return;
         }
@@ -70,7 +71,7 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
             AssessUnwritten(change, findings, observed);
         else if (block.Code == ReportedProgress.SuspendedReason)
             findings.Suspended.Add(key);
-        else if (OrderingBlocks.Contain(block))
+        else if (OrderingBlocks.Contain(block) || change.IsScheduled)
             findings.Ordered[key] = change;
         else
             findings.Problems[key] = Problem.Of(ProblemType.Blocked, key, block);
@@ -129,21 +130,8 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
     private void AssessOrdered(Findings findings)
     {
         var isOtherWorkLeft = findings.Unfinished.Count > findings.Ordered.Count;
-        var hasScheduled = findings.Scheduled.Count > 0;
         foreach (var (key, change) in findings.Ordered)
-        {
-            var followsDelay =
-                hasScheduled
-                && change
-                    is { Operation: ChangeOperation.Delete, Blocked.Code: OrderingBlocks.DependentDeletionPending };
-            if (followsDelay && !isOtherWorkLeft && !findings.Problems.ContainsKey(key))
-                findings.Unfinished.Remove(key);
-            else
-                findings.AddFailure(
-                    key,
-                    _deadlines.CheckOrdered(key, change.Blocked!, isOtherWorkLeft || hasScheduled)
-                );
-        }
+            findings.AddFailure(key, _deadlines.CheckOrdered(key, change.Blocked!, isOtherWorkLeft));
     }
 
     /// <summary>An unready pod or a long restore delays only the commit that changed its resource.</summary>

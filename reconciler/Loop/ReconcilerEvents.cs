@@ -49,6 +49,7 @@ internal static class ReconcilerEvents
                 [.. effects]
             )
             {
+                DelaySeconds = (long?)change.Delay?.TotalSeconds,
                 Warnings = MessagesOf(attempt, Severity.Warn),
                 Denials = MessagesOf(attempt, Severity.Deny),
             };

@@ -120,7 +120,7 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
     {
         if (blockedBy is not null && blockedBy != change.Blocked?.Code)
             return true;
-        if (blockedBy is null && UnknownHeads.IsCauseOf(change.Blocked))
+        if (blockedBy is null && (UnknownHeads.IsCauseOf(change.Blocked) || change.IsScheduled))
             return true;
         if (change.Blocked is not null)
             return change.IsBlockUnreported && time.GetElapsedTime(requestedAt) >= repeatAfter;

@@ -63,7 +63,7 @@ internal sealed class ReconcileRequests(
     {
         if (passes.LastPlanned is not { Revision: var revision, Plan: var plan })
             return new HandledRequest { RequestedAt = request };
-        var changes = plan.Changes.Where(change => !change.IsUnmanaged).ToList();
+        var changes = plan.Changes.Where(change => !change.IsUnmanaged && !change.IsScheduled).ToList();
         var blocked = changes
             .Where(change => change.Blocked is { } block && !OrderingBlocks.Contain(block))
             .Select(change => change.Key)

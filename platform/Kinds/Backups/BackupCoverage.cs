@@ -11,10 +11,14 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Backups;
 
-/// <summary>Finds the backups that cover a topic, from the spec and the status of the live KafkaBackups. Pure.</summary>
+/// <summary>
+/// Finds the backups that cover a topic, from the spec and the status of the live KafkaBackups. Pure.
+/// </summary>
 public static class BackupCoverage
 {
-    /// <summary>Returns the live backups that select a topic, sorted by key. Empty if backups were not observed.</summary>
+    /// <summary>
+    /// Returns the live backups that select a topic, sorted by key. Empty if backups were not observed.
+    /// </summary>
     public static ImmutableArray<KafkaBackup> BackupsOf(ResourceKey cluster, string topic, ObservedState observed) =>
         Select(
             ChildrenOf<KafkaBackup>(cluster, ResourceKinds.Backups, observed),
@@ -29,8 +33,9 @@ public static class BackupCoverage
             .Select(backup => new TakeFinalCheckpoint(backup.Key));
 
     /// <summary>
-    /// Blocks an update that stops the backup of a topic while the same plan deletes that topic. The update could
-    /// otherwise come first, and the deletion would lose the final checkpoint that the plan promises.
+    /// Blocks a change that stops the backup of a topic while the same plan deletes that topic. The change could
+    /// otherwise come first, and the deletion would lose the final checkpoint that the plan promises. The deletion of
+    /// the backup takes its own checkpoint, so it waits only for a topic that is deleted later.
     /// </summary>
     internal static Change BlockIfCheckpointIsPending(
         Change change,
@@ -38,21 +43,30 @@ public static class BackupCoverage
         ObservedState observed
     )
     {
-        if (change is not { Blocked: null, Desired.Value: KafkaBackup backup } || deletions.Count == 0)
+        if (change.Blocked is not null || deletions.Count == 0)
             return change;
-        var schemaTopics = SchemaTopicsOf(BackupKind.Instance.ParentOf(backup)!, observed);
-        var checkpoint = new TakeFinalCheckpoint(backup.Key);
-        var uncovered = deletions
-            .Where(deletion => deletion.Blocked is null && deletion.Effects.Contains(checkpoint))
-            .SelectMany(deletion => deletion.Effects.OfType<TopicEffect.DeleteTopic>())
-            .FirstOrDefault(effect => backup.Spec.Suspend || Select([backup], effect.Topic, schemaTopics).IsEmpty);
-        if (uncovered is null)
+        var checkpoint = new TakeFinalCheckpoint(change.Key);
+        var backup = change.Desired?.Value as KafkaBackup;
+        var uncovered = (
+            from deletion in deletions
+            where deletion.IsScheduled || (deletion.Blocked is null && backup is not null)
+            where deletion.Effects.Contains(checkpoint)
+            from effect in deletion.Effects.OfType<TopicEffect.DeleteTopic>()
+            where backup is null || !Covers(backup, effect.Topic, observed)
+            select (effect.Topic, deletion.IsScheduled)
+        ).FirstOrDefault();
+        if (uncovered.Topic is null)
             return change;
         var explanation =
             $"topic {uncovered.Topic} needs a final checkpoint before its deletion; "
             + "this change will be applied automatically afterward";
-        return change with { Blocked = new BlockReason("FinalCheckpointPending", explanation) };
+        var reason = uncovered.IsScheduled ? DeletionDelays.Pending : "FinalCheckpointPending";
+        return change with { Blocked = new BlockReason(reason, explanation) };
     }
+
+    private static bool Covers(KafkaBackup backup, string topic, ObservedState observed) =>
+        !backup.Spec.Suspend
+        && !Select([backup], topic, SchemaTopicsOf(BackupKind.Instance.ParentOf(backup)!, observed)).IsEmpty;
 
     /// <summary>Returns the coverage of each topic that a change deletes, sorted by name.</summary>
     /// <returns>

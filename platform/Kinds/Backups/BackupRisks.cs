@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Backups;
 

@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Resources;
+
 namespace GitOpsKafka.Platform.Kinds.Backups;
 
 /// <summary>The times that derive from the interval of a KafkaBackup. Pure.</summary>

@@ -123,6 +123,13 @@ public sealed record KafkaClusterSpec
     [DefaultValue(false), Description("If true, the cluster cannot be deleted.")]
     public bool DeletionProtection { get; init; }
 
+    [MinLength(2), MaxLength(32), RegularExpression(LongDuration.Pattern, ErrorMessage = LongDuration.Hint)]
+    [Description(
+        "How long a topic, subject or connector is kept after Git has removed it, such as 24h. "
+            + "A revert in that time cancels the deletion. If omitted, there is no delay."
+    )]
+    public string? DeletionDelay { get; init; }
+
     [Description(
         "Validation profile: development or production. A profile turns some warnings about the cluster and "
             + "its topics into errors, and production is the stricter one. If omitted, warnings remain warnings."

@@ -58,6 +58,13 @@ public abstract record ExternalServiceSpec
             + "If false, only the resource is deleted."
     )]
     public bool AllowDeletion { get; init; }
+
+    [MinLength(2), MaxLength(32), RegularExpression(LongDuration.Pattern, ErrorMessage = LongDuration.Hint)]
+    [Description(
+        "How long a subject or connector is kept after Git has removed it, such as 24h. "
+            + "A revert in that time cancels the deletion. If omitted, there is no delay."
+    )]
+    public string? DeletionDelay { get; init; }
 }
 
 public sealed record OwnedPrefixes

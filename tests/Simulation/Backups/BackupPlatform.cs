@@ -123,6 +123,13 @@ internal sealed class BackupPlatform
         return Environment.Repository.Head;
     }
 
+    /// <summary>Pushes a commit with an error, which the next commit removes.</summary>
+    public void PushInvalid()
+    {
+        Environment.Repository.Push(new Push("typo", _files.Add("typo.yaml", "kind: ["), ++_commits));
+        _platform.TriggerReconcile();
+    }
+
     public void TriggerReconcile() => _platform.TriggerReconcile();
 
     public void KillWorker() => _platform.KillWorker();

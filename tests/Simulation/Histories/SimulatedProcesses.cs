@@ -10,6 +10,7 @@ using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Controllers.Clusters.Teardowns;
 using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Connectors;
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.ExternalServices;
 using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Runner;
@@ -87,6 +88,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
             caches.RunAsync,
             provider.GetRequiredService<ClusterStatusLoop>().RunAsync,
             provider.GetRequiredService<MissingParentLoop>().RunAsync,
+            provider.GetRequiredService<DelayLoop>().RunAsync,
             provider.GetRequiredService<TeardownLoop>().RunAsync,
             provider.GetRequiredService<HealthLoop>().RunAsync,
             provider.GetRequiredService<ClusterOutageLoop>().RunAsync,

@@ -42,6 +42,12 @@ internal static class AnnotationsPage
             "The name of the Secret with a user-provided [cluster CA](../guides/tls.md).",
         ],
         [
+            "gitopskafka.io/delete-at",
+            "KafkaTopic, Schema, KafkaConnector, KafkaMirror",
+            "The end of a [deletion delay](../guides/topics.md#deletion-delay), which the worker sets. To change it,"
+                + " set another RFC 3339 time or `now`. It has no effect outside a delay, or in a manifest in Git.",
+        ],
+        [
             "gitopskafka.io/finalize",
             "KafkaCluster",
             "The version whose [upgrade](../guides/upgrades.md) may be finalized if `spec.upgrade.finalize`"
@@ -228,6 +234,7 @@ internal static class AnnotationsPage
         ["gitopskafka", "Resources from Git, and generated objects."],
         ["gitopskafka-blocks", "The condition `Blocked`."],
         ["gitopskafka-deletion", "The value `deleting` of `gitopskafka.io/desired-hash`."],
+        ["gitopskafka-deletion-delay", "The annotation `gitopskafka.io/delete-at`."],
         ["gitopskafka-rejections", "The condition `ApplyHealthy`."],
         [
             "gitopskafka-certificates",

@@ -28,7 +28,7 @@ public sealed class DocumentedManifestTests
         ["docs/guides/karapace.md"] = ["RestProxy"],
         ["docs/guides/rest-proxy.md"] = ["RestProxy"],
         ["docs/guides/schemas.md"] = ["SchemaRegistry"],
-        ["docs/guides/topics.md"] = ["KafkaTopic"],
+        ["docs/guides/topics.md"] = ["KafkaTopic", "KafkaCluster"],
         ["docs/guides/users.md"] = ["KafkaUser"],
     };
 

@@ -234,6 +234,21 @@ internal static class ReasonsPage
                 + "See [Duplicates](../guides/retries.md#duplicates).",
         ],
         [
+            "DelayedDeletionPending",
+            "The change follows the [delayed deletion](../guides/topics.md#deletion-delay) of another resource.",
+            "Wait, or end the delay of that resource.",
+        ],
+        [
+            "DeletionDelayed",
+            "Git lacks the resource, and its [deletion delay](../guides/topics.md#deletion-delay) is running.",
+            "To keep the data, restore the manifest before the time in the message.",
+        ],
+        [
+            "DeletionDue",
+            "The deletion delay is over. The reconciler requests the deletion if Git still lacks the resource.",
+            "If this persists, check the other conditions, and that the reconciler is running.",
+        ],
+        [
             "DeletionProtected",
             "The resource has `spec.deletionProtection: true`. A protected resource that is already "
                 + "terminating reports this reason in `Stalled`.",

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Platform.Kinds.Backups;
+namespace GitOpsKafka.Platform.Resources;
 
 /// <summary>Parses durations that can have days, such as <c>30d</c>, <c>1d12h</c> or <c>45s</c>. Thread-safe.</summary>
 internal static partial class LongDuration

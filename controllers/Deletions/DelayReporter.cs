@@ -1,0 +1,92 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Deletions;
+
+/// <summary>Records the deadline of a delayed deletion on its resource, and describes it. Thread-safe.</summary>
+internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClientReader> clients, TimeProvider time)
+{
+    private static readonly ApplyOptions Options = new(MetadataKeys.DelayManager);
+
+    /// <summary>
+    /// Starts, keeps or ends the delay before a block is reported. The deadline survives other blocks of the same
+    /// deletion, and nothing else.
+    /// </summary>
+    /// <returns>The resource afterward, and the block to report; null if the event is outdated.</returns>
+    public async Task<(KubeObject Live, BlockReason? Block)> PrepareAsync(
+        KubeObject live,
+        PlatformEvent.ChangeBlocked blocked,
+        CancellationToken cancellationToken
+    )
+    {
+        var isBackInGit =
+            blocked.Operation != ChangeOperation.Delete
+            || blocked.Reason.Code is OrderingBlocks.HandoverPending or Handovers.StillWanted;
+        var hasStarted = DeletionDelays.HasStarted(live);
+        if (blocked.Reason.Code != DeletionDelays.Reason)
+            return (hasStarted && !isBackInGit ? live : await CancelAsync(live, cancellationToken), blocked.Reason);
+        if (!hasStarted)
+        {
+            if (blocked.DelaySeconds is not { } seconds)
+                return (live, null);
+            // The annotation has whole seconds, and the delay must not be shorter than requested.
+            var deadline = time.GetUtcNow() + TimeSpan.FromSeconds(seconds + 1);
+            live = await ApplyAsync(live, DeletionDelays.Format(deadline), cancellationToken);
+        }
+
+        return (live, await DescribeAsync(live, cancellationToken));
+    }
+
+    /// <summary>Removes the deadline, if the resource has one.</summary>
+    /// <returns>The resource afterward.</returns>
+    public async Task<KubeObject> CancelAsync(KubeObject live, CancellationToken cancellationToken)
+    {
+        if (live.Annotation(MetadataKeys.DeleteAt) is null)
+            return live;
+        // A user may own the annotation. Applying another value takes it over, so that the next apply removes it.
+        await ApplyAsync(live, "canceled", cancellationToken);
+        return await ApplyAsync(live, null, cancellationToken);
+    }
+
+    /// <summary>Returns the block that the status of a resource with a deadline must report now.</summary>
+    public async Task<BlockReason> DescribeAsync(KubeObject live, CancellationToken cancellationToken)
+    {
+        var kind = ResourceKinds.Get(live.Key.Type.Kind);
+        var noun = kind.Deletion.Destroys!.Noun;
+        var command =
+            $"kubectl -n {live.Key.Namespace} annotate --overwrite {kind.Singular}.{ResourceKinds.Group}/"
+            + $"{live.Key.Name} {MetadataKeys.DeleteAt}=now";
+        if (DeletionDelays.DeadlineOf(live) is not { } deadline)
+        {
+            return new BlockReason(
+                DeletionDelays.Reason,
+                $"the {noun} is kept, because the annotation {MetadataKeys.DeleteAt} is not a time such as "
+                    + $"2027-01-31T09:30:00Z; to delete it now, run: {command}"
+            );
+        }
+
+        if (deadline <= time.GetUtcNow())
+            return new BlockReason(DeletionDelays.Due, $"the delay is over, so the {noun} is being deleted");
+        var usage = clients.FirstOrDefault(reader => reader.Kind == kind.Name) is { } found
+            ? await found.DescribeAsync(live, cancellationToken)
+            : "it is unchanged until then";
+        return new BlockReason(
+            DeletionDelays.Reason,
+            $"the {noun} will be deleted at {DeletionDelays.Format(deadline)}; {usage}; "
+                + $"to keep it, restore its manifest; to delete it now, run: {command}"
+        );
+    }
+
+    private Task<KubeObject> ApplyAsync(KubeObject live, string? value, CancellationToken cancellationToken)
+    {
+        var metadata = new JsonObject();
+        if (value is not null)
+            metadata["annotations"] = new JsonObject { [MetadataKeys.DeleteAt] = value };
+        return kubernetes.ApplyAsync(live.ToApplyPatch("metadata", metadata), Options, cancellationToken);
+    }
+}

@@ -1,0 +1,15 @@
+using GitOpsKafka.Platform.Objects;
+
+namespace GitOpsKafka.Controllers.Deletions;
+
+/// <summary>Finds who still uses the object of a resource whose deletion is delayed. Thread-safe.</summary>
+internal interface IClientReader
+{
+    string Kind { get; }
+
+    /// <summary>
+    /// Describes the clients in clauses that change only when the clients do. If a server does not respond, the result
+    /// says that they are unknown.
+    /// </summary>
+    Task<string> DescribeAsync(KubeObject live, CancellationToken cancellationToken);
+}

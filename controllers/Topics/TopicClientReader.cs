@@ -1,0 +1,60 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Topics;
+
+/// <summary>Asks Kafka who reads and writes a topic. Thread-safe.</summary>
+internal sealed class TopicClientReader(IKafkaAdminProvider kafka, WatchCaches caches, TimeProvider time)
+    : IClientReader
+{
+    private readonly CoalescedReads<ResourceKey, ConsumerGroupsView> _groups = new();
+
+    public string Kind => KafkaTopic.KindName;
+
+    public Task<string> DescribeAsync(KubeObject live, CancellationToken cancellationToken) =>
+        ResourceJson.TryRead<KafkaTopic>(live.Json) is { } topic
+            ? DescribeAsync(topic.ClusterKey, topic.TopicName, cancellationToken)
+            : Task.FromResult("its clients are unknown, because the resource cannot be parsed");
+
+    /// <inheritdoc cref="IClientReader.DescribeAsync"/>
+    public async Task<string> DescribeAsync(ResourceKey cluster, string topic, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var admin = kafka.For(cluster);
+            if (!(await admin.DescribeTopicsAsync([topic], cancellationToken)).TryGetValue(topic, out var view))
+                return $"topic {topic} does not exist";
+            var recent = await admin.FindOffsetsAsync(
+                [.. view.Partitions.Select(partition => new PartitionId(topic, partition.Id))],
+                time.GetUtcNow() - TopicClients.RecentWrites,
+                cancellationToken
+            );
+            var groups = await _groups.ReadAsync(
+                cluster,
+                () => admin.DescribeGroupsAsync(new NameSelection(), cancellationToken),
+                cancellationToken
+            );
+            var writers = TopicClients.DescribeWriters(
+                cluster,
+                topic,
+                recent.Values,
+                new ObservedState(caches.Observe())
+            );
+            return $"{TopicClients.DescribeReaders(topic, groups)}; {writers}";
+        }
+        catch (KafkaAdminException failure)
+        {
+            // The text of a failure can differ each time, and the status of the cluster already has it.
+            var cause = failure.IsRejection ? "rejects the query" : "does not respond";
+            return $"its clients are unknown, because Kafka {cause}";
+        }
+    }
+}

@@ -1,0 +1,185 @@
+using System.Globalization;
+using System.Text.Json;
+using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>
+/// Blocks a deletion for the <c>spec.deletionDelay</c> of its server. A worker records the deadline on the resource,
+/// and changes the reason of the block when it has passed, so the planner needs no clock. Pure. See decision 0068.
+/// </summary>
+public static class DeletionDelays
+{
+    /// <summary>The reason of a deletion that waits for its deadline.</summary>
+    public const string Reason = "DeletionDelayed";
+
+    /// <summary>The reason that a worker reports after the deadline. No plan contains it.</summary>
+    public const string Due = "DeletionDue";
+
+    /// <summary>The reason of a change that must follow the delayed deletion of another resource.</summary>
+    public const string Pending = "DelayedDeletionPending";
+
+    /// <summary>The value of the field in the manifests that GitOpsKafka writes for users.</summary>
+    public const string Recommended = "24h";
+
+    /// <summary>Returns whether a block with this reason belongs to a delay, and is therefore no failure.</summary>
+    public static bool IsCauseOf(string? reason) => reason is Reason or Due or Pending;
+
+    /// <summary>Returns whether the status of the resource reports a delay, whether or not it is over.</summary>
+    public static bool IsReported(KubeObject live) => ReportedBlock.Of(live)?.Reason.Code is Reason or Due;
+
+    /// <summary>
+    /// Returns whether the resource has a deadline. The annotation counts only while a block is reported, which may be
+    /// another one for a time, such as that of a rejected commit.
+    /// </summary>
+    public static bool HasStarted(KubeObject live) =>
+        IsReported(live) || (live.Annotation(MetadataKeys.DeleteAt) is not null && ReportedBlock.Of(live) is not null);
+
+    /// <returns>
+    /// The deadline; null if the annotation is missing, or is neither <c>now</c> nor an RFC 3339 time.
+    /// </returns>
+    public static DateTimeOffset? DeadlineOf(KubeObject live)
+    {
+        var text = live.Annotation(MetadataKeys.DeleteAt);
+        if (text == "now")
+            return DateTimeOffset.MinValue;
+        // A time without a zone is rejected, because the user's zone is unknown.
+        string[] formats = ["yyyy-MM-dd'T'HH:mm:ss.FFFFFFF'Z'", "yyyy-MM-dd'T'HH:mm:ss.FFFFFFFzzz"];
+        return DateTimeOffset.TryParseExact(
+            text,
+            formats,
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.AssumeUniversal,
+            out var deadline
+        )
+            ? deadline
+            : null;
+    }
+
+    /// <summary>
+    /// Returns a deadline as the annotation and messages have it, such as <c>2027-01-31T09:30:00Z</c>.
+    /// </summary>
+    public static string Format(DateTimeOffset deadline) =>
+        deadline.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+
+    /// <summary>Returns the block of a deletion that is still delayed, or the deletion unchanged.</summary>
+    /// <param name="deletion">A deletion that nothing else blocks.</param>
+    internal static Change Apply(Change deletion, Revision revision, ObservedState observed)
+    {
+        if (
+            ResourceKinds.Get(deletion.Key.Kind).Deletion.Destroys is not { CanBeDelayed: true } type
+            || deletion.Effects.Any(effect => effect is IRetainEffect)
+        )
+            return deletion;
+
+        var live = observed.Find(ResourceKinds.ObjectOf(deletion.Key))!;
+        var reported = ReportedBlock.Of(live)?.Reason;
+        if (reported?.Code == Due)
+            return deletion;
+        // The worker's message has the deadline and the clients.
+        if (reported?.Code == Reason)
+            return deletion with { Blocked = reported };
+
+        var text = FindDelay(live, revision, observed);
+        if (text is null && !HasStarted(live))
+            return deletion;
+        var when = HasStarted(live) ? "at the recorded time" : $"{text} after the commit is applied";
+        return deletion with
+        {
+            Blocked = new BlockReason(Reason, $"the {type.Noun} is deleted {when}; until then, a revert keeps it"),
+            Delay = LongDuration.TryParse(text),
+        };
+    }
+
+    /// <summary>
+    /// Blocks the deletion of a server that has delayed deletions, and those of its other dependents. A revert then
+    /// finds the users and the backups too.
+    /// </summary>
+    /// <param name="deletions">The changes that prune resources, including the blocked ones.</param>
+    internal static IEnumerable<Change> HoldServers(List<Change> deletions, ObservedState observed)
+    {
+        var removed = deletions.Select(deletion => deletion.Key).ToHashSet();
+        var held = deletions
+            .Where(deletion => deletion.IsScheduled)
+            .SelectMany(deletion => AncestorsOf(deletion, observed))
+            .Where(removed.Contains)
+            .ToHashSet();
+        return held.Count == 0 ? deletions : deletions.Select(HoldIfNeeded);
+
+        Change HoldIfNeeded(Change deletion)
+        {
+            var isReady = deletion.Blocked is null || OrderingBlocks.Contain(deletion.Blocked);
+            var isExempt =
+                Handovers.IsHandover(deletion) || HasStarted(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!);
+            if (
+                !isReady
+                || isExempt
+                || AncestorsOf(deletion, observed).Prepend(deletion.Key).LastOrDefault(held.Contains) is not { } server
+            )
+                return deletion;
+            return deletion with
+            {
+                Blocked = new BlockReason(Pending, $"the resource is deleted after the delayed deletions on {server}"),
+            };
+        }
+    }
+
+    /// <summary>
+    /// Blocks an update that shortens a delay until the deletions of the same plan have their deadlines. The update
+    /// could otherwise come first, and they would lose the delay that the plan promises.
+    /// </summary>
+    internal static Change OrderUpdate(Change change, IReadOnlyList<Change> deletions, ObservedState observed)
+    {
+        if (deletions.Count == 0 || change is not { Blocked: null, Desired.Manifest: var manifest })
+            return change;
+        if (observed.Find(manifest.Key) is not { } live || LengthOf(TextOf(manifest)) >= LengthOf(TextOf(live)))
+            return change;
+        var starting = deletions.FirstOrDefault(deletion =>
+            deletion.Delay is not null && AncestorsOf(deletion, observed).Contains(change.Key)
+        );
+        if (starting is null)
+            return change;
+        var explanation = $"the deletion delay changes after the deletion of {starting.Key} has been scheduled";
+        return change with { Blocked = new BlockReason(OrderingBlocks.DependentDeletionPending, explanation) };
+    }
+
+    /// <summary>
+    /// Returns the longest delay of the resource's servers, live or in any source, or null if there is none. A commit
+    /// that adds the delay therefore protects its own deletions.
+    /// </summary>
+    private static string? FindDelay(KubeObject live, Revision revision, ObservedState observed)
+    {
+        var versions = AncestorsOf(ResourceKinds.ParentOf(live), observed)
+            .SelectMany(server =>
+                observed
+                    .Others.Revisions.Prepend(revision)
+                    .Select(source => source.Resources.GetValueOrDefault(server)?.Manifest)
+                    .Prepend(observed.Find(ResourceKinds.ObjectOf(server)))
+            );
+        return versions
+            .OfType<KubeObject>()
+            .Select(TextOf)
+            .Where(text => LengthOf(text) > TimeSpan.Zero)
+            .MaxBy(LengthOf);
+    }
+
+    private static IEnumerable<ResourceKey> AncestorsOf(Change deletion, ObservedState observed) =>
+        AncestorsOf(ResourceKinds.Get(deletion.Key.Kind).ParentOf(deletion.Key.Namespace, deletion.Manifest), observed);
+
+    /// <summary>Returns a parent and its own parents, as far as they exist.</summary>
+    private static IEnumerable<ResourceKey> AncestorsOf(ResourceKey? parent, ObservedState observed)
+    {
+        while (parent is not null && observed.Find(ResourceKinds.ObjectOf(parent)) is { } live)
+        {
+            yield return parent;
+            parent = ResourceKinds.ParentOf(live);
+        }
+    }
+
+    private static string? TextOf(KubeObject server) =>
+        server.At("spec", "deletionDelay") is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
+
+    private static TimeSpan LengthOf(string? text) => LongDuration.TryParse(text) ?? TimeSpan.Zero;
+}
