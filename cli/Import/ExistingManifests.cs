@@ -16,6 +16,7 @@ namespace GitOpsKafka.Cli.Import;
 internal sealed class ExistingManifests
 {
     private const string ClusterId = "clusterId";
+    private const string DeletionDelay = "deletionDelay";
     private const string PreservedConfig = "preservedConfig";
 
     /// <summary>The fields of a spec that limit what GitOpsKafka may change or delete.</summary>
@@ -180,6 +181,11 @@ internal sealed class ExistingManifests
         var spec = imported.Spec.DeepClone().AsObject();
         foreach (var field in Protections.Where(previous.ContainsKey))
             spec[field] ??= previous[field]?.DeepClone();
+        // The delay is only a default for a new manifest.
+        if (previous[DeletionDelay] is { } delay)
+            spec[DeletionDelay] = delay.DeepClone();
+        else
+            spec.Remove(DeletionDelay);
         if (existing.Value is KafkaTopic { Spec.DeletionPolicy: TopicDeletionPolicy.Retain })
             spec["deletionPolicy"] = nameof(TopicDeletionPolicy.Retain);
         if (existing.Value is ExternalKafkaCluster { Spec.Principal: { } principal })

@@ -14,6 +14,7 @@ spec:
       secretRef: {name: legacy-admin}
   clusterId: 4L6g3nShT-eMCtK--X86sw
   mode: Manage
+  deletionDelay: 24h
   ownership:
     topicPrefixes: [billing.]
     userPrefixes: [billing-]

@@ -13,3 +13,4 @@ spec:
       type: basic
       secretRef: {name: legacy-connect}
   mode: Observe
+  deletionDelay: 24h

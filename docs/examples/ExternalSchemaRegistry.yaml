@@ -13,5 +13,6 @@ spec:
       oauth:
         tokenEndpoint: https://login.example.com/oauth2/token
   mode: Manage
+  deletionDelay: 24h
   ownership:
     prefixes: [billing.]

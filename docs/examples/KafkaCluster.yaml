@@ -7,6 +7,7 @@ metadata:
 spec:
   version: 4.3.1
   deletionProtection: true
+  deletionDelay: 24h
   controllers:
     replicas: 3
     storage:

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Import.Live;
@@ -42,6 +43,7 @@ internal sealed class ClusterImporter(ImportScope scope, ClientFiles files, Impo
             ClusterId = clusterId.Length > 0 ? clusterId : null,
             Mode = scope.Mode,
             Provider = provider,
+            DeletionDelay = DeletionDelays.Recommended,
         };
         var json = JsonSerializer.SerializeToNode(spec, ResourceJson.Options)!.AsObject();
         result.Manifests.Add(new ImportedManifest(ExternalKafkaCluster.KindName, scope.Namespace, scope.Name, json));

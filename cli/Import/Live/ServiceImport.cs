@@ -6,6 +6,7 @@ using GitOpsKafka.Adapters.Registries;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -44,6 +45,7 @@ internal sealed class ServiceImport(ImportScope scope, TimeSpan timeout, TimePro
         {
             ["connection"] = JsonSerializer.SerializeToNode(ConvertConnection(access), ResourceJson.Options),
             ["mode"] = Print.EnumValue(scope.Mode),
+            ["deletionDelay"] = DeletionDelays.Recommended,
         };
         result.Manifests.Add(new ImportedManifest(kind, scope.Namespace, scope.Name, spec));
         if (!scope.Filter.MayInclude(type))

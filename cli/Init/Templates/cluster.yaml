@@ -9,6 +9,8 @@ spec:
   version: 4.3.1
   # Set this to false in a separate commit before you delete the cluster.
   deletionProtection: true
+  # A topic that you remove from Git stays for this long. Revert the commit in that time to keep it.
+  deletionDelay: 24h
   controllers:
     replicas: 3
     storage:

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using GitOpsKafka.Cli.Import.Strimzi.Input;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
@@ -38,6 +39,7 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
 
         var spec = Json.Object(
             ("version", version.Text == Spec["version"].Text ? Spec["version"].Copy() : version.Text),
+            ("deletionDelay", DeletionDelays.Recommended),
             ("controllers", nodes.ConvertControllers()),
             ("brokers", brokers),
             ("rack", ConvertRack(Spec["rack"])),

@@ -1,5 +1,6 @@
 using GitOpsKafka.Cli.Import.Strimzi.Input;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
@@ -44,7 +45,11 @@ internal static class ConnectConverter
             new ConnectorConverter(conversion, connector).Convert(null);
         connect.Spec.Drop("Strimzi continues to run the workers");
         var url = connect.Status["url"].Text ?? $"http://{connect.Name}-connect-api.{connect.Namespace}.svc:8083";
-        var spec = Json.Object(("connection", Json.Object(("url", url))), ("mode", "Observe"));
+        var spec = Json.Object(
+            ("connection", Json.Object(("url", url))),
+            ("mode", "Observe"),
+            ("deletionDelay", DeletionDelays.Recommended)
+        );
         conversion.Add(ExternalKafkaConnect.KindName, connect.Namespace, connect.Name, spec, connect);
         conversion.AddStep(
             $"Add a NetworkPolicy that lets the GitOpsKafka pods reach port 8083 of {connect}. Strimzi's policy allows "

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Cli.Import.Strimzi.Input;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
@@ -41,7 +42,8 @@ internal sealed class ExternalClusterConverter(Conversion conversion, StrimziRes
         var spec = Json.Object(
             ("connection", connection),
             ("clusterId", kafka.Status["clusterId"].Text),
-            ("mode", "Observe")
+            ("mode", "Observe"),
+            ("deletionDelay", DeletionDelays.Recommended)
         );
         conversion.Add(ExternalKafkaCluster.KindName, kafka.Namespace, kafka.Name, spec, kafka);
         conversion.Note(

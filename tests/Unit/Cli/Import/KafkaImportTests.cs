@@ -49,6 +49,7 @@ public sealed class KafkaImportTests : IDisposable
                     name: legacy-credentials
               clusterId: c1
               mode: Observe
+              deletionDelay: "24h"
 
             """,
             _cli.Read("out/clusters/legacy.yaml")
