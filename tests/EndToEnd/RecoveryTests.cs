@@ -19,7 +19,7 @@ namespace GitOpsKafka.Tests.EndToEnd;
 
 /// <summary>
 /// Follows docs/guides/disaster-recovery.md with real backup pods and a real S3 server. Under soak, it first undoes a
-/// topic deletion as in docs/guides/restore.md.
+/// topic deletion as in docs/guides/restore.md, and finally removes that topic under a deletion delay.
 /// </summary>
 [Collection(RealPlatformCollection.Name)]
 public sealed class RecoveryTests(RealPlatform platform, ITestOutputHelper output) : IAsyncLifetime
@@ -97,6 +97,8 @@ public sealed class RecoveryTests(RealPlatform platform, ITestOutputHelper outpu
             await history.AssertRestoredAsync();
             LogStep("all records and groups checked");
             await AssertAuditLogAsync();
+            if (Campaign.IsSoak)
+                await DeleteWithDelayAsync(clients);
         }
         catch (Exception)
         {
@@ -269,14 +271,30 @@ public sealed class RecoveryTests(RealPlatform platform, ITestOutputHelper outpu
             TimeSpan.FromMinutes(2)
         );
 
-    private async Task AssertAuditLogAsync()
+    private async Task DeleteWithDelayAsync(VaultClients clients)
     {
-        var events = (await platform.AuditAsync("export"))
+        var cluster = VaultManifests
+            .Platform(isRebuilt: true)
+            .Replace("  version:", $"  deletionDelay: {DelayedDeletion.Delay}\n  version:", StringComparison.Ordinal);
+        await PushAsync("Delay deletions", (PlatformFile, cluster), (RestoreFile, null));
+        var deletion = new DelayedDeletion(platform, clients, TopicFile);
+        await deletion.RevertAsync();
+        LogStep("delayed deletion reverted");
+        await deletion.CompleteAsync(ReadEventsAsync);
+        LogStep("delayed deletion completed");
+    }
+
+    private async Task<List<PlatformEvent>> ReadEventsAsync() =>
+        (await platform.AuditAsync("export"))
             .Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => EventCodec.Decode(JsonElement.Parse(line).GetProperty("value").GetBytesFromBase64()))
             .Select(decoded => Assert.IsType<DecodedEvent.Known>(decoded).Envelope.Data)
             .Where(data => data.About.Namespace == Namespace)
             .ToList();
+
+    private async Task AssertAuditLogAsync()
+    {
+        var events = await ReadEventsAsync();
 
         Assert.Equal(
             Campaign.IsSoak ? ["undo completed", "recovery completed"] : ["recovery completed"],
