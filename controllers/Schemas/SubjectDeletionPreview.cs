@@ -53,7 +53,7 @@ internal static class SubjectDeletionPreview
     private static List<string> FindDeletedSubjects(Plan plan, ResourceKey server) =>
         [
             .. from change in plan.Changes
-            where change.Operation == ChangeOperation.Delete && UncheckedChanges.NeedsValidation(change)
+            where change.IsScheduled || UncheckedChanges.NeedsValidation(change)
             where ResourceKinds.Get(change.Key.Kind).ParentOf(change.Key.Namespace, change.Manifest) == server
             from delete in change.Effects.OfType<SchemaEffect.DeleteSubject>()
             select delete.Subject,

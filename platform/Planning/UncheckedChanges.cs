@@ -17,9 +17,12 @@ public static class UncheckedChanges
     public static IEnumerable<string> Of(Plan plan, Revision revision, ObservedState observed) =>
         FindAdoptions(plan, observed).Concat(FindNewPermissions(plan, revision, observed));
 
-    /// <summary>Returns whether a change will be applied, and only its server can tell if it accepts it.</summary>
+    /// <summary>
+    /// Returns whether a change will be applied, and only its server can tell if it accepts it. A delayed deletion
+    /// counts only in the plan that schedules it, so that it does not fail the plans of later commits.
+    /// </summary>
     public static bool NeedsValidation(Change change) =>
-        (change.Blocked is null || OrderingBlocks.Contain(change.Blocked))
+        (change.Blocked is null || OrderingBlocks.Contain(change.Blocked) || change.Delay is not null)
         && !change.IsUnmanaged
         && ResourceKinds.Get(change.Key.Kind).NeedsValidation(change);
 

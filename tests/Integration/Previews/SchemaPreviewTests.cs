@@ -1,3 +1,4 @@
+using System.Text.Json;
 using GitOpsKafka.TestCluster;
 using Xunit.Abstractions;
 
@@ -191,18 +192,40 @@ public sealed class SchemaPreviewTests(RegistryOracle registry, ITestOutputHelpe
         var order = Schema(_subject, Avro(Amount), references: [Reference(money, 1)]);
         var other = Schema($"{_subject}-other", Avro());
         Assert.True(await registry.RegisterAsync(money, "AVRO", Money));
-        _plan.Has(Schema(money, Money), "platform", new { id = 1, version = 1 });
+        _plan.Has(Schema(money, Money), "platform", await StatusOfAsync(money));
         Assert.True((await PlanAsync([other], "--prune")).IsAccepted);
         Assert.True(await registry.RegisterAsync(_subject, "AVRO", Avro(Amount), Reference(money, 1)));
 
         var referenced = await PlanAsync([other], "--prune");
-        _plan.Has(order, "platform", new { id = 2, version = 1 });
+        _plan.Has(order, "platform", await StatusOfAsync(_subject));
         var both = await PlanAsync([other], "--prune");
 
         Assert.Contains($"is referenced by {_subject};", referenced.Rejections);
         Assert.False(await registry.DeleteAsync(money));
         Assert.True(both.IsAccepted);
         Assert.Contains($"may keep subject {money}", both.Text);
+    }
+
+    [SkippableFact]
+    public async Task Delayed_deletion_is_validated_when_it_is_scheduled()
+    {
+        await StartAsync(External, "BACKWARD");
+        var money = $"{_subject}-money";
+        var spec = new
+        {
+            connection = new { url = registry.Url },
+            allowDeletion = true,
+            deletionDelay = "24h",
+        };
+        _plan.Has(PlanRunner.Manifest(External, "shop", spec));
+        Assert.True(await registry.RegisterAsync(money, "AVRO", Money));
+        _plan.Has(Schema(money, Money), "platform", await StatusOfAsync(money));
+        Assert.True(await registry.RegisterAsync(_subject, "AVRO", Avro(Amount), Reference(money, 1)));
+
+        var plan = await PlanAsync([Schema($"{_subject}-other", Avro())], "--prune");
+
+        Assert.Contains("DeletionDelayed", plan.Text);
+        Assert.Contains($"is referenced by {_subject};", plan.Rejections);
     }
 
     private static string Avro(params string[] fields) =>
@@ -253,6 +276,12 @@ public sealed class SchemaPreviewTests(RegistryOracle registry, ITestOutputHelpe
         if (level is not null)
             spec["compatibility"] = level;
         return PlanRunner.Manifest("Schema", name, spec);
+    }
+
+    private async Task<object> StatusOfAsync(string subject)
+    {
+        var first = JsonElement.Parse(await registry.GetAsync($"subjects/{subject}/versions/1"));
+        return new { id = first.GetProperty("id").GetInt32(), version = 1 };
     }
 
     private async Task StartAsync(string kind, string level)
