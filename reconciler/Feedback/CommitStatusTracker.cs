@@ -103,12 +103,14 @@ internal sealed class CommitStatusTracker(string? inheritedSha, Action<CommitSta
 
     private static string DescribeSuccess(RevisionProgress progress)
     {
-        var scheduled = progress.Scheduled.Count;
-        var deletions = $"{Print.Count(scheduled, "deletion")} {(scheduled == 1 ? "is" : "are")} scheduled";
-        if (progress.Unapplied.Count == 0)
-            return scheduled == 0 ? "All changes are applied" : $"{deletions}, and all other changes are applied";
-        var resources = Print.Count(progress.Unapplied.Count, "differing resource");
-        return $"Nothing was applied to {resources} in the mode Observe{(scheduled == 0 ? "" : $", and {deletions}")}";
+        List<string> remaining = [];
+        if (progress.Unapplied.Count is > 0 and var differing)
+            remaining.Add($"Nothing was applied to {Print.Count(differing, "differing resource")} in the mode Observe");
+        if (progress.Scheduled.Count is > 0 and var deletions)
+            remaining.Add($"{Print.Count(deletions, "deletion")} {(deletions == 1 ? "is" : "are")} scheduled");
+        if (progress.Deferred > 0)
+            remaining.Add($"{Print.Count(progress.Deferred, "change")} will follow the delay");
+        return remaining.Count == 0 ? "All changes are applied" : string.Join(", and ", remaining);
     }
 
     private bool IsStillReported(RevisionProgress progress) =>

@@ -34,6 +34,7 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
         {
             Unapplied = Sorted(unapplied),
             Scheduled = Sorted(findings.Scheduled.Values),
+            Deferred = findings.Deferred,
             Unsettled = findings.Unsettled,
             Risks = planned.Risks,
             Violations = planned.Violations,
@@ -54,11 +55,9 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
     private void AssessChange(Change change, Findings findings, ObservedState observed)
     {
         var key = change.Key;
-        // Only the block that a worker has reported has the deadline and the clients.
-        if (change is { IsScheduled: true, IsBlockUnreported: false })
+        if (change.IsScheduled)
         {
-            findings.Scheduled[key] = Problem.Of(ProblemType.Scheduled, key, change.Blocked!);
-            findings.Assessed.Add(key);
+            AssessScheduled(change, findings);
             return;
         }
 
@@ -71,10 +70,25 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
             AssessUnwritten(change, findings, observed);
         else if (block.Code == ReportedProgress.SuspendedReason)
             findings.Suspended.Add(key);
-        else if (OrderingBlocks.Contain(block) || change.IsScheduled)
-            findings.Ordered[key] = change;
+        else if (OrderingBlocks.Contain(block))
+            findings.Ordered[key] = block;
         else
             findings.Problems[key] = Problem.Of(ProblemType.Blocked, key, block);
+    }
+
+    /// <summary>A delay starts when a worker reports it. Only that report has the deadline and the clients.</summary>
+    private void AssessScheduled(Change change, Findings findings)
+    {
+        findings.Assessed.Add(change.Key);
+        if (change.Blocked!.Code == DeletionDelays.Pending)
+            findings.Deferred++;
+        else if (!change.IsBlockUnreported)
+            findings.Scheduled[change.Key] = Problem.Of(ProblemType.Scheduled, change.Key, change.Blocked);
+        else
+        {
+            findings.Unfinished.Add(change.Key);
+            findings.AddFailure(change.Key, _deadlines.CheckUnwritten(change, state: null));
+        }
     }
 
     private void AssessUnwritten(Change change, Findings findings, ObservedState observed)
@@ -112,7 +126,7 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
                 : ReportedProgress.Of(live);
             if (DelaysCommit(state, live, revision.Commit))
                 findings.Unfinished.Add(key);
-            else if (state.State == ProgressState.Settling)
+            else if (!live.IsConditionTrue("Ready"))
                 findings.Unsettled.Add(key);
 
             // The deadline of an earlier commit continues, so that a later commit does not hide its failure.
@@ -130,8 +144,8 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
     private void AssessOrdered(Findings findings)
     {
         var isOtherWorkLeft = findings.Unfinished.Count > findings.Ordered.Count;
-        foreach (var (key, change) in findings.Ordered)
-            findings.AddFailure(key, _deadlines.CheckOrdered(key, change.Blocked!, isOtherWorkLeft));
+        foreach (var (key, block) in findings.Ordered)
+            findings.AddFailure(key, _deadlines.CheckOrdered(key, block, isOtherWorkLeft));
     }
 
     /// <summary>An unready pod or a long restore delays only the commit that changed its resource.</summary>
@@ -161,8 +175,10 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
 
         public Dictionary<ResourceKey, Problem> Scheduled { get; } = [];
 
+        public int Deferred { get; set; }
+
         /// <summary>The changes that wait for other changes.</summary>
-        public Dictionary<ResourceKey, Change> Ordered { get; } = [];
+        public Dictionary<ResourceKey, BlockReason> Ordered { get; } = [];
 
         public HashSet<ResourceKey> Unfinished { get; } = [];
 

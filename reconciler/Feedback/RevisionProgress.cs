@@ -23,6 +23,9 @@ internal sealed record RevisionProgress(
     /// <summary>The deletions that wait for the end of their delay. They fail no commit.</summary>
     public IReadOnlyList<Problem> Scheduled { get; init; } = [];
 
+    /// <summary>The number of changes that follow the scheduled deletions, such as the deletion of a cluster.</summary>
+    public int Deferred { get; init; }
+
     /// <summary>The resources that do not delay the commit, but are not ready or still report a block.</summary>
     public IReadOnlySet<ResourceKey> Unsettled { get; init; } = ImmutableHashSet<ResourceKey>.Empty;
 

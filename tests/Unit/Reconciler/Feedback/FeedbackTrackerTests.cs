@@ -182,7 +182,7 @@ public sealed class FeedbackTrackerTests
     public void Scheduled_deletion_is_a_success_with_one_notification_and_no_recovery()
     {
         var deletion = new Problem(ProblemType.Scheduled, World.OrdersTopic, DeletionDelays.Reason, "read by billing");
-        var scheduled = Failed("a") with { Scheduled = [deletion] };
+        var scheduled = Failed("a") with { Scheduled = [deletion], Deferred = 2 };
         new CommitStatusTracker(null, _statuses.Add).Update(null, scheduled);
 
         Hold(scheduled, 100);
@@ -191,7 +191,7 @@ public sealed class FeedbackTrackerTests
         Hold(Failed("b"), 600);
 
         Assert.Equal(
-            (CommitState.Success, "1 deletion is scheduled, and all other changes are applied"),
+            (CommitState.Success, "1 deletion is scheduled, and 2 changes will follow the delay"),
             (_statuses[^1].State, _statuses[^1].Description)
         );
         Assert.Equal(["a: 1 scheduled deletion"], Summaries);

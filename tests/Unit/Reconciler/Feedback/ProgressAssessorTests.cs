@@ -87,14 +87,19 @@ public sealed class ProgressAssessorTests
         var plan = _world.RemoveFromGit(World.OrdersTopic).Plan();
         var delay = new BlockReason(DeletionDelays.Reason, "the topic is deleted tomorrow; group billing reads it");
         var deletion = Assert.Single(plan.Changes) with { Blocked = delay };
-        var planned = new PlannedRevision(_world.Revision, plan with { Changes = [deletion] });
+        var follower = deletion with { Key = World.OrdersCluster, Blocked = new(DeletionDelays.Pending, "later") };
+        var planned = new PlannedRevision(_world.Revision, plan with { Changes = [deletion, follower] });
+        var unreported = planned with { Plan = plan with { Changes = [deletion with { IsBlockUnreported = true }] } };
 
+        var starting = _assessor.Assess(unreported, _world.Observed);
+        Assert.Equal((1, 0), (starting.Unfinished.Count, starting.Scheduled.Count));
         _assessor.Assess(planned, _world.Observed);
         _time.Advance(TimeSpan.FromDays(1));
         var progress = _assessor.Assess(planned, _world.Observed);
 
         Assert.Empty(progress.Problems);
         Assert.Empty(progress.Unfinished);
+        Assert.Equal(1, progress.Deferred);
         Assert.Equal(delay.Explanation, Assert.Single(progress.Scheduled).Message);
     }
 

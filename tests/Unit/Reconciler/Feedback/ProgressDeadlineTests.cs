@@ -152,6 +152,16 @@ public sealed class ProgressDeadlineTests
         Assert.StartsWith("DeadlineExceeded: pod", AssessAndWait(sha: "later"), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Unknown_state_is_no_recovery()
+    {
+        Reports(World.Connector(), new Health.Unknown("ConnectUnreachable", "Kafka Connect does not respond"));
+
+        var progress = _assessor.Assess(new PlannedRevision(_world.Revision, new Plan("", [])), _world.Observed);
+
+        Assert.Contains(progress.Unsettled, key => key == World.Connector().Key);
+    }
+
     /// <summary>Writes a status as the worker does.</summary>
     private void Reports(DesiredResource resource, Health health, params PodProblem[] problems)
     {
