@@ -189,6 +189,12 @@ spec:
                         maxLength: 253
                 required:
                 - bootstrapServers
+              deletionDelay:
+                description: How long a topic, subject or connector is kept after Git has removed it, such as 24h. A revert in that time cancels the deletion. If omitted, there is no delay.
+                type: string
+                minLength: 2
+                maxLength: 32
+                pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
               lockoutCheck:
                 description: Whether to block an ACL on a resource on which GitOpsKafka has no ACL of its own. With allow.everyone.if.no.acl.found=true, such an ACL would end its access. Defaults to true for AmazonMSK and for brokers that set that property. Set it to false if the property is false or GitOpsKafka is a super user.
                 type: boolean

@@ -209,7 +209,7 @@ spec:
                 type: integer
                 format: int32
               state:
-                description: "Connector state that Kafka Connect reports: RUNNING, PAUSED, STOPPED, FAILED, UNASSIGNED or RESTARTING."
+                description: "Connector state that Kafka Connect reports: RUNNING, PAUSED, STOPPED, FAILED, UNASSIGNED or RESTARTING. UNKNOWN if Kafka Connect does not respond."
                 type: string
               tasks:
                 description: Status of each task of the connector.

@@ -180,6 +180,12 @@ spec:
                     maxLength: 2048
                 required:
                 - url
+              deletionDelay:
+                description: How long a subject or connector is kept after Git has removed it, such as 24h. A revert in that time cancels the deletion. If omitted, there is no delay.
+                type: string
+                minLength: 2
+                maxLength: 32
+                pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
               mode:
                 description: Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing.
                 default: Manage

@@ -328,6 +328,40 @@ spec:
                 description: Time of the last successful fetch, updated only when another status field changes. If fetching fails, it shows when the repository was last reachable.
                 type: string
                 format: date-time
+              missing:
+                description: The resources that the active commit declares and that do not exist, in at most 100 groups. A resource that is still being created is not listed.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    count:
+                      description: Number of the resources.
+                      type: integer
+                      format: int32
+                    kind:
+                      description: The kind of the resources.
+                      type: string
+                    names:
+                      description: The first names in alphabetical order. All groups together list at most 200 names.
+                      type: array
+                      items:
+                        type: string
+                      x-kubernetes-list-type: atomic
+                    namespace:
+                      description: The namespace of the resources.
+                      type: string
+                    reason:
+                      description: ResourceDeleted, ResourceNotCreated, or the reason why the creation is blocked.
+                      type: string
+                    since:
+                      description: Time since which the first of the resources is known to be missing.
+                      type: string
+                      format: date-time
+                x-kubernetes-list-type: atomic
+              missingCount:
+                description: Number of all missing resources, including those that are not listed. Absent if there is none.
+                type: integer
+                format: int32
               observedGeneration:
                 description: The metadata.generation that this status is based on.
                 type: integer

@@ -194,6 +194,10 @@ spec:
               observedGeneration: -1
             type: object
             properties:
+              checkedAt:
+                description: The minute in which the lag was last measured. It does not advance while no worker runs.
+                type: string
+                format: date-time
               commit:
                 description: The commit that was last applied.
                 type: string
@@ -311,6 +315,55 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - name
+              gapCount:
+                description: Number of gaps that have not been accepted. Absent if there are none.
+                type: integer
+                format: int32
+              gaps:
+                description: Up to 100 ranges of source offsets that were not copied, or may not have been copied.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    detectedAt:
+                      description: Time when the gap was detected.
+                      type: string
+                      format: date-time
+                    firstOffset:
+                      description: The first offset of the range in the source.
+                      type: integer
+                      format: int64
+                    lastOffset:
+                      description: The last offset of the range in the source.
+                      type: integer
+                      format: int64
+                    partition:
+                      description: Number of the partition.
+                      type: integer
+                      format: int32
+                    reason:
+                      description: Skipped if the range was not copied. With any other reason, the target may have its records.
+                      type: string
+                      enum:
+                      - Skipped
+                      - TopicRecreated
+                      - LogTruncated
+                      - TopicDeleted
+                      - Unverified
+                    topic:
+                      description: Name of the topic in the source.
+                      type: string
+                  required:
+                  - detectedAt
+                  - firstOffset
+                  - lastOffset
+                  - partition
+                  - reason
+                  - topic
+                x-kubernetes-list-type: atomic
+              gapsId:
+                description: The value of the annotation gitopskafka.io/accept-gaps that accepts all current gaps.
+                type: string
               groups:
                 description: Up to 100 consumer groups, starting with those that are not synced.
                 type: array

@@ -258,6 +258,30 @@ groups:
         annotations:
           summary: '{{ $value }} resources of kind {{ $labels.kind }} are not ready'
           description: Kafka or Kubernetes rejected these resources, or a dependency is missing. List them with "gitopskafka get -A", and check the Ready condition of each.
+      # A deleted cluster has no metrics of its own, so none of the alerts for clusters can fire.
+      - alert: GitOpsKafkaResourcesDeleted
+        expr: max by (namespace, source, resource_namespace, kind) (gitopskafka_source_missing_resources{reason="ResourceDeleted"}) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $value }} resources of kind {{ $labels.kind }} in namespace {{ $labels.resource_namespace }} were deleted outside Git'
+          description: Git still declares these resources, and they could not be recreated. Run "gitopskafka status -A". If their namespace was deleted, follow docs/guides/disaster-recovery.md before you create it again.
+      # A suspended source creates nothing on purpose.
+      - alert: GitOpsKafkaResourcesNotCreated
+        expr: sum by (namespace, source, resource_namespace, kind) (max by (namespace, source, resource_namespace, kind, reason) (gitopskafka_source_missing_resources{reason!~"ResourceDeleted|Paused"})) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $value }} resources of kind {{ $labels.kind }} in namespace {{ $labels.resource_namespace }} are declared in Git but were not created'
+          description: Their creation is blocked, was denied, or their namespace does not exist. Run "gitopskafka status -A" for the names and the remedy.
+      # GitOpsKafkaResourcesNotReady covers the state "failing".
+      - alert: GitOpsKafkaResourcesStuck
+        expr: max by (namespace, source, resource_namespace, kind, state) (gitopskafka_source_unready_resources{state=~"terminating|unknown"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $value }} resources of kind {{ $labels.kind }} in namespace {{ $labels.resource_namespace }} have the state {{ $labels.state }}'
+          description: These resources are stuck in their deletion, or their state is unknown because their cluster is unreachable or no worker reports it. Run "gitopskafka status -A".
       - alert: GitOpsKafkaEventsPending
         expr: gitopskafka_bus_pending > 0
         for: 15m

@@ -720,6 +720,12 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                         maxItems: 16
                         x-kubernetes-list-type: atomic
+              deletionDelay:
+                description: How long a topic, subject or connector is kept after Git has removed it, such as 24h. A revert in that time cancels the deletion. If omitted, there is no delay.
+                type: string
+                minLength: 2
+                maxLength: 32
+                pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
               deletionProtection:
                 description: If true, the cluster cannot be deleted.
                 default: false

@@ -174,6 +174,9 @@ spec:
               observedGeneration: -1
             type: object
             properties:
+              acceptedIdLoss:
+                description: Value of the registry's annotation gitopskafka.io/accept-schema-id-loss when the IDs were recorded.
+                type: string
               commit:
                 description: The commit that was last applied.
                 type: string
@@ -219,10 +222,34 @@ spec:
                 description: Schema ID, which serializers embed in records.
                 type: integer
                 format: int32
+              ids:
+                description: Schema IDs of the subject's versions, which show whether the registry has lost its data.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    fingerprint:
+                      description: Hash of the schema that the registry returned for this ID.
+                      type: string
+                    id:
+                      description: Schema ID.
+                      type: integer
+                      format: int32
+                    reassigned:
+                      description: True if the registry has since returned another schema for this ID.
+                      type: boolean
+                    version:
+                      description: Version of the subject that had this ID.
+                      type: integer
+                      format: int32
+                x-kubernetes-list-type: atomic
               observedGeneration:
                 description: The metadata.generation that this status is based on.
                 type: integer
                 format: int64
+              schemaHash:
+                description: Hash of the schema that was registered with the ID in status.id.
+                type: string
               version:
                 description: Latest version of the subject.
                 type: integer
