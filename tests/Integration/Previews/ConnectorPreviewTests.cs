@@ -175,6 +175,14 @@ public sealed class ConnectorPreviewTests(ITestOutputHelper output)
         Assert.Contains("may reject", (await PlanAsync(connect, [Mirror("5")])).Unchecked);
         _plan.Has(Mirror("5"), "platform", new { connection = new { revision = "1a", target = "orders" } });
 
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        var plugins = await http.GetStringAsync(new Uri(connect.Url, "connector-plugins"));
+        if (!plugins.Contains("MirrorSourceConnector", StringComparison.Ordinal))
+        {
+            Assert.Contains("no connector plugin", (await PlanAsync(connect, [Mirror("6")])).Rejections);
+            return;
+        }
+
         Assert.Null((await PlanAsync(connect, [Mirror("6")])).IsAccepted);
         Assert.Contains("Invalid value often", (await PlanAsync(connect, [Mirror("often")])).Rejections);
     }
