@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using Microsoft.Extensions.Hosting;
 
@@ -24,6 +25,8 @@ internal sealed class DeletionCheck(
 
     /// <summary>A request can wait in a spool for longer than the reconciler that would withdraw it runs.</summary>
     private static readonly TimeSpan MaxRequestAge = TimeSpan.FromMinutes(10);
+
+    private static readonly TimeSpan SuccessorTimeout = TimeSpan.FromSeconds(30);
 
     private static readonly StepResult Superseded = new StepResult.Done(new Outcome.Superseded(0));
 
@@ -96,9 +99,18 @@ internal sealed class DeletionCheck(
         if (!KeptObjects.IsKept(change))
         {
             if (await identities.HasSuccessorAsync(live, cancellationToken))
+            {
+                if (await MustWaitForSuccessorAsync(run, live, cancellationToken))
+                    return new StepResult.Requeue(
+                        OrderingBlocks.HandoverPending,
+                        "another resource declares the same name; waiting for the reconciler"
+                    );
                 change = Handovers.Of(change);
+            }
             else if (Handovers.FindReportedBlock(live) is { } block)
+            {
                 return new StepResult.Requeue(block.Code, block.Explanation);
+            }
         }
 
         foreach (var kept in change.Effects.OfType<Effect.LeaveInKafka>())
@@ -106,6 +118,19 @@ internal sealed class DeletionCheck(
         run.SetPlan(change, live);
         return null;
     }
+
+    /// <summary>
+    /// The request did not know the successor, which Git may have removed too. Both deletions would then keep the
+    /// object for each other, so the older resource waits for the younger one to be deleted, or for a new request.
+    /// </summary>
+    private async Task<bool> MustWaitForSuccessorAsync(
+        DeleteRun run,
+        KubeObject live,
+        CancellationToken cancellationToken
+    ) =>
+        !live.IsTerminating
+        && time.GetUtcNow() - run.StartedAt < SuccessorTimeout
+        && await identities.MayOutliveSuccessorsAsync(live, cancellationToken);
 
     private string? FindDoubt(DeleteRun run)
     {

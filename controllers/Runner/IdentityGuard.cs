@@ -43,6 +43,11 @@ internal sealed class IdentityGuard(WatchCaches caches, IKubernetesApi kubernete
         Declarations.ReadServerObject(live) is { } resource
         && Declarations.HasSuccessor(resource, await ObserveAsync(resource, cancellationToken));
 
+    /// <inheritdoc cref="Declarations.MayOutliveSuccessors"/>
+    public async Task<bool> MayOutliveSuccessorsAsync(KubeObject live, CancellationToken cancellationToken) =>
+        Declarations.ReadServerObject(live) is { } resource
+        && Declarations.MayOutliveSuccessors(resource, await ObserveAsync(resource, cancellationToken));
+
     /// <summary>
     /// Returns whether another resource declares an object that a resource manages under a further name.
     /// </summary>

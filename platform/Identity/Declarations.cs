@@ -28,9 +28,17 @@ public static class Declarations
 
     /// <summary>Returns whether another live resource holds the name of the resource's object.</summary>
     public static bool HasSuccessor(Resource resource, ObservedState observed) =>
-        FindOthers(resource, observed)
-            .Any(other =>
-                other.HoldsName() && Duplicates.IsCredible(other, resource, new LiveRelatedResources(observed))
+        FindSuccessors(resource, observed).Any();
+
+    /// <summary>
+    /// Returns whether all successors are younger and from Git. If Git has removed them too, they leave the object to
+    /// this resource.
+    /// </summary>
+    public static bool MayOutliveSuccessors(Resource resource, ObservedState observed) =>
+        FindSuccessors(resource, observed)
+            .All(other =>
+                other.Metadata.Labels.ContainsKey(MetadataKeys.Source)
+                && Duplicates.AgeOf(other, observed).CompareTo(Duplicates.AgeOf(resource, observed)) > 0
             );
 
     /// <summary>
@@ -103,6 +111,12 @@ public static class Declarations
     /// <summary>Returns how a message for the reader may name the other resource.</summary>
     internal static string Describe(Resource reader, Resource other) =>
         TenantAccess.IsHiddenFrom(reader, other) ? $"a {other.Kind} in another namespace" : other.Key.ToString();
+
+    private static IEnumerable<Resource> FindSuccessors(Resource resource, ObservedState observed) =>
+        FindOthers(resource, observed)
+            .Where(other =>
+                other.HoldsName() && Duplicates.IsCredible(other, resource, new LiveRelatedResources(observed))
+            );
 
     private static IEnumerable<Resource> FindOn(ResourceKey parent, Resource resource, IRelatedResources related)
     {

@@ -133,7 +133,8 @@ public sealed class Handovers
 
     /// <summary>
     /// Orders the deletions if the source has removed several resources for one object. The oldest manages the object,
-    /// so it deletes it, after the others have stopped holding its name.
+    /// so it deletes it, after the others have stopped holding its name. A resource that yields comes last, because its
+    /// handover may already be requested.
     /// </summary>
     private Change OrderRemovals(Change deletion, Resource old)
     {
@@ -143,7 +144,9 @@ public sealed class Handovers
             .ToList();
         if (removed.Count == 0)
             return deletion;
-        var oldest = removed.Append(old).MinBy(resource => Duplicates.AgeOf(resource, _observed))!;
+        var oldest = removed
+            .Append(old)
+            .MinBy(resource => (resource.IsYielding(), Duplicates.AgeOf(resource, _observed)))!;
         return oldest.Key == old.Key
             ? Block(
                 deletion,
