@@ -101,6 +101,9 @@ internal sealed class FieldRemoval
             {
                 if ((patch[name] ??= new JsonObject()) is JsonObject nested)
                     AddRemovals(nested, value, fieldOwners, property?.Node, [.. path, name]);
+                // Kubernetes 1.20 would give the owner of an empty object its defaults, and the next apply would fail.
+                if (fieldOwners.Own.TrueForAll(fields => fields!.AsObject().All(child => child.Key == ".")))
+                    owners.Release(name);
             }
 
             if (patch[name] is JsonArray list)

@@ -24,7 +24,7 @@ public sealed class ManifestTransitionTests(BareApiServers servers, ITestOutputH
     {
         var (_, api) = await servers.GetAsync(isModern);
         var transitions = ResourceKinds
-            .All.Where(kind => Campaign.IsSoak || kind.Name is "KafkaTopic" or "KafkaConnector")
+            .All.Where(kind => Campaign.IsSoak || kind.Name is "KafkaTopic" or "ExternalKafkaConnect")
             .SelectMany(TransitionsOf)
             .ToList();
 
