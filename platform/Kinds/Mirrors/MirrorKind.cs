@@ -88,6 +88,9 @@ public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKin
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
         MirrorRisks.Between(((KafkaMirror)previous).Spec, ((KafkaMirror)desired).Spec);
 
+    internal override IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) =>
+        MirrorRisks.OfRename((KafkaMirror)desired, context);
+
     protected override bool IsDeletionProtected(KafkaMirror resource) => resource.Spec.DeletionProtection;
 
     private protected override Change? Plan(
@@ -97,7 +100,8 @@ public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKin
     ) => MirrorPlanning.Plan(difference, resource, observed);
 
     /// <summary>Returns no effects, because a worker deletes the connectors during the teardown.</summary>
-    protected override IEnumerable<Effect> PlanDeletion(KafkaMirror resource, ObservedState observed) => [];
+    protected override IEnumerable<Effect> PlanDeletion(KafkaMirror resource, ObservedState observed) =>
+        MirrorConnectors.NamesOf(resource.Metadata.Name).Select(name => new ConnectorEffect.DeleteConnector(name, []));
 
     /// <summary>Returns null, because the copied topics and the offsets of the connectors are kept.</summary>
     protected override string? GuardedNameOf(KafkaMirror resource) => null;

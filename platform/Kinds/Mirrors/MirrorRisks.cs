@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -10,6 +11,20 @@ internal static class MirrorRisks
     private const string OffsetReset = "consumer.auto.offset.reset";
     private const string RequestSize = "producer.override.max.request.size";
     private const string DefaultRequestSize = "1048576";
+
+    /// <summary>
+    /// Rates a new mirror that replaces a removed one with the same source. The offsets belong to the names of the
+    /// connectors, which derive from the name of the mirror.
+    /// </summary>
+    public static IEnumerable<Hazard> OfRename(KafkaMirror created, RiskContext context) =>
+        from live in context.Revision is null ? [] : context.Observed.OfType(MirrorKind.Instance.Type).Values
+        let old = LiveRelatedResources.Read(live) as KafkaMirror
+        where old?.SourceKey == created.SourceKey && Handovers.IsPruned(old!, context.Revision!, context.Observed)
+        orderby old!.Key
+        select new Hazard(
+            RiskClass.SkippedRecords,
+            $"replacing mirror {old!.Metadata.Name} (the new mirror has no offsets, and copies the records again)"
+        );
 
     public static IEnumerable<Hazard> Between(KafkaMirrorSpec previous, KafkaMirrorSpec spec)
     {

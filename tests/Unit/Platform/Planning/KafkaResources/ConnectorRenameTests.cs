@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Platform.Mirrors;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning.KafkaResources;
 
@@ -56,6 +57,20 @@ public sealed class ConnectorRenameTests
             "replacing connector letters (letters starts over without its offsets)",
             Assert.Single(ChangeOf(plan, "mail").Hazards).Cause
         );
+    }
+
+    [Fact]
+    public void Renamed_mirror_names_its_connectors_and_starts_over()
+    {
+        var old = MirrorPlanningTests.Mirror;
+        var renamed = World.Desired(
+            old.Manifest.Json.GetRawText().Replace("\"legacy\"", "\"modern\"", StringComparison.Ordinal)
+        );
+
+        var plan = new World().Has(old).HasInGit(renamed).Plan();
+
+        Assert.StartsWith("replacing mirror legacy", Assert.Single(ChangeOf(plan, "modern").Hazards).Cause);
+        Assert.StartsWith("delete connector legacy", ChangeOf(plan, "legacy").Effects[0].Describe());
     }
 
     private static Change ChangeOf(Plan plan, string name) => plan.Changes.Single(change => change.Key.Name == name);
