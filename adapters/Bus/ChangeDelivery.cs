@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Adapters.Bus;
@@ -20,6 +21,7 @@ public sealed class ChangeDelivery
 
     // Null for a blocked or unblocked event.
     private readonly (ResourceKey Source, long Sequence)? _commit;
+    private readonly bool _isDeletion;
     private readonly LeaderTerm? _term;
     private EventEnvelope? _envelope;
     private volatile ChangeDelivery? _supersededBy;
@@ -31,6 +33,7 @@ public sealed class ChangeDelivery
         Partition = record.Partition;
         Offset = record.Offset;
         Lane = LaneKey.Of(envelope.Data);
+        _isDeletion = envelope.Data is PlatformEvent.ChangeRequested { Operation: ChangeOperation.Delete };
         _term = LeaderTerm.Of(envelope.Data);
         if (envelope.Data is PlatformEvent.ChangeRequested { Cause.Commit: var commit })
             _commit = (commit.Source, commit.Sequence);
@@ -72,13 +75,14 @@ public sealed class ChangeDelivery
         _superseded.Cancel();
     }
 
-    // Commit sequences of different repositories are not comparable. A late event of a former leader will be discarded,
-    // so it replaces nothing.
+    // Commit sequences of different repositories are not comparable, but a resource that any of them declares must not
+    // be deleted. A late event of a former leader will be discarded, so it replaces nothing.
     private bool IsOlderThan(ChangeDelivery other) =>
         other._term?.Precedes(_term) != true
         && (_commit, other._commit) switch
         {
-            ({ } older, { } newer) => older.Source == newer.Source && older.Sequence < newer.Sequence,
+            ({ } older, { } newer) when older.Source == newer.Source => older.Sequence < newer.Sequence,
+            ({ }, { }) => _isDeletion && !other._isDeletion,
             (null, null) => true,
             _ => false,
         };

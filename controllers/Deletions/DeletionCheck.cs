@@ -64,13 +64,16 @@ internal sealed class DeletionCheck(
         // A new leader does not know this request, so it would not withdraw it.
         if (await fence.HasTermEndedAsync(run.Request, cancellationToken))
             return Superseded;
-        if (FindDoubt(run) is not { } doubt)
-            return null;
-        return new StepResult.Failed(
-            Unconfirmed,
-            $"{doubt}, so the reconciler must confirm the deletion",
-            IsRetried: true
-        );
+        if (FindDoubt(run) is { } doubt)
+            return new StepResult.Failed(
+                Unconfirmed,
+                $"{doubt}, so the reconciler must confirm the deletion",
+                IsRetried: true
+            );
+        // A revert that is blocked, as by a suspension, sends no request. The reconciler ends a block that is outdated.
+        return !run.Live.IsTerminating && ReportedBlock.Of(run.Live)?.Reason is { Code: not DeletionDelays.Due } block
+            ? new StepResult.Requeue(block.Code, block.Explanation)
+            : null;
     }
 
     private async Task<StepResult?> PlanAsync(DeleteRun run, CancellationToken cancellationToken)

@@ -26,7 +26,7 @@ internal static class ResolvedBlocks
             .Where(change => change.Blocked is not null || Handovers.IsHandover(change))
             .Select(change => change.Key)
             .ToHashSet();
-        // The end of its block would make the resource lose its deadline before the deletion is complete.
+        // A deletion waits for the end of every block, except that of its delay, which has the deadline.
         var deleted = changes
             .Where(change => change.Operation == ChangeOperation.Delete)
             .Select(change => change.Key)
@@ -39,7 +39,7 @@ internal static class ResolvedBlocks
                 .Where(reported =>
                     observed.Find(ResourceKinds.ObjectOf(reported.Key)) is { IsTerminating: false } live
                     && IsCoveredByPlan(live, revision, observed.Others, policy)
-                    && !MayStillApply(reported, live, observed)
+                    && (deleted.Contains(reported.Key) || !MayStillApply(reported, live, observed))
                 )
                 .OrderBy(reported => reported.Key),
         ];

@@ -114,13 +114,13 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
     /// <summary>
     /// A blocked change keeps its ID, and is due again when the block ends or has another reason. A requested change is
     /// not reported as blocked immediately, because its worker plans again and reports the block itself.
-    /// The exception is a block that only Git shows, which must stop a deletion that is still waiting.
+    /// The exception is a deletion, which may still be waiting and must stop.
     /// </summary>
     private bool IsDueAgain(Change change, long requestedAt, string? blockedBy)
     {
         if (blockedBy is not null && blockedBy != change.Blocked?.Code)
             return true;
-        if (blockedBy is null && (UnknownHeads.IsCauseOf(change.Blocked) || change.IsScheduled))
+        if (blockedBy is null && change is { Operation: ChangeOperation.Delete, Blocked: not null })
             return true;
         if (change.Blocked is not null)
             return change.IsBlockUnreported && time.GetElapsedTime(requestedAt) >= repeatAfter;

@@ -197,6 +197,24 @@ public sealed class DelayTests
             Assert.NotNull((await _platform.FindAsync(BackupPlatform.BackupKey))!.At("spec", "topics", "include"));
         });
 
+    [Fact]
+    public void Revert_of_a_suspended_topic_stops_a_deletion_that_waits_for_its_checkpoint() =>
+        Run(async () =>
+        {
+            await _platform.CommitAsync("cluster.yaml", ClusterYaml(delay: null));
+            _platform.BackupPod.IsUnreachable = true;
+            _platform.PushAs("ann", "topic.yaml", null);
+            _platform.TriggerReconcile();
+            await _platform.WaitAsync(seconds: 5);
+
+            await AnnotateAsync(Topic, "true", MetadataKeys.Suspend);
+            await _platform.CommitAsync("topic.yaml", TopicYaml);
+            _platform.BackupPod.IsUnreachable = false;
+            await _platform.WaitAsync(minutes: 3);
+
+            Assert.NotNull(Kafka.Topics.Find(Topic.Name));
+        });
+
     private static ResourceKey Key(string kind, string name) => ResourceKey.Of(kind, "streaming", name);
 
     private static string ClusterYaml(string? delay) =>
@@ -231,9 +249,9 @@ public sealed class DelayTests
     private async Task<DateTimeOffset> DeadlineAsync(ResourceKey key) =>
         DeletionDelays.DeadlineOf((await _platform.FindAsync(key))!)!.Value;
 
-    private Task<KubeObject> AnnotateAsync(ResourceKey key, string value)
+    private Task<KubeObject> AnnotateAsync(ResourceKey key, string value, string name = MetadataKeys.DeleteAt)
     {
-        var metadata = new JsonObject { ["annotations"] = new JsonObject { [MetadataKeys.DeleteAt] = value } };
+        var metadata = new JsonObject { ["annotations"] = new JsonObject { [name] = value } };
         var patch = new JsonObject { ["metadata"] = metadata };
         return _platform.Environment.Kubernetes.PatchAsync(ResourceKinds.ObjectOf(key), patch, "kubectl", default);
     }

@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Bus;
 using GitOpsKafka.Simulation.Faults;
@@ -129,6 +130,9 @@ internal sealed class SimulatedEventPump(
 
     private bool IsSupersededBy(PlatformEvent.ChangeRequested request, PlatformEvent.ChangeRequested candidate) =>
         signalsSuperseded
-        && request.Cause.Commit.Source == candidate.Cause.Commit.Source
-        && request.Cause.Commit.Sequence < candidate.Cause.Commit.Sequence;
+        && (
+            request.Cause.Commit.Source == candidate.Cause.Commit.Source
+                ? request.Cause.Commit.Sequence < candidate.Cause.Commit.Sequence
+                : request.Operation == ChangeOperation.Delete && candidate.Operation != ChangeOperation.Delete
+        );
 }

@@ -107,6 +107,28 @@ public sealed class PumpDispatcherTests(MockBusFixture bus) : IClassFixture<Mock
         dispatcher.Abort([0]);
     }
 
+    [Theory]
+    [InlineData(ChangeOperation.Delete, true)]
+    [InlineData(ChangeOperation.Update, false)]
+    public async Task Change_of_another_source_supersedes_only_a_deletion(ChangeOperation first, bool isSuperseded)
+    {
+        var superseded = new ConcurrentQueue<bool>();
+        var dispatcher = CreateDispatcher(new PumpOptions(), async (delivery, cancellationToken) =>
+        {
+            await GateOf("all").PassAsync(cancellationToken);
+            superseded.Enqueue(delivery.Superseded.IsCancellationRequested);
+        });
+        var request = SampleEvents.Requested("c0", SampleEvents.Topic("orders"));
+        var commit = request.Cause.Commit with { Source = ResourceKey.Of("GitSource", "shop", "team"), Sequence = 1 };
+
+        Accept(dispatcher, 0, request with { Operation = first });
+        Accept(dispatcher, 1, request with { ChangeId = "c1", Cause = request.Cause with { Commit = commit } });
+        GateOf("all").Open();
+        await WaitUntilAsync(() => dispatcher.OpenCount == 0);
+
+        Assert.Equal([isSuperseded, false], superseded);
+    }
+
     [Fact]
     public async Task Blocked_event_neither_waits_for_nor_cancels_work_on_its_resource()
     {
