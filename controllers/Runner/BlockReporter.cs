@@ -40,10 +40,12 @@ internal sealed class BlockReporter(
         // The new leader publishes the blocks that still apply.
         if (await fence.HasTermEndedAsync(notification, stoppingToken))
             return;
+        // The end of a delay always counts, because a later removal must not inherit its deadline.
+        var endsDelay = notification is PlatformEvent.ChangeUnblocked ended && DeletionDelays.IsCauseOf(ended.Reason);
         // A resource that does not exist has no status. The block then appears only in the audit log.
         if (
             await observer.GetLiveAsync(notification.About, stoppingToken) is not { } live
-            || supersededToken.IsCancellationRequested
+            || (supersededToken.IsCancellationRequested && !endsDelay)
         )
             return;
         try

@@ -35,7 +35,16 @@ public static class DeletionDelays
     /// another one for a time, such as that of a rejected commit.
     /// </summary>
     public static bool HasStarted(KubeObject live) =>
-        IsReported(live) || (live.Annotation(MetadataKeys.DeleteAt) is not null && ReportedBlock.Of(live) is not null);
+        live.Annotation(MetadataKeys.DeleteAt) is not null && ReportedBlock.Of(live) is not null;
+
+    /// <summary>Returns whether a deletion waits for its delay, even if something else blocks it for now.</summary>
+    internal static bool IsWaiting(Change deletion, ObservedState observed) =>
+        deletion.IsScheduled
+        || (
+            deletion.Blocked is not null
+            && !Handovers.IsHandover(deletion)
+            && HasStarted(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!)
+        );
 
     /// <returns>
     /// The deadline; null if the annotation is missing, or is neither <c>now</c> nor an RFC 3339 time.
@@ -75,7 +84,7 @@ public static class DeletionDelays
             return deletion;
 
         var live = observed.Find(ResourceKinds.ObjectOf(deletion.Key))!;
-        var reported = ReportedBlock.Of(live)?.Reason;
+        var reported = HasStarted(live) ? ReportedBlock.Of(live)!.Reason : null;
         if (reported?.Code == Due)
             return deletion;
         // The worker's message has the deadline and the clients.
@@ -90,6 +99,8 @@ public static class DeletionDelays
         {
             Blocked = new BlockReason(Reason, $"the {type.Noun} is deleted {when}; until then, a revert keeps it"),
             Delay = LongDuration.TryParse(text),
+            // A worker of an earlier release reports the block without recording a deadline.
+            IsBlockUnreported = true,
         };
     }
 
@@ -102,7 +113,7 @@ public static class DeletionDelays
     {
         var removed = deletions.Select(deletion => deletion.Key).ToHashSet();
         var held = deletions
-            .Where(deletion => deletion.IsScheduled)
+            .Where(deletion => IsWaiting(deletion, observed))
             .SelectMany(deletion => AncestorsOf(deletion, observed))
             .Where(removed.Contains)
             .ToHashSet();

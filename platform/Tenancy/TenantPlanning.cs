@@ -56,7 +56,10 @@ internal static class TenantPlanning
         )
             return change;
         var pruned = deletions
-            .Where(deletion => deletion.Blocked is null or { Code: OrderingBlocks.HandoverPending })
+            .Where(deletion =>
+                deletion.Blocked is null or { Code: OrderingBlocks.HandoverPending }
+                || DeletionDelays.IsWaiting(deletion, observed)
+            )
             .Select(deletion => observed.Find(ResourceKinds.ObjectOf(deletion.Key))!);
         var finalizing = inventory.NotInRevision.Where(live => IsFinalizing(live, change.Cause.Commit));
         var pending = pruned
@@ -75,7 +78,11 @@ internal static class TenantPlanning
         var explanation =
             $"{pending} must be deleted before its grant in spec.tenants is revoked; "
             + "this change will be applied automatically afterward";
-        return change with { Blocked = new BlockReason(OrderingBlocks.TenantDeletionPending, explanation) };
+        var isDelayed = deletions.Any(deletion =>
+            deletion.Key == pending && DeletionDelays.IsWaiting(deletion, observed)
+        );
+        var reason = isDelayed ? DeletionDelays.Pending : OrderingBlocks.TenantDeletionPending;
+        return change with { Blocked = new BlockReason(reason, explanation) };
     }
 
     private static bool IsFinalizing(KubeObject live, Commit commit) =>

@@ -49,18 +49,20 @@ public static class BackupCoverage
         var backup = change.Desired?.Value as KafkaBackup;
         var uncovered = (
             from deletion in deletions
-            where deletion.IsScheduled || (deletion.Blocked is null && backup is not null)
+            let isDelayed = DeletionDelays.IsWaiting(deletion, observed)
+            let isImminent = deletion.Blocked is null || UnknownHeads.IsCauseOf(deletion.Blocked)
+            where isDelayed || (isImminent && backup is not null)
             where deletion.Effects.Contains(checkpoint)
             from effect in deletion.Effects.OfType<TopicEffect.DeleteTopic>()
             where backup is null || !Covers(backup, effect.Topic, observed)
-            select (effect.Topic, deletion.IsScheduled)
+            select (effect.Topic, IsDelayed: isDelayed)
         ).FirstOrDefault();
         if (uncovered.Topic is null)
             return change;
         var explanation =
             $"topic {uncovered.Topic} needs a final checkpoint before its deletion; "
             + "this change will be applied automatically afterward";
-        var reason = uncovered.IsScheduled ? DeletionDelays.Pending : "FinalCheckpointPending";
+        var reason = uncovered.IsDelayed ? DeletionDelays.Pending : "FinalCheckpointPending";
         return change with { Blocked = new BlockReason(reason, explanation) };
     }
 

@@ -189,6 +189,9 @@ public sealed class DelayTests
         {
             _platform.PushAs("ann", "topic.yaml", null);
             await _platform.CommitAsync("backup.yaml", BackupPlatform.BackupYaml + "  topics: {include: [other]}\n");
+            _platform.PushInvalid();
+            await _platform.WaitAsync(seconds: 30);
+            await _platform.CommitAsync("topic.yaml", null);
             Assert.Equal("DelayedDeletionPending", (await BlockAsync(BackupPlatform.BackupKey))?.Code);
 
             await _platform.WaitAsync(minutes: 8);
