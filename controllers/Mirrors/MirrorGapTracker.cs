@@ -47,7 +47,6 @@ internal sealed class MirrorGapTracker(
     /// <returns>The gaps, or null if they are unknown, and the reason if they may be incomplete.</returns>
     public async Task<(IReadOnlyList<MirrorGap>? Gaps, string? Doubt)> UpdateAsync(
         KafkaMirror mirror,
-        MirrorConnection? connection,
         MirrorReading? reading,
         CancellationToken cancellationToken
     )
@@ -68,7 +67,7 @@ internal sealed class MirrorGapTracker(
         }
 
         state.Ledger = MirrorLedger
-            .For(mirror, connection?.SourceClusterId, state.Ledger)
+            .For(mirror, state.Ledger)
             .Accept(mirror.Metadata.Annotations.GetValueOrDefault(MirrorGaps.AcceptAnnotation));
         if (reading?.State != ConnectorState.Stopped)
             state.StoppedAt = null;

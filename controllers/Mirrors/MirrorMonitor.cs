@@ -43,7 +43,7 @@ internal sealed class MirrorMonitor(
                 ? new Observed<MirrorProgress>.Unknown(error!)
                 : await progress.ReadAsync(mirror, connection, cancellationToken);
             var reading = (observed as Observed<MirrorProgress>.Known)?.Value.Reading;
-            var (found, doubt) = await gaps.UpdateAsync(mirror, connection, reading, cancellationToken);
+            var (found, doubt) = await gaps.UpdateAsync(mirror, reading, cancellationToken);
 
             // Reading the lag can take long, and a change may have written the status in the meantime.
             var latest = await observer.GetLiveAsync(mirror.Key, cancellationToken);

@@ -14,8 +14,6 @@ public sealed record MirrorLedger
     /// <summary>The KafkaConnect and the source alias, to which the positions belong.</summary>
     public string Scope { get; init; } = "";
 
-    public string? SourceClusterId { get; init; }
-
     /// <summary>The topics that the mirror selected at the last check.</summary>
     public NameSelection Topics { get; init; } = new();
 
@@ -28,17 +26,12 @@ public sealed record MirrorLedger
 
     /// <summary>
     /// Returns the stored ledger if it belongs to the mirror's positions. Otherwise returns a new ledger, which keeps
-    /// the gaps that the status lists.
+    /// the gaps that the status lists. The positions outlive the source cluster, so the ledger does too.
     /// </summary>
-    public static MirrorLedger For(KafkaMirror mirror, string? sourceClusterId, MirrorLedger? stored)
+    public static MirrorLedger For(KafkaMirror mirror, MirrorLedger? stored)
     {
         var scope = $"{mirror.Spec.ConnectRef.Name}/{mirror.SourceAlias}";
-        var clusterId = sourceClusterId ?? stored?.SourceClusterId;
-        var ledger =
-            stored is not null && stored.Scope == scope && (stored.SourceClusterId ?? clusterId) == clusterId
-                ? stored
-                : new MirrorLedger { Scope = scope, Gaps = mirror.Status?.Gaps ?? [] };
-        return ledger with { SourceClusterId = clusterId };
+        return stored?.Scope == scope ? stored : new MirrorLedger { Scope = scope, Gaps = mirror.Status?.Gaps ?? [] };
     }
 
     /// <summary>Removes the gaps if the value of the annotation is their ID.</summary>

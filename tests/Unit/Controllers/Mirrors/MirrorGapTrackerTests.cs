@@ -55,7 +55,7 @@ public sealed class MirrorGapTrackerTests : IAsyncLifetime, IKafkaAdminProvider
         await UpdateAsync();
         Restart();
 
-        var (gaps, doubt) = await _tracker.UpdateAsync(_mirror, null, reading: null, default);
+        var (gaps, doubt) = await _tracker.UpdateAsync(_mirror, reading: null, default);
         Assert.Null(doubt);
         var id = MirrorGaps.IdOf(gaps!)!;
         var annotations = new Dictionary<string, string> { [MirrorGaps.AcceptAnnotation] = id };
@@ -130,7 +130,7 @@ public sealed class MirrorGapTrackerTests : IAsyncLifetime, IKafkaAdminProvider
     private Task<(IReadOnlyList<MirrorGap>? Gaps, string? Doubt)> UpdateAsync()
     {
         _clock.Advance(TimeSpan.FromSeconds(10));
-        return _tracker.UpdateAsync(_mirror, null, _model.Read(), default);
+        return _tracker.UpdateAsync(_mirror, _model.Read(), default);
     }
 
     /// <summary>Denies access to Secrets, and writes of the ledger on request.</summary>

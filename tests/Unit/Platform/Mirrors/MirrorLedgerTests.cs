@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Tests.Unit.Platform.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Mirrors;
 
@@ -204,6 +205,17 @@ public sealed class MirrorLedgerTests
 
         Assert.InRange(skippedTotal, lostTotal / 10, lostTotal);
         Assert.True(lostTotal > 0);
+    }
+
+    [Fact]
+    public void Mirror_that_is_recreated_for_a_new_source_cluster_finds_the_recreated_topics()
+    {
+        _ledger = MirrorLedger.For(MirrorCases.Legacy, null);
+        Check(_mirror.Produce(100).Copy().Stop());
+
+        _ledger = MirrorLedger.For(MirrorCases.Legacy, _ledger);
+
+        Assert.Equal(["0-99 TopicRecreated"], Check(_mirror.Recreate("second").Produce(150)));
     }
 
     private static bool Covers(IEnumerable<MirrorGap> gaps, int offset) =>
