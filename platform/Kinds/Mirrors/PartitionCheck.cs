@@ -45,8 +45,10 @@ internal sealed class PartitionCheck(ConnectorState? state, bool resetsToEnd, bo
         }
         else if (entry is null)
         {
-            // The records that were removed before the mirror started are not its loss.
-            entry = Start(now, now.Position == 0 ? now.Source.Start : now.Position);
+            // The records that were removed before the mirror started are not its loss. A single removed offset
+            // after the position is usually the marker of the last copied transaction.
+            var adoptsStart = now.Position == 0 || now.Source.Start == now.Position + 1;
+            entry = Start(now, adoptsStart ? now.Source.Start : now.Position);
         }
 
         return Continue(entry, now);

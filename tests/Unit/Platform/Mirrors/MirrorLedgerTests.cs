@@ -218,6 +218,16 @@ public sealed class MirrorLedgerTests
         Assert.Equal(["0-99 TopicRecreated"], Check(_mirror.Recreate("second").Produce(150)));
     }
 
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(2, 1)]
+    public void First_check_takes_one_removed_offset_for_a_marker(int removed, int gaps)
+    {
+        _mirror.Produce(100, markers: removed).Copy().StorePosition().RemoveBefore(100 + removed);
+
+        Assert.Equal(gaps, Check(_mirror, isOverdue: true).Length);
+    }
+
     private static bool Covers(IEnumerable<MirrorGap> gaps, int offset) =>
         gaps.Any(gap => gap.FirstOffset <= offset && offset <= gap.LastOffset);
 
