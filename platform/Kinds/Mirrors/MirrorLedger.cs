@@ -11,6 +11,12 @@ namespace GitOpsKafka.Platform.Kinds.Mirrors;
 /// </summary>
 public sealed record MirrorLedger
 {
+    /// <summary>The number of deleted partitions that are remembered, so that their recreation is found.</summary>
+    private const int MaxMissing = 1000;
+
+    /// <summary>More recent ones are always remembered, because they may only be invisible.</summary>
+    private static readonly TimeSpan MinMissingTime = TimeSpan.FromDays(7);
+
     /// <summary>The KafkaConnect and the source alias, to which the positions belong.</summary>
     public string Scope { get; init; } = "";
 
@@ -79,6 +85,7 @@ public sealed record MirrorLedger
             .Partitions.Keys.Union(entries.Keys.Where(partition => reading.Topics.Matches(partition.Topic)))
             .OrderBy(partition => partition.Topic, StringComparer.Ordinal)
             .ThenBy(partition => partition.Number);
+        var missingSince = Partitions.ToDictionary(row => row.Partition, row => row.MissingSince);
         var rows = new List<LedgerRow>();
         var found = new List<MirrorGap>();
         var pending = new List<PartitionId>();
@@ -90,7 +97,10 @@ public sealed record MirrorLedger
             var next = reading.Partitions.TryGetValue(partition, out var current)
                 ? check.Check(entry, current, isNew)
                 : check.CheckMissing(entry!, reading.Positions.Of(partition));
-            rows.Add(new LedgerRow(partition, next));
+            var isMissing = current is null && !check.IsPending;
+            rows.Add(
+                new LedgerRow(partition, next) { MissingSince = isMissing ? missingSince[partition] ?? now : null }
+            );
             if (check.IsPending)
                 pending.Add(partition);
             found.AddRange(
@@ -106,10 +116,14 @@ public sealed record MirrorLedger
             );
         }
 
+        var forgotten = rows.Where(row => row.MissingSince is not null)
+            .OrderByDescending(row => row.MissingSince)
+            .Skip(MaxMissing)
+            .Where(row => now - row.MissingSince > MinMissingTime);
         var ledger = this with
         {
             Topics = reading.Topics,
-            Partitions = rows,
+            Partitions = [.. rows.Except(forgotten)],
             Gaps = MirrorGaps.Append(Gaps, found),
             Unpublished = [.. Unpublished, .. found.Select(gap => new GapNotice(gap, null))],
         };
@@ -118,7 +132,11 @@ public sealed record MirrorLedger
 }
 
 /// <summary>The entry of one partition in a <see cref="MirrorLedger"/>. Immutable.</summary>
-public sealed record LedgerRow(PartitionId Partition, LedgerEntry Entry);
+public sealed record LedgerRow(PartitionId Partition, LedgerEntry Entry)
+{
+    /// <summary>Since when the source has not listed the partition. Null while it exists or is pending.</summary>
+    public DateTimeOffset? MissingSince { get; init; }
+}
 
 /// <summary>A gap that was detected or accepted. Immutable.</summary>
 /// <param name="AcceptedAs">The value of the annotation that accepted the gap. Null if the gap was detected.</param>

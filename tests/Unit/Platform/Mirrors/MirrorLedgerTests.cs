@@ -228,6 +228,27 @@ public sealed class MirrorLedgerTests
         Assert.Equal(gaps, Check(_mirror, isOverdue: true).Length);
     }
 
+    [Theory]
+    [InlineData(6, 1500)]
+    [InlineData(8, 1000)]
+    public void Ledger_forgets_the_excess_of_deleted_partitions_after_a_week(int days, int remembered)
+    {
+        var rows = Enumerable
+            .Range(0, 1500)
+            .Select(number => new LedgerRow(new PartitionId("orders.v1", number), new LedgerEntry(5, 5, 5, 5, 5)));
+        _ledger = new MirrorLedger { Partitions = [.. rows] };
+        _mirror.Exists = false;
+        Check(_mirror);
+
+        var (later, _) = _ledger.Check(
+            _mirror.Read(),
+            new HashSet<PartitionId>(),
+            DateTimeOffset.UnixEpoch.AddDays(days)
+        );
+
+        Assert.Equal(remembered, later.Partitions.Count);
+    }
+
     private static bool Covers(IEnumerable<MirrorGap> gaps, int offset) =>
         gaps.Any(gap => gap.FirstOffset <= offset && offset <= gap.LastOffset);
 
