@@ -26,6 +26,14 @@ internal sealed class SchemaIdChecker(ISchemaRegistry registry, RecordedIds reco
     /// <summary>The registry has assigned all IDs up to this one.</summary>
     private int _counter;
 
+    private bool _hasResponded;
+
+    /// <summary>
+    /// If set, it collects the error responses by subject, and the check continues with the other subjects. A check
+    /// that permits a registration must not set it.
+    /// </summary>
+    public Dictionary<string, KafkaAdminException>? Failures { get; init; }
+
     /// <summary>Checks the IDs of a registry for a plan.</summary>
     /// <returns>Null if the registry rejects the requests. A worker reports that before it registers.</returns>
     public static async Task<SchemaIdCheck?> TryCheckAsync(
@@ -58,16 +66,19 @@ internal sealed class SchemaIdChecker(ISchemaRegistry registry, RecordedIds reco
         // The highest IDs come last. Otherwise a loss during the check would look like the deletion of lower IDs.
         foreach (var id in recorded.ReassignedIds().Take(MaxProbes).Concat(audited.SelectMany(recorded.IdsOf)))
         {
-            if (await ProbeAsync(id, cancellationToken) == IdState.Reassigned)
+            if (await TryProbeAsync(id, cancellationToken) == IdState.Reassigned)
                 return Reassigned(id);
         }
 
         _counter = 0;
         var highestIds = recorded.HighestIds();
         var intactUpTo = 0;
+        KafkaAdminException? failure = null;
         foreach (var id in highestIds.Take(MaxProbes).Concat(highestIds.Skip(MaxProbes).TakeLast(1)))
         {
-            var state = await ProbeAsync(id, cancellationToken);
+            var state = await TryProbeAsync(id, cancellationToken);
+            if (state == IdState.Unknown)
+                failure ??= Failures?.GetValueOrDefault(id.Schema.SubjectName);
             if (state == IdState.Reassigned)
                 return Reassigned(id);
             if (state == IdState.Intact)
@@ -76,6 +87,10 @@ internal sealed class SchemaIdChecker(ISchemaRegistry registry, RecordedIds reco
                 break;
             }
         }
+
+        // An ID that could not be read leaves open whether a missing one was lost or deleted.
+        if (failure is not null && (intactUpTo == 0 || _missing.Exists(id => id.Id > intactUpTo)))
+            ExceptionDispatchInfo.Throw(failure);
 
         if (_missing.MaxBy(id => id.Id) is not { } missing)
         {
@@ -115,6 +130,23 @@ internal sealed class SchemaIdChecker(ISchemaRegistry registry, RecordedIds reco
         return _counter < missing.Id
             && missing.Id > 1
             && (await ReadAsync(missing.Id - 1, subject, cancellationToken)).Schema is not null;
+    }
+
+    private async Task<IdState> TryProbeAsync(RecordedId id, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var state = await ProbeAsync(id, cancellationToken);
+            _hasResponded = true;
+            return state;
+        }
+        catch (KafkaAdminException failure) when (failure.Code is not null && id.Entry.Reassigned != true)
+        {
+            if (Failures is null || (!_hasResponded && Failures.Count >= MaxProbes))
+                throw;
+            Failures[id.Schema.SubjectName] = failure;
+            return IdState.Unknown;
+        }
     }
 
     private async Task<IdState> ProbeAsync(RecordedId id, CancellationToken cancellationToken)

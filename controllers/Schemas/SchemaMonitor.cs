@@ -69,7 +69,7 @@ internal sealed class SchemaMonitor(
         catch (KafkaAdminException failure)
         {
             // One failure is normal while a pod restarts, and would rewrite every status twice.
-            _lastChecks[key] = (round, true);
+            _lastChecks[key] = (round + 1, true);
             if (!hadFailed)
                 return;
             foreach (var subject in subjects)
@@ -92,7 +92,7 @@ internal sealed class SchemaMonitor(
         var audited = BatchOf([.. subjects.Where(IsOutdated)], RefreshesPerCheck, round)
             .Union(BatchOf(subjects, AuditsPerCheck, round))
             .ToList();
-        var checker = new SchemaIdChecker(kafka.ForRegistry(key), recorded);
+        var checker = new SchemaIdChecker(kafka.ForRegistry(key), recorded) { Failures = [] };
         var check = await checker.CheckAsync(audited.Select(subject => subject.Schema), 0, cancellationToken);
         if (check.Loss is { } loss)
         {
@@ -106,6 +106,13 @@ internal sealed class SchemaMonitor(
             }
 
             audited.RemoveAll(subject => loss.IsReassigned || SchemaIdPlanning.Affects(loss, subject.Schema.Status));
+        }
+
+        foreach (var subject in subjects.Where(subject => checker.Failures.ContainsKey(subject.Schema.SubjectName)))
+        {
+            audited.Remove(subject);
+            if (check.Loss is null)
+                await ReportUnknownAsync(subject, checker.Failures[subject.Schema.SubjectName], cancellationToken);
         }
 
         foreach (var subject in audited)
@@ -136,9 +143,9 @@ internal sealed class SchemaMonitor(
 
             await _writer.TryWriteIfUnchangedAsync(live, next, cancellationToken);
         }
-        catch (KafkaAdminException rejection) when (rejection.IsRejection)
+        catch (KafkaAdminException failure) when (failure.IsRejection || failure.Code is not null)
         {
-            await ReportUnknownAsync(subject, rejection, cancellationToken);
+            await ReportUnknownAsync(subject, failure, cancellationToken);
         }
     }
 

@@ -94,6 +94,22 @@ public sealed class SchemaIdCheckerTests : IDisposable
         Assert.Null((await CheckAsync([Recorded(1), Recorded(2)])).Loss);
     }
 
+    [Theory]
+    [InlineData(500)]
+    [InlineData(429)]
+    public async Task Error_for_one_id_stops_a_registration_but_not_the_audit_of_other_subjects(int status)
+    {
+        SetExisting(1);
+        _fake.Responses[RouteOf(2)] = (status, "");
+        Schema[] schemas = [Recorded(1), Recorded(2)];
+        var registry = new RegistryClient(new RegistryCalls(_ => Task.FromResult(_http)));
+        var checker = new SchemaIdChecker(registry, new RecordedIds(null, [.. schemas])) { Failures = [] };
+
+        Assert.Null((await checker.CheckAsync(schemas, 0, default)).Loss);
+        Assert.Equal("orders-2", Assert.Single(checker.Failures).Key);
+        await Assert.ThrowsAsync<KafkaAdminException>(() => CheckAsync(schemas));
+    }
+
     [Fact]
     public void Fingerprint_ignores_formatting()
     {
