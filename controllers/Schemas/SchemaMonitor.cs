@@ -36,7 +36,7 @@ internal sealed class SchemaMonitor(
     private const int RefreshesPerCheck = 200;
 
     private readonly LoopStatusWriter _writer = new(status, time, logger);
-    private readonly ConcurrentDictionary<ResourceKey, (int Round, bool HasFailed)> _lastChecks = new();
+    private readonly ConcurrentDictionary<ResourceKey, LastCheck> _lastChecks = new();
 
     public Task RunAsync(CancellationToken cancellationToken) =>
         Loops.RunAsync(
@@ -60,16 +60,18 @@ internal sealed class SchemaMonitor(
         if (subjects.Count == 0)
             return;
 
-        var (round, hadFailed) = _lastChecks.GetValueOrDefault(key);
+        var (round, hadFailed, suspected) = _lastChecks.GetValueOrDefault(key);
         try
         {
-            await CompareAsync(key, recorded, subjects, round, cancellationToken);
-            _lastChecks[key] = (round + 1, false);
+            var loss = await CompareAsync(key, recorded, subjects, round, suspected, cancellationToken);
+            // The same batch must confirm a loss, because another batch may not contain the ID.
+            var isUnconfirmed = loss is not null && loss.Id != suspected?.Id;
+            _lastChecks[key] = new LastCheck(isUnconfirmed ? round : round + 1, HasFailed: false, loss);
         }
         catch (KafkaAdminException failure)
         {
             // One failure is normal while a pod restarts, and would rewrite every status twice.
-            _lastChecks[key] = (round + 1, true);
+            _lastChecks[key] = new LastCheck(round + 1, HasFailed: true, Loss: null);
             if (!hadFailed)
                 return;
             foreach (var subject in subjects)
@@ -77,11 +79,13 @@ internal sealed class SchemaMonitor(
         }
     }
 
-    private async Task CompareAsync(
+    /// <summary>Reports only a loss that the last check also found, because one response can be stale.</summary>
+    private async Task<SchemaIdLoss?> CompareAsync(
         ResourceKey key,
         RecordedIds recorded,
         List<Subject> subjects,
         int round,
+        SchemaIdLoss? suspected,
         CancellationToken cancellationToken
     )
     {
@@ -96,6 +100,8 @@ internal sealed class SchemaMonitor(
         var check = await checker.CheckAsync(audited.Select(subject => subject.Schema), 0, cancellationToken);
         if (check.Loss is { } loss)
         {
+            if (loss.Id != suspected?.Id)
+                return loss;
             foreach (var subject in subjects.Where(subject => SchemaIdPlanning.Affects(loss, subject.Schema.Status)))
             {
                 var lost =
@@ -121,6 +127,8 @@ internal sealed class SchemaMonitor(
             if (hasDeletedId || IsOutdated(subject) || !subject.Live.IsConditionTrue("Ready"))
                 await RefreshAsync(subject, check, cancellationToken);
         }
+
+        return check.Loss;
     }
 
     private async Task RefreshAsync(Subject subject, SchemaIdCheck check, CancellationToken cancellationToken)
@@ -178,4 +186,6 @@ internal sealed class SchemaMonitor(
     }
 
     private sealed record Subject(Schema Schema, KubeObject Live);
+
+    private readonly record struct LastCheck(int Round, bool HasFailed, SchemaIdLoss? Loss);
 }

@@ -156,6 +156,19 @@ public sealed class SchemaIdTests : ServiceScenario
             Assert.Equal(requests, EventsOf<PlatformEvent.ChangeRequested>(Orders).Count());
         });
 
+    [Fact]
+    public void Loss_that_only_one_check_sees_is_not_reported() => Run(External, async () =>
+        {
+            for (var replay = 0; replay < 3; replay++)
+            {
+                var restore = Registry.LoseData();
+                await Platform.WaitAsync(seconds: 8);
+                await AssertReadyAsync(Orders, Loans);
+                restore();
+                await Platform.WaitAsync(seconds: 25);
+            }
+        });
+
     private static string Text(string doc) => $$"""{"type":"string","doc":"{{doc}}"}""";
 
     /// <summary>Runs a scenario in which the orders have the ID 1, and the loans have the ID 2.</summary>
