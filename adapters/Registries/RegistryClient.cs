@@ -170,10 +170,16 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
                 : null;
         });
 
-    public Task<int?> FindIdAsync(string subject, int version, CancellationToken cancellationToken)
+    public Task<int?> FindIdAsync(string subject, int version, CancellationToken cancellationToken) =>
+        ReadIdAsync(subject, version, "", cancellationToken);
+
+    public Task<int?> FindIdIncludingDeletedAsync(string subject, int version, CancellationToken cancellationToken) =>
+        ReadIdAsync(subject, version, "?deleted=true", cancellationToken);
+
+    private Task<int?> ReadIdAsync(string subject, int version, string query, CancellationToken cancellationToken)
     {
         var operation = $"read version {version} of subject {subject}";
-        var path = $"{RegistryCalls.PathOf(subject)}/versions/{version}";
+        var path = $"{RegistryCalls.PathOf(subject)}/versions/{version}{query}";
         return ReadAsync<int?>(operation, async () =>
             (await calls.RequestAsync(operation, HttpMethod.Get, path, null, cancellationToken))
                 ?.GetProperty("id")

@@ -42,6 +42,9 @@ internal sealed class GatedRegistry(ISchemaRegistry inner, ResourceKey registry,
     public Task<int?> FindIdAsync(string subject, int version, CancellationToken cancellationToken) =>
         inner.FindIdAsync(subject, version, cancellationToken);
 
+    public Task<int?> FindIdIncludingDeletedAsync(string subject, int version, CancellationToken cancellationToken) =>
+        inner.FindIdIncludingDeletedAsync(subject, version, cancellationToken);
+
     public Task RegisterAsync(Schema schema, CancellationToken cancellationToken) =>
         inner.RegisterAsync(schema, cancellationToken);
 

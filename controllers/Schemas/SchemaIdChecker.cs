@@ -156,6 +156,12 @@ internal sealed class SchemaIdChecker(ISchemaRegistry registry, RecordedIds reco
             return IdState.Unknown;
         if (schema is null)
         {
+            if (await IsHiddenAsync(id, cancellationToken))
+            {
+                _counter = Math.Max(_counter, id.Id);
+                return IdState.Intact;
+            }
+
             _missing.Add(id);
             return IdState.Missing;
         }
@@ -163,6 +169,22 @@ internal sealed class SchemaIdChecker(ISchemaRegistry registry, RecordedIds reco
         return id.Entry.Fingerprint is null || id.Entry.Fingerprint == schema.Fingerprint
             ? IdState.Intact
             : IdState.Reassigned;
+    }
+
+    /// <summary>Karapace hides the IDs of soft-deleted subjects from a user who may read only some subjects.</summary>
+    private async Task<bool> IsHiddenAsync(RecordedId id, CancellationToken cancellationToken)
+    {
+        var (subject, version) = (id.Schema.SubjectName, id.Entry.Version);
+        try
+        {
+            return version > 0
+                && await registry.FindIdIncludingDeletedAsync(subject, version, cancellationToken) == id.Id;
+        }
+        catch (KafkaAdminException rejection) when (rejection.IsRejection)
+        {
+            // Without this evidence, the ID counts as missing.
+            return false;
+        }
     }
 
     /// <summary>A subject that may not be read does not prevent the check of the others.</summary>

@@ -57,6 +57,13 @@ public interface ISchemaRegistry
     Task<int?> FindIdAsync(string subject, int version, CancellationToken cancellationToken);
 
     /// <summary>
+    /// Returns the schema ID of a version even if it is soft-deleted, or null if the version does not exist. The
+    /// default implementation suits a registry in which <see cref="ReadSchemaAsync"/> finds every such ID.
+    /// </summary>
+    Task<int?> FindIdIncludingDeletedAsync(string subject, int version, CancellationToken cancellationToken) =>
+        FindIdAsync(subject, version, cancellationToken);
+
+    /// <summary>
     /// Registers the schema as a version of its subject, unless it is already registered. Referenced schemas must be
     /// registered first. While one is missing, the failure is retriable and not a rejection.
     /// </summary>

@@ -110,6 +110,20 @@ public sealed class SchemaIdCheckerTests : IDisposable
         await Assert.ThrowsAsync<KafkaAdminException>(() => CheckAsync(schemas));
     }
 
+    [Theory]
+    [InlineData(7, false)]
+    [InlineData(1, true)]
+    public async Task Hidden_id_is_intact_if_its_soft_deleted_version_still_has_it(int idOfVersion, bool isLost)
+    {
+        SetMissing(6, 7, 8, 9, 10);
+        _fake.Responses["GET /subjects/orders-7/versions/3?deleted=true"] = (200, $"{{\"id\":{idOfVersion}}}");
+        var status = new SchemaStatus { Id = 7, Ids = [new SchemaIdStatus { Id = 7, Version = 3 }] };
+
+        var check = await CheckAsync([Recorded(7) with { Status = status }]);
+
+        Assert.Equal(isLost, check.Loss is not null);
+    }
+
     [Fact]
     public void Fingerprint_ignores_formatting()
     {
