@@ -45,8 +45,7 @@ internal sealed class SchemaIdChecker(ISchemaRegistry registry, RecordedIds reco
     {
         try
         {
-            var checker = new SchemaIdChecker(kafka.ForRegistry(server), RecordedIds.Of(server, live));
-            return await checker.CheckAsync([], 0, cancellationToken);
+            return await CheckContextsAsync(kafka.ForRegistry(server), RecordedIds.Of(server, live), cancellationToken);
         }
         catch (KafkaAdminException rejection) when (rejection.IsRejection)
         {
@@ -54,6 +53,26 @@ internal sealed class SchemaIdChecker(ISchemaRegistry registry, RecordedIds reco
         }
     }
 
+    /// <summary>Checks each context of a registry, up to the first one that has a loss.</summary>
+    internal static async Task<SchemaIdCheck> CheckContextsAsync(
+        ISchemaRegistry registry,
+        RecordedIds recorded,
+        CancellationToken cancellationToken
+    )
+    {
+        var check = new SchemaIdCheck(recorded.Acceptance, [], null);
+        foreach (var context in recorded.Schemas.Select(RecordedIds.ContextOf).Distinct().Order(StringComparer.Ordinal))
+        {
+            var checker = new SchemaIdChecker(registry, recorded.InContext(context));
+            check = await checker.CheckAsync([], 0, cancellationToken);
+            if (check.Loss is not null)
+                break;
+        }
+
+        return check;
+    }
+
+    /// <summary>Compares the recorded IDs, which must all belong to one context.</summary>
     /// <param name="audited">The Schemas of which every ID is checked.</param>
     /// <param name="existingId">An ID that the registry has just reported, or 0.</param>
     /// <exception cref="KafkaAdminException">The registry did not respond, or rejected every request.</exception>
@@ -109,6 +128,7 @@ internal sealed class SchemaIdChecker(ISchemaRegistry registry, RecordedIds reco
         return Result(
             new SchemaIdLoss(missing.Id, IsReassigned: false, recorded.Acceptance)
             {
+                Context = RecordedIds.ContextOf(missing.Schema),
                 IntactUpTo = intactUpTo,
                 RepairableSchema = isNextId && status.Id == missing.Id ? status.SchemaHash : null,
             }
@@ -209,7 +229,14 @@ internal sealed class SchemaIdChecker(ISchemaRegistry registry, RecordedIds reco
     }
 
     private SchemaIdCheck Reassigned(RecordedId id) =>
-        new(recorded.Acceptance, [], new SchemaIdLoss(id.Id, IsReassigned: true, recorded.Acceptance));
+        new(
+            recorded.Acceptance,
+            [],
+            new SchemaIdLoss(id.Id, IsReassigned: true, recorded.Acceptance)
+            {
+                Context = RecordedIds.ContextOf(id.Schema),
+            }
+        );
 
     private SchemaIdCheck Result(SchemaIdLoss? loss) =>
         new(recorded.Acceptance, [.. _missing.Select(id => id.Id).Where(id => id <= _counter)], loss);

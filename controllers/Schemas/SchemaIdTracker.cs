@@ -41,12 +41,13 @@ internal sealed class SchemaIdTracker(
             : await kubernetes.GetAsync(objectKey, cancellationToken);
         KubeObject[] changed = run.Resource.Live is { } live ? [live] : [];
         var others = (await ListSchemasAsync(cancellationToken)).Where(other => other.Key != run.Resource.Key);
+        var context = RecordedIds.ContextOf((Schema)run.Desired.Value);
         var checker = new SchemaIdChecker(
             kafka.ForRegistry(key),
-            RecordedIds.Of(key, registry, others.Concat(changed))
+            RecordedIds.Of(key, registry, others.Concat(changed)).InContext(context)
         );
         return await checker.CheckAsync(
-            RecordedIds.Of(key, registry, changed).Schemas,
+            RecordedIds.Of(key, registry, changed).InContext(context).Schemas,
             registration.Id,
             cancellationToken
         );

@@ -36,7 +36,7 @@ internal sealed class SchemaMonitor(
     private const int RefreshesPerCheck = 200;
 
     private readonly LoopStatusWriter _writer = new(status, time, logger);
-    private readonly ConcurrentDictionary<ResourceKey, LastCheck> _lastChecks = new();
+    private readonly ConcurrentDictionary<(ResourceKey Registry, string Context), LastCheck> _lastChecks = new();
 
     public Task RunAsync(CancellationToken cancellationToken) =>
         Loops.RunAsync(
@@ -57,21 +57,30 @@ internal sealed class SchemaMonitor(
             .Where(subject => IsSettled(subject.Live))
             .OrderBy(subject => subject.Live.Key)
             .ToList();
-        if (subjects.Count == 0)
-            return;
+        foreach (var context in subjects.GroupBy(subject => RecordedIds.ContextOf(subject.Schema)))
+            await CheckContextAsync(key, context.Key, recorded.InContext(context.Key), [.. context], cancellationToken);
+    }
 
-        var (round, hadFailed, suspected) = _lastChecks.GetValueOrDefault(key);
+    private async Task CheckContextAsync(
+        ResourceKey key,
+        string context,
+        RecordedIds recorded,
+        List<Subject> subjects,
+        CancellationToken cancellationToken
+    )
+    {
+        var (round, hadFailed, suspected) = _lastChecks.GetValueOrDefault((key, context));
         try
         {
             var loss = await CompareAsync(key, recorded, subjects, round, suspected, cancellationToken);
             // The same batch must confirm a loss, because another batch may not contain the ID.
             var isUnconfirmed = loss is not null && loss.Id != suspected?.Id;
-            _lastChecks[key] = new LastCheck(isUnconfirmed ? round : round + 1, HasFailed: false, loss);
+            _lastChecks[(key, context)] = new LastCheck(isUnconfirmed ? round : round + 1, HasFailed: false, loss);
         }
         catch (KafkaAdminException failure)
         {
             // One failure is normal while a pod restarts, and would rewrite every status twice.
-            _lastChecks[key] = new LastCheck(round + 1, HasFailed: true, Loss: null);
+            _lastChecks[(key, context)] = new LastCheck(round + 1, HasFailed: true, Loss: null);
             if (!hadFailed)
                 return;
             foreach (var subject in subjects)

@@ -14,6 +14,9 @@ public sealed record SchemaIdCheck(string? Acceptance, ImmutableHashSet<int> Del
 /// <param name="Acceptance">See <see cref="SchemaIdCheck.Acceptance"/>.</param>
 public sealed record SchemaIdLoss(int Id, bool IsReassigned, string? Acceptance)
 {
+    /// <summary>The context of the registry to which the IDs belong. It is empty for the default context.</summary>
+    public string Context { get; init; } = "";
+
     /// <summary>The highest recorded ID that is known to be intact, or 0.</summary>
     public int IntactUpTo { get; init; }
 

@@ -40,6 +40,14 @@ public sealed record RecordedIds(string? Acceptance, ImmutableArray<Schema> Sche
         return ids.Any(entry => entry.Id == current) ? ids : [.. ids, new SchemaIdStatus { Id = current }];
     }
 
+    /// <summary>Returns the Confluent context of a subject such as ":.eu:orders", or "" for the default one.</summary>
+    public static string ContextOf(Schema schema) =>
+        schema.SubjectName.Split(':', 3) is ["", ['.', .. var context], _] ? context : "";
+
+    /// <summary>Selects the Schemas of one context. Each context has its own IDs.</summary>
+    public RecordedIds InContext(string context) =>
+        new(Acceptance, [.. Schemas.Where(schema => ContextOf(schema) == context)]);
+
     /// <summary>Returns whether the status has a fingerprint for its current ID.</summary>
     public bool IsComplete(Schema schema) =>
         In(schema.Status, Acceptance).Any(entry => entry.Id == schema.Status!.Id && entry.Fingerprint is not null);

@@ -32,7 +32,11 @@ public static class SchemaIdPlanning
     /// <param name="registers">Whether the usual plan would register the schema.</param>
     internal static Change? Plan(ResourceDifference difference, Schema schema, SchemaIdLoss? loss, bool registers)
     {
-        if (loss is null || loss.RepairableSchema == schema.LookupHash())
+        if (
+            loss is null
+            || loss.Context != RecordedIds.ContextOf(schema)
+            || loss.RepairableSchema == schema.LookupHash()
+        )
             return null;
         var status = difference.Live is { } live ? (LiveRelatedResources.Read(live) as Schema)?.Status : null;
         var isAffected = Affects(loss, status);

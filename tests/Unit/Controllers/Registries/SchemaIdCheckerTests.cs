@@ -125,6 +125,21 @@ public sealed class SchemaIdCheckerTests : IDisposable
     }
 
     [Fact]
+    public async Task Emptied_context_is_a_loss_although_another_context_has_higher_ids()
+    {
+        SetExisting(9);
+        foreach (var id in Enumerable.Range(1, 4))
+            _fake.Responses[$"{RouteOf(id)}&subject=%3A.eu%3Aorders"] = (404, """{"error_code":40403}""");
+        var inContext = Recorded(1) with { Spec = new SchemaSpec { Subject = ":.eu:orders" } };
+        var registry = new RegistryClient(new RegistryCalls(_ => Task.FromResult(_http)));
+        var recorded = new RecordedIds(null, [Recorded(9), inContext]);
+
+        var check = await SchemaIdChecker.CheckContextsAsync(registry, recorded, default);
+
+        Assert.Equal(new SchemaIdLoss(1, IsReassigned: false, null) { Context = "eu" }, check.Loss);
+    }
+
+    [Fact]
     public void Fingerprint_ignores_formatting()
     {
         Assert.Equal(SchemaFingerprint.Of("""{"a":1,"b":2}""", []), SchemaFingerprint.Of("""{ "b": 2, "a": 1 }""", []));
