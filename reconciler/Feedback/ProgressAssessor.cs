@@ -21,7 +21,7 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
         findings.Unfinished.UnionWith(planned.Uncompared);
         foreach (var change in planned.Plan.Changes)
         {
-            if (change is { IsUnmanaged: false, Cause: Cause.FromCommit })
+            if (change is { IsUnmanaged: false, Cause: Cause.FromCommit } || IsRecreation(change, observed))
                 AssessChange(change, findings, observed);
         }
 
@@ -51,6 +51,12 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
             .SelectMany(kind => observed.OfType(kind.Type).Values)
             .Where(live => live.Label(MetadataKeys.Source) == sourceLabel);
     }
+
+    /// <summary>A deleted resource is drift, but no commit is applied while one of its resources is absent.</summary>
+    private static bool IsRecreation(Change change, ObservedState observed) =>
+        change is { IsUnmanaged: false, Cause: Cause.FromDrift }
+        && change.Blocked?.Code != ObserveMode.BlockCode
+        && observed.Find(ResourceKinds.ObjectOf(change.Key)) is null;
 
     private void AssessChange(Change change, Findings findings, ObservedState observed)
     {

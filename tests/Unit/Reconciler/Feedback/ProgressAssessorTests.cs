@@ -138,6 +138,17 @@ public sealed class ProgressAssessorTests
         Assert.Equal("applied", Assess());
     }
 
+    [Fact]
+    public void Deleted_resource_is_unfinished_and_fails_after_the_timeout()
+    {
+        var change = Assert.Single(_world.Plan().Changes) with { Cause = new Cause.FromDrift(World.Commit, []) };
+        var planned = new PlannedRevision(_world.Revision, _world.Plan() with { Changes = [change] });
+
+        Assert.Equal(change.Key, Assert.Single(_assessor.Assess(planned, _world.Observed).Unfinished));
+        _time.Advance(ApplyTimeout);
+        Assert.Equal("DeadlineExceeded", Assert.Single(_assessor.Assess(planned, _world.Observed).Problems).Reason);
+    }
+
     private void HasTopic(string condition, string reason, int observedGeneration = 1) =>
         _world
             .Has(World.Topic())
