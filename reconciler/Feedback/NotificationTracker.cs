@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 
@@ -48,7 +49,10 @@ internal sealed class NotificationTracker(
         {
             if (condition is { Type: "Stalled", Status: "True", Reason: "RevisionRejected" })
                 Open(Aspect.Validation, source).NotifiedReason = condition.Reason;
-            else if (condition is { Type: "Reconciling", Status: "True", Reason: not "Reading" })
+            else if (
+                condition is { Type: "Reconciling", Status: "True" }
+                && condition.Reason is not ("Reading" or MissingResources.ConditionReason)
+            )
                 Open(Aspect.Reading, source).NotifiedReason = condition.Reason;
         }
 

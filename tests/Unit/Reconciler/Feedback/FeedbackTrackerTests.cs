@@ -179,6 +179,23 @@ public sealed class FeedbackTrackerTests
     }
 
     [Fact]
+    public void Missing_resources_are_not_inherited_as_a_read_error()
+    {
+        var missing = new Condition
+        {
+            Type = "Reconciling",
+            Status = "True",
+            Reason = "ResourcesMissing",
+            Message = "1 resource is missing",
+        };
+        _tracker.Inherit([missing], []);
+
+        Hold(Pending("b"), 100, Valid("b"));
+
+        Assert.Empty(_notifications);
+    }
+
+    [Fact]
     public void Scheduled_deletion_is_a_success_with_one_notification_and_no_recovery()
     {
         var deletion = new Problem(ProblemType.Scheduled, World.OrdersTopic, DeletionDelays.Reason, "read by billing");
