@@ -67,7 +67,11 @@ public sealed class DeclaredResources
     )
     {
         IReadOnlyList<MissingResources> reported = source is null ? [] : MissingResources.ReportedBy(source);
-        var wasApplied = source?.At("status", "appliedCommit")?.GetString() == revision.Commit.Sha;
+        // With another path, the same commit declares other resources.
+        var wasApplied =
+            source is not null
+            && source.At("status", "appliedCommit")?.GetString() == revision.Commit.Sha
+            && (source.At("status", "observedGeneration")?.GetInt64() ?? 0) == source.Generation;
         return Compare(revision, plan, observed, now, key =>
             reported.FirstOrDefault(group => group.MayContain(key)) is { Since: { } since } earlier
                 ? new Absence(since, since, WasDeleted: earlier.Reason == MissingResources.Deleted)

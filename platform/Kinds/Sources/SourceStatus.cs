@@ -26,13 +26,14 @@ public static class SourceStatus
         var health = HealthOf(report);
         IReadOnlyList<Condition> earlier = previous?.Conditions ?? [];
         var checks = Conditions.Next(earlier, CheckResources(report, earlier), [], generation, now);
+        var appliedEarlier = previous?.ObservedGeneration == generation ? previous.AppliedCommit : null;
         var next = new GitSourceStatus
         {
             ObservedGeneration = generation,
             Conditions = [.. Conditions.Next(earlier, health, generation, now), .. checks],
             Commit = report.Active?.Commit.Sha ?? previous?.Commit,
             Head = report.Latest?.Commit.Sha ?? previous?.Head,
-            AppliedCommit = report.IsApplied ? report.Active?.Commit.Sha : previous?.AppliedCommit,
+            AppliedCommit = report.IsApplied ? report.Active?.Commit.Sha : appliedEarlier,
             LastReadAt = report.ReadAt ?? previous?.LastReadAt,
             LastHandledRequest = report.HandledRequest ?? previous?.LastHandledRequest,
             // The last result is kept, because the next process continues from it.

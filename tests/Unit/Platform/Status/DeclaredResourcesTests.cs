@@ -97,6 +97,22 @@ public sealed class DeclaredResourcesTests
         Assert.Equal(["ResourceDeleted orders"], MissingAt(10));
     }
 
+    [Fact]
+    public void Applied_commit_does_not_count_for_another_generation_of_the_source()
+    {
+        var source = new JsonObject
+        {
+            ["metadata"] = new JsonObject { ["name"] = "platform", ["generation"] = 2 },
+            ["status"] = new JsonObject { ["appliedCommit"] = World.Commit.Sha, ["observedGeneration"] = 1 },
+        };
+        _source = KubeObject.Of(ResourceKinds.Sources, source);
+        var applied = new GitSourceStatus { ObservedGeneration = 1, AppliedCommit = World.Commit.Sha };
+
+        Assert.Empty(MissingAt(0));
+        Assert.Empty(MissingAt(10));
+        Assert.Null(SourceStatus.Next(applied, 2, Report([]), Start)!.AppliedCommit);
+    }
+
     [Theory]
     [InlineData(MissingResources.Deleted, "Ready=False Reconciling=True ResourcesHealthy=False")]
     [InlineData(MissingResources.NotCreated, "Ready=True ResourcesHealthy=False")]
