@@ -29,17 +29,24 @@ internal sealed class LeaseReader(IKubernetesApi api)
     }
 
     /// <summary>Searches the default namespace and the namespaces of the sources for an installation.</summary>
+    /// <param name="applying">The sources that applied the resources in question, which are searched first.</param>
     /// <returns>The Leases, and the denial of a request if none was found.</returns>
     public async Task<(List<KubeObject> Leases, string? Denial)> FindAsync(
         IEnumerable<KubeObject> sources,
+        IEnumerable<KubeObject> applying,
         CancellationToken cancellationToken
     )
     {
-        var candidates = sources
+        var others = sources
             .OrderBy(source => source.Label(MetadataKeys.Cluster) != RepositoryConfigMap.ClusterLabel)
             .ThenBy(source => source.Key.Name != ResourceLocator.DefaultSourceName)
             .Select(source => source.Key.Namespace)
-            .Prepend(ResourceLocator.InstallationNamespace)
+            .Prepend(ResourceLocator.InstallationNamespace);
+        var candidates = applying
+            .Select(source => source.Key.Namespace)
+            .Distinct(StringComparer.Ordinal)
+            .Take(MaxNamespaces - 1)
+            .Concat(others)
             .Distinct(StringComparer.Ordinal);
         string? denial = null;
         foreach (var @namespace in candidates.Take(MaxNamespaces))

@@ -49,7 +49,7 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
             sources.Add(found);
             findings.AddRange(MissingFindings.WithoutSummary(found));
         });
-        var leases = await GetLeasesAsync(sources, findings, cancellationToken);
+        var leases = await GetLeasesAsync(sources, sources, findings, cancellationToken);
         findings.AddRange(ProcessFindings.Of(leases, sources, time.GetUtcNow()));
 
         var state = ResourceState.Of(live).Name;
@@ -98,7 +98,14 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
         findings.AddRange(await _namespaces.ExplainAsync(missing, cancellationToken));
 
         var allLeases = @namespace is null ? await _leases.ListAsync(cancellationToken) : null;
-        var leases = allLeases ?? await GetLeasesAsync(sources, findings, cancellationToken);
+        var labels = resources
+            .Where(live => live.Key.Type.Kind != LiveResources.SourceKind)
+            .Select(live => live.Label(MetadataKeys.Source))
+            .ToHashSet();
+        var applying = sources.FindAll(source =>
+            labels.Contains(MetadataKeys.SourceLabelOf(ResourceKinds.ResourceOf(source.Key)))
+        );
+        var leases = allLeases ?? await GetLeasesAsync(sources, applying, findings, cancellationToken);
         findings.AddRange(ProcessFindings.Of(leases, sources, time.GetUtcNow()));
         // When `run` stops, it deletes the only object that reports its source.
         var isAbandoned = sources.Count == 0 && allLeases is [];
@@ -151,7 +158,7 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
         }
 
         findings.AddRange(sources.SelectMany(MissingFindings.WithoutSummary));
-        var leases = await GetLeasesAsync(sources, findings, cancellationToken);
+        var leases = await GetLeasesAsync(sources, declaring is null ? [] : [declaring], findings, cancellationToken);
         findings.AddRange(ProcessFindings.Of(leases, sources, time.GetUtcNow()));
         var declaredBy = declaring is null ? null : ResourceKinds.ResourceOf(declaring.Key);
         return new ResourceDiagnosis(key, "not found", declaredBy, null, [.. findings]);
@@ -254,11 +261,12 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
 
     private async Task<List<KubeObject>> GetLeasesAsync(
         List<KubeObject> sources,
+        List<KubeObject> applying,
         List<StatusFinding> findings,
         CancellationToken cancellationToken
     )
     {
-        var (leases, denial) = await _leases.FindAsync(sources, cancellationToken);
+        var (leases, denial) = await _leases.FindAsync(sources, applying, cancellationToken);
         if (denial is not null)
             findings.Add(DescribeDenial(SourcesIn(Installation), "whether the reconciler and the worker run", denial));
         return leases;

@@ -56,7 +56,7 @@ public sealed class ProcessMonitor(IKubernetesApi api, LiveResources resources, 
         try
         {
             // A team that runs the console with its own permissions can rarely read the Leases, which is no problem.
-            var (leases, _) = await _leases.FindAsync(sources, cancellationToken);
+            var (leases, _) = await _leases.FindAsync(sources, [], cancellationToken);
             return [.. ProcessFindings.Of(leases, sources, time.GetUtcNow()).Select(Describe)];
         }
         catch (KubernetesApiException)

@@ -309,6 +309,20 @@ public sealed class StatusCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Leases_of_the_installation_that_applied_the_resources_decide()
+    {
+        Add("GitSource/team-b/apps", Ready);
+        var cluster = Resource("KafkaCluster/team-b/main", Ready).ToNode();
+        cluster["metadata"]!["labels"]![MetadataKeys.Source] = "team-b_apps";
+        _cli.Kubernetes.Add(KubeObject.Of(ResourceKinds.Get("KafkaCluster").Type, cluster));
+        AddLease("gitopskafka-reconciler");
+        AddLease("gitopskafka-worker", "team-b");
+        _cli.Time.Advance(TimeSpan.FromSeconds(61));
+
+        Assert.Equal(["error WorkerNotRunning GitSource/team-b/*"], await FindingsAsync("-n", "team-b"));
+    }
+
+    [Fact]
     public async Task Old_heartbeat_of_run_is_a_finding_until_an_installation_takes_over()
     {
         var configMap = JsonNode.Parse(
@@ -385,11 +399,11 @@ public sealed class StatusCommandTests : IDisposable
     private async Task<string[]> FindingsAsync(params string[] arguments) =>
         Findings(await _cli.RunAsync(["status", .. arguments, "-o", "json"]));
 
-    private void AddLease(string name)
+    private void AddLease(string name, string @namespace = "gitopskafka")
     {
         var lease = JsonNode.Parse(
             $$"""
-            {"metadata": {"name": "{{name}}", "namespace": "gitopskafka",
+            {"metadata": {"name": "{{name}}", "namespace": "{{@namespace}}",
                "labels": {"app.kubernetes.io/name": "gitopskafka"} },
              "spec": {"leaseDurationSeconds": 15, "renewTime": "2026-03-01T15:00:00.000000Z"} }
             """
