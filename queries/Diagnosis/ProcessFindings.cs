@@ -86,7 +86,8 @@ public static class ProcessFindings
         {
             Since = sign.At,
             Remedy =
-                $"Run 'gitopskafka check -n {sign.Namespace}', or start 'gitopskafka run' again "
+                $"Run 'gitopskafka check -n {sign.Namespace}', or start 'gitopskafka run' again. "
+                + $"If you have uninstalled it, run 'kubectl -n {sign.Namespace} delete lease {sign.Process}' "
                 + "(docs/troubleshooting.md#the-reconciler-or-the-worker-is-not-running).",
         };
     }

@@ -323,6 +323,17 @@ public sealed class StatusCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Lease_of_an_uninstalled_installation_has_a_remedy()
+    {
+        AddLease("gitopskafka-worker", "old");
+        _cli.Time.Advance(TimeSpan.FromSeconds(61));
+
+        var result = await _cli.RunAsync("status", "-A", "-o", "json");
+
+        Assert.Contains("kubectl -n old delete lease gitopskafka-worker", result.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Old_heartbeat_of_run_is_a_finding_until_an_installation_takes_over()
     {
         var configMap = JsonNode.Parse(
