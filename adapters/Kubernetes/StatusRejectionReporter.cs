@@ -21,9 +21,19 @@ internal sealed class StatusRejectionReporter(
     ILogger<StatusRejectionReporter> logger
 )
 {
+    private const int MaxReportsPerMinute = 10;
+
     /// <summary>The default of the API server's <c>--event-ttl</c>.</summary>
     private static readonly TimeSpan EventLifetime = TimeSpan.FromHours(1);
 
+    private static readonly string[] SchemaProblems =
+    [
+        "not declared in schema",
+        "failed to create typed",
+        "failed to convert",
+    ];
+
+    private readonly Queue<DateTimeOffset> _recentReports = new();
     private readonly ConcurrentDictionary<(ObjectKey Key, string Manager), DateTimeOffset> _reportedAt = new();
     private readonly Counter<long> _rejections = meters
         .Create(ApiMeter.Name)
@@ -37,10 +47,30 @@ internal sealed class StatusRejectionReporter(
     /// <summary>Returns a client whose status writes are reported.</summary>
     public IKubernetesApi Observe(IKubernetesApi kubernetes) => new ObservedKubernetes(kubernetes, this);
 
-    /// <summary>The API server responds with 500 to a field that an outdated CRD does not declare.</summary>
+    /// <summary>
+    /// The API server responds with 500 to a field that an outdated CRD does not declare, but also to an etcd timeout.
+    /// </summary>
     private static bool IsRejection(KubernetesApiException failure) =>
         failure is { IsRejection: true, Status: not HttpStatusCode.NotFound }
-        || failure.Status == HttpStatusCode.InternalServerError;
+        || (
+            failure.Status == HttpStatusCode.InternalServerError
+            && SchemaProblems.Any(text => failure.Message.Contains(text, StringComparison.Ordinal))
+        );
+
+    /// <summary>A fault that affects all resources must not flood the API server with events.</summary>
+    private bool TryBeginReport(ObjectKey key, string manager)
+    {
+        var now = time.GetUtcNow();
+        lock (_recentReports)
+        {
+            while (_recentReports.TryPeek(out var oldest) && now - oldest >= TimeSpan.FromMinutes(1))
+                _recentReports.Dequeue();
+            if (_recentReports.Count >= MaxReportsPerMinute || !_reportedAt.TryAdd((key, manager), now))
+                return false;
+            _recentReports.Enqueue(now);
+            return true;
+        }
+    }
 
     private async Task<KubeObject> WatchAsync(
         Task<KubeObject> write,
@@ -60,7 +90,7 @@ internal sealed class StatusRejectionReporter(
         {
             _rejections.Add(1, new KeyValuePair<string, object?>("kind", subject.Key.Type.Kind));
             RemoveExpired();
-            if (_reportedAt.TryAdd((subject.Key, manager), time.GetUtcNow()))
+            if (TryBeginReport(subject.Key, manager))
                 await ReportAsync(subject, rejection, kubernetes, cancellationToken);
             throw;
         }

@@ -88,6 +88,37 @@ public sealed class StatusRejectionReporterTests : IDisposable
         Assert.Equal("uid-1", Assert.Single(_server.Events).At("involvedObject", "uid")?.GetString());
     }
 
+    [Fact]
+    public async Task Timeout_of_etcd_is_no_rejection()
+    {
+        _server.Message = "etcdserver: request timed out";
+
+        await FailAsync(HttpStatusCode.InternalServerError);
+
+        Assert.Equal((0L, 0), (_counted, _server.Events.Count));
+    }
+
+    [Fact]
+    public async Task At_most_ten_rejections_are_reported_in_a_minute()
+    {
+        _server.Failure = HttpStatusCode.Forbidden;
+        var events = new List<int>();
+        for (var minute = 0; minute < 2; minute++)
+        {
+            for (var writer = 0; writer < 15; writer++)
+            {
+                var options = new ApplyOptions($"writer-{writer}");
+                await Assert.ThrowsAsync<KubernetesApiException>(() => _api.ApplyStatusAsync(Source, options, default));
+            }
+
+            events.Add(_server.Events.Count);
+            _time.Advance(TimeSpan.FromMinutes(1));
+        }
+
+        Assert.Equal([10, 15], events);
+        Assert.Equal(30, _counted);
+    }
+
     public void Dispose()
     {
         _listener.Dispose();
@@ -108,6 +139,8 @@ public sealed class StatusRejectionReporterTests : IDisposable
     {
         public HttpStatusCode? Failure { get; set; }
 
+        public string Message { get; set; } = ".status.missing: field not declared in schema";
+
         public List<KubeObject> Events { get; } = [];
 
         public override Task<KubeObject> ApplyAsync(
@@ -122,7 +155,7 @@ public sealed class StatusRejectionReporterTests : IDisposable
             CancellationToken cancellationToken
         ) =>
             Failure is { } status
-                ? Task.FromException<KubeObject>(new KubernetesApiException(status, $"{status}", "rejected"))
+                ? Task.FromException<KubeObject>(new KubernetesApiException(status, $"{status}", Message))
                 : Task.FromResult(desired);
 
         public override Task CreateAsync(KubeObject desired, CancellationToken cancellationToken)
