@@ -398,3 +398,17 @@ tests:
             exp_annotations:
               summary: A rolling restart or rebalance of KafkaCluster streaming/orders is paused
               description: An error budget burns too fast, and the Reconciling condition shows which. Fix the cause, revert the commit, or set spec.monitoring.objectives.pauseChanges to false.
+  - name: only lasting status rejections fire
+    interval: 1m
+    input_series:
+      - {series: 'gitopskafka_kubernetes_status_rejections_total{kind="KafkaTopic"}', values: '1+1x30'}
+      - {series: 'gitopskafka_kubernetes_status_rejections_total{kind="KafkaUser"}', values: '1 2x30'}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: GitOpsKafkaStatusRejected, exp_alerts: []}
+      - eval_time: 20m
+        alertname: GitOpsKafkaStatusRejected
+        exp_alerts:
+          - exp_labels: {severity: warning, kind: KafkaTopic}
+            exp_annotations:
+              summary: The API server rejects status updates of KafkaTopic resources
+              description: Their status is outdated. The Kubernetes events with the reason StatusRejected show the cause.

@@ -289,6 +289,13 @@ groups:
         annotations:
           summary: Events are not reaching the event topic
           description: The events wait in order in the spool of the process, so workers receive no requests from it. The log of the process shows why Kafka does not accept them.
+      - alert: GitOpsKafkaStatusRejected
+        expr: sum by (kind) (increase(gitopskafka_kubernetes_status_rejections_total[10m])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The API server rejects status updates of {{ $labels.kind }} resources
+          description: Their status is outdated. The Kubernetes events with the reason StatusRejected show the cause.
       - alert: GitOpsKafkaLoopFails
         expr: sum by (loop) (increase(gitopskafka_loop_failures_total[15m])) > 0
         labels: {severity: warning}

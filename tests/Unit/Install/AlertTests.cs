@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Backup.Hosting;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Health;
@@ -58,6 +59,12 @@ public sealed partial class AlertTests
             meters,
             new ServingCertificate(TimeProvider.System),
             new AdmissionAuditQueue(NullLogger<AdmissionAuditQueue>.Instance)
+        );
+        _ = new StatusRejectionReporter(
+            new KubernetesEventAuthor("reconciler", "reconciler-0"),
+            meters,
+            TimeProvider.System,
+            NullLogger<StatusRejectionReporter>.Instance
         );
         SourceMetrics.Register(new TrackedSources(), meters);
         JobGauges.Register(meters, job: null);
