@@ -17,6 +17,7 @@ internal static class RedactedManifest
         MetadataKeys.AppliedSpec,
         MetadataKeys.Change,
         MetadataKeys.ChangedIn,
+        MetadataKeys.RemovalsDue,
         MetadataKeys.Commit,
         MetadataKeys.DesiredHash,
         MetadataKeys.Sequence,

@@ -134,6 +134,11 @@ internal static class AnnotationsPage
             "Resource",
             "The commit that last changed the manifest, if it is not the last applied commit.",
         ],
+        [
+            "gitopskafka.io/removals-due",
+            "KafkaCluster",
+            "Records that the last change of the spec removes parts of a pod template.",
+        ],
         ["gitopskafka.io/commit", "Resource", "The SHA of the last applied commit."],
         [
             "gitopskafka.io/config-hash",

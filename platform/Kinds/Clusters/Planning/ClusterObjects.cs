@@ -18,7 +18,8 @@ internal sealed record ClusterObjects(
 )
 {
     /// <param name="uid">The uid of the live cluster; empty if it does not exist.</param>
-    public static ClusterObjects Of(KafkaCluster cluster, string uid, ObservedState observed)
+    /// <param name="changesSpec">Whether a new spec is about to be stored, so that no removal waits.</param>
+    public static ClusterObjects Of(KafkaCluster cluster, string uid, ObservedState observed, bool changesSpec = false)
     {
         var desired = ClusterRenderer.Render(
             cluster,
@@ -33,7 +34,7 @@ internal sealed record ClusterObjects(
                     .Select(child => VolumeExpansion.KeepTemplatesWhileFailing(child, observed))
                     .Select(child => ChildDifference.Of(child, observed, cluster.Spec.DriftDetection))
                     .Where(child => child.MustApply && !LacksOnlyVolumeReport(child))
-                    .Where(child => !MissedRemovals.CanWait(child, cluster, observed)),
+                    .Where(child => changesSpec || !MissedRemovals.CanWait(child, cluster, observed)),
             ],
             [
                 .. FindObsolete(cluster, uid, desired.Select(child => child.Key).ToHashSet(), observed),

@@ -18,7 +18,8 @@ internal static class ClusterPlanning
     {
         var uid = difference.Live?.Uid ?? "";
         var scale = ScalePlan.Of(difference, cluster, observed);
-        var objects = ClusterObjects.Of(scale.EffectiveCluster, uid, observed);
+        var changesSpec = MissedRemovals.ChangesSpec(difference, cluster);
+        var objects = ClusterObjects.Of(scale.EffectiveCluster, uid, observed, changesSpec);
         var children = objects.Outdated;
         var settings = SettingPlanning.Plan(cluster, uid, observed);
         var restarts = NodeRestarts.Plan(cluster, uid, children, observed);
@@ -45,7 +46,7 @@ internal static class ClusterPlanning
 
         // A pending configuration differs because its change is not complete, which is not drift.
         var settingDrift = SettingPlanning.Deltas(isPending ? null : settings);
-        return difference.ToChange(
+        var change = difference.ToChange(
             [
                 .. ScalingEffects(cluster, observed),
                 .. UpgradeEffects(cluster, difference),
@@ -73,6 +74,7 @@ internal static class ClusterPlanning
                 difference.Previous is { } previous ? ResourceJson.TryRead<KafkaCluster>(previous.Json) : null
             ) ?? scale.Blocked
         );
+        return MissedRemovals.MarkAsDue(change, objects);
     }
 
     /// <summary>

@@ -1,4 +1,6 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
@@ -7,27 +9,51 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 
 /// <summary>
 /// Recognizes the removals from a pod template that an earlier release did not notice (<see cref="AtomicPodFields"/>).
-/// They wait for the next change of the cluster, so that an upgrade restarts no node. Pure.
+/// They wait for the next change of the spec, so that an upgrade restarts no node. That change annotates the cluster in
+/// the write that stores the spec, so that the removals stay due if the worker crashes. Pure.
 /// </summary>
 internal static class MissedRemovals
 {
-    /// <summary>Returns whether the object differs only by such removals, and the cluster is not changing.</summary>
-    public static bool CanWait(ChildDifference child, KafkaCluster cluster, ObservedState observed)
+    /// <summary>Returns whether the object differs only by such removals, and no change has made them due.</summary>
+    public static bool CanWait(ChildDifference child, KafkaCluster cluster, ObservedState observed) =>
+        HasOnlyRemovals(child)
+        && observed.Find(ResourceKinds.ObjectOf(cluster.Key)) is { } live
+        && live.Annotation(MetadataKeys.RemovalsDue) is null;
+
+    /// <summary>Returns whether a new manifest changes the spec. Reverting drift does not count.</summary>
+    public static bool ChangesSpec(ResourceDifference difference, KafkaCluster cluster) =>
+        !difference.IsManifestApplied
+        && (
+            difference.Previous is not { } previous
+            || ResourceJson.TryRead<KafkaCluster>(previous.Json) is not { } earlier
+            || !JsonElement.DeepEquals(SpecOf(earlier), SpecOf(cluster))
+        );
+
+    /// <summary>Adds the annotation to the write of the cluster if the change includes such removals.</summary>
+    public static Change MarkAsDue(Change change, ClusterObjects objects)
+    {
+        if (!objects.Outdated.Any(HasOnlyRemovals))
+            return change;
+        var key = ResourceKinds.ObjectOf(change.Key);
+        return change with { Effects = [.. change.Effects.Select(effect => Annotate(effect, key))] };
+    }
+
+    private static Effect Annotate(Effect effect, ObjectKey cluster)
+    {
+        if (effect is not Effect.ApplyObject apply || apply.Desired.Key != cluster)
+            return effect;
+        var json = apply.Desired.ToNode();
+        json["metadata"]!["annotations"]![MetadataKeys.RemovalsDue] = JsonValue.Create("true");
+        return apply with { Desired = KubeObject.Of(cluster.Type, json) };
+    }
+
+    private static bool HasOnlyRemovals(ChildDifference child)
     {
         if (child.Live is not { } live || !child.Additions.IsEmpty)
             return false;
         var removals = AtomicPodFields.RemovalsOf(child.Desired, live, MetadataKeys.FieldManager);
-        return child.Deltas.All(delta => removals.Any(removal => removal.Path == delta.Path))
-            && IsSettled(cluster, observed);
+        return child.Deltas.All(delta => removals.Any(removal => removal.Path == delta.Path));
     }
-
-    private static bool IsSettled(KafkaCluster cluster, ObservedState observed) =>
-        observed.Find(ResourceKinds.ObjectOf(cluster.Key)) is { } live
-        && !ReconcileProgress.IsReconciling(live)
-        && !live.IsConditionTrue("Stalled")
-        && !live.IsConditionTrue("RetryPending")
-        && ResourceJson.TryRead<KafkaCluster>(live.Json) is { } current
-        && JsonElement.DeepEquals(SpecOf(current), SpecOf(cluster));
 
     private static JsonElement SpecOf(KafkaCluster cluster) =>
         JsonSerializer.SerializeToElement(cluster.Spec, ResourceJson.Options);

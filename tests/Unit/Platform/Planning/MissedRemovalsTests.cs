@@ -1,6 +1,4 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;
@@ -22,29 +20,51 @@ public sealed class MissedRemovalsTests
 
     private static readonly DesiredResource Reduced = ClusterWith("""{"nodeSelector": {"pool": "kafka"}}""");
 
-    [Fact]
-    public void Commit_that_removes_them_changes_the_StatefulSet()
-    {
-        var full = ClusterWith(
-            """{"nodeSelector": {"pool": "kafka", "disk": "ssd"}, "imagePullSecrets": [{"name": "mirror"}]}"""
-        );
-
-        Assert.Equal(Removals, DifferencesIn(new World().Has(full)));
-    }
+    private static readonly DesiredResource Full = ClusterWith(
+        """{"nodeSelector": {"pool": "kafka", "disk": "ssd"}, "imagePullSecrets": [{"name": "mirror"}]}"""
+    );
 
     [Fact]
-    public void Worker_removes_them_after_it_has_applied_the_cluster()
+    public void Commit_that_removes_them_changes_the_StatefulSet() =>
+        Assert.Equal(Removals, DifferencesIn(new World().Has(Full)));
+
+    [Fact]
+    public void Worker_removes_them_after_a_crash_that_follows_the_write_of_the_cluster()
     {
-        var world = new World().Has(Reduced).ReplaceSpec(Reduced);
+        var write = WritesIn(new World().Has(Full)).Single(apply => apply.Desired.Key == Reduced.Manifest.Key);
+        var annotations = write.Desired.ToNode()["metadata"]!["annotations"]!;
+
+        var world = new World().Has(Reduced, live => live["metadata"]!["annotations"] = annotations.DeepClone());
 
         Assert.Equal(Removals, DifferencesIn(world));
     }
 
-    [Fact]
-    public void Upgrade_does_not_restart_the_nodes_of_an_unchanged_cluster() =>
-        Assert.Empty(DifferencesIn(new World().Has(Reduced)));
+    [Theory]
+    [InlineData("Ready")]
+    [InlineData("Stalled")]
+    [InlineData("RetryPending")]
+    [InlineData("Reconciling")]
+    public void Upgrade_does_not_restart_the_nodes_of_an_unchanged_cluster(string condition)
+    {
+        var conditions = JsonNode.Parse(
+            $$"""[{"type": "{{condition}}", "status": "True", "reason": "Progressing", "message": "text"}]"""
+        );
+        var status = new JsonObject { ["observedGeneration"] = 1, ["conditions"] = conditions };
 
-    private static IEnumerable<string> DifferencesIn(World world)
+        Assert.Empty(DifferencesIn(new World().Has(Reduced, live => live["status"] = status)));
+    }
+
+    [Fact]
+    public void Reverting_drift_of_the_cluster_does_not_restart_the_nodes() =>
+        Assert.Empty(DifferencesIn(new World().Has(Reduced).ReplaceSpec(Full)));
+
+    private static IEnumerable<string> DifferencesIn(World world) =>
+        WritesIn(world)
+            .Where(apply => apply.Desired.Key.Type.Kind == "StatefulSet")
+            .SelectMany(apply => apply.Deltas)
+            .Select(delta => delta.Path);
+
+    private static IEnumerable<Effect.ApplyObject> WritesIn(World world)
     {
         world
             .HasNodesOf(Reduced)
@@ -58,10 +78,8 @@ public sealed class MissedRemovalsTests
                     live["metadata"]!["managedFields"] = JsonNode.Parse(ManagedFields);
                 }
             );
-        return ClusterObjects
-            .Of((KafkaCluster)Reduced.Value, world.GetLive(Reduced.Key).Uid, world.Observed)
-            .Outdated.SelectMany(child => child.Deltas)
-            .Select(delta => delta.Path);
+        var change = Planner.PlanOne(Reduced, World.Commit, world.Observed);
+        return change is null ? [] : change.Effects.OfType<Effect.ApplyObject>();
     }
 
     private static DesiredResource ClusterWith(string template)
