@@ -10,7 +10,7 @@ namespace GitOpsKafka.Adapters.Kubernetes;
 /// the status. Not thread-safe.
 /// </summary>
 /// <remarks>
-/// Kubernetes 1.20 gives the default status to whoever created the resource without server-side apply, and later
+/// Kubernetes 1.20 gives the default status to the client that created the resource without server-side apply, and
 /// extends that ownership to the fields that others write. A manager that owns more than the status therefore does not
 /// count as a writer of the status.
 /// </remarks>

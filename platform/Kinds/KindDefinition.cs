@@ -132,7 +132,7 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     internal abstract bool IsServerObserved(KubeObject live, ObservedState observed);
 
     /// <summary>
-    /// Returns whether only the server can tell if it accepts a change. Without a view of the server, the change has
+    /// Returns whether only the server can validate a change. Without a view of the server, the change has
     /// only the deltas of its manifest. Default false.
     /// </summary>
     internal virtual bool NeedsValidation(Change change) => false;

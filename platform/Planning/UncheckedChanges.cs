@@ -18,7 +18,7 @@ public static class UncheckedChanges
         FindAdoptions(plan, observed).Concat(FindNewPermissions(plan, revision, observed));
 
     /// <summary>
-    /// Returns whether a change will be applied, and only its server can tell if it accepts it. A delayed deletion
+    /// Returns whether a change will be applied, and only its server can validate it. A delayed deletion
     /// counts only in the plan that schedules it, so that it does not fail the plans of later commits.
     /// </summary>
     public static bool NeedsValidation(Change change) =>

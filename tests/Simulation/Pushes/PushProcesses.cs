@@ -31,7 +31,7 @@ namespace GitOpsKafka.Tests.Simulation.Pushes;
 
 /// <summary>
 /// Assembles a reconciler that reads real repositories, and a worker with the loops that can delete something. Services
-/// are registered as factories, because the container compiles an instance on the thread pool when it is resolved twice.
+/// are registered as factories, because the container compiles an instance on the thread pool at its second use.
 /// </summary>
 internal sealed class PushProcesses(SimulationEnvironment environment, SimulatedSpool spool, Random random)
 {

@@ -64,7 +64,7 @@ internal sealed class PushHistory(
 
     /// <summary>
     /// Checks the deletions since the last call. The history calls it before anything changes what may be deleted, so
-    /// every deletion is judged by the heads at its own time.
+    /// every deletion is checked against the heads at its own time.
     /// </summary>
     public void Check(Dictionary<string, string> existing)
     {

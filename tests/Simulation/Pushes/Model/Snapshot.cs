@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace GitOpsKafka.Tests.Simulation.Pushes.Model;
 
 /// <summary>
-/// The content of one commit. It knows what is valid from how it was generated, without the product's parser. Immutable.
+/// The content of one commit. Its validity follows from how it was generated, not from the parser. Immutable.
 /// </summary>
 /// <param name="Manifests">The manifests by their name in the server.</param>
 internal sealed record Snapshot(ImmutableSortedDictionary<string, Manifest> Manifests)

@@ -7,7 +7,7 @@ using GitOpsKafka.Tests.Unit.Adapters.Registries;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Registries;
 
-/// <summary>Tests how deleted IDs are told from lost ones. A request without a response fails a test.</summary>
+/// <summary>Tests how deleted IDs differ from lost ones. A request without a response fails a test.</summary>
 public sealed class SchemaIdCheckerTests : IDisposable
 {
     private readonly RegistryFake _fake = new();
