@@ -65,8 +65,8 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
         {
             return new BlockReason(
                 DeletionDelays.Reason,
-                $"the {noun} is kept, because the annotation {MetadataKeys.DeleteAt} is not a time such as "
-                    + $"2027-01-31T09:30:00Z; to delete it now, run: {command}"
+                $"the {noun} is kept, because the annotation {MetadataKeys.DeleteAt} is not a time after its removal, "
+                    + $"in the format 2027-01-31T09:30:00Z; to delete it now, run: {command}"
             );
         }
 

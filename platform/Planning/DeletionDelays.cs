@@ -24,6 +24,11 @@ public static class DeletionDelays
     /// <summary>The value of the field in the manifests that GitOpsKafka writes for users.</summary>
     public const string Recommended = "24h";
 
+    /// <summary>
+    /// A worker reports the block after it has recorded the deadline, which may be only seconds away.
+    /// </summary>
+    private static readonly TimeSpan ReportingTime = TimeSpan.FromMinutes(5);
+
     /// <summary>Returns whether a block with this reason belongs to a delay, and is therefore no failure.</summary>
     public static bool IsCauseOf(string? reason) => reason is Reason or Due or Pending;
 
@@ -47,7 +52,7 @@ public static class DeletionDelays
         );
 
     /// <returns>
-    /// The deadline; null if the annotation is missing, or is neither <c>now</c> nor an RFC 3339 time.
+    /// The deadline; null unless the annotation is <c>now</c> or an RFC 3339 time after the removal.
     /// </returns>
     public static DateTimeOffset? DeadlineOf(KubeObject live)
     {
@@ -56,15 +61,18 @@ public static class DeletionDelays
             return DateTimeOffset.MinValue;
         // A time without a zone is rejected, because the user's zone is unknown.
         string[] formats = ["yyyy-MM-dd'T'HH:mm:ss.FFFFFFF'Z'", "yyyy-MM-dd'T'HH:mm:ss.FFFFFFFzzz"];
-        return DateTimeOffset.TryParseExact(
-            text,
-            formats,
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.AssumeUniversal,
-            out var deadline
+        if (
+            !DateTimeOffset.TryParseExact(
+                text,
+                formats,
+                CultureInfo.InvariantCulture,
+                DateTimeStyles.AssumeUniversal,
+                out var deadline
+            )
         )
-            ? deadline
-            : null;
+            return null;
+        // An earlier time is probably a postponement with a wrong year or month.
+        return ReportedBlock.Of(live)?.Since - deadline > ReportingTime ? null : deadline;
     }
 
     /// <summary>

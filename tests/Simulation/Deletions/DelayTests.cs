@@ -96,7 +96,9 @@ public sealed class DelayTests
             Assert.True(await DeadlineAsync(Topic) > Now);
 
             await AnnotateAsync(Topic, "2020-01-01");
-            await _platform.WaitAsync(minutes: 8);
+            await _platform.WaitAsync(minutes: 1);
+            await AnnotateAsync(Topic, DeletionDelays.Format(Now.AddYears(-1)));
+            await _platform.WaitAsync(minutes: 7);
             Assert.Contains("is not a time", (await BlockAsync(Topic))!.Explanation, StringComparison.Ordinal);
             Assert.NotNull(Kafka.Topics.Find(Topic.Name));
 
