@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Deletions;
@@ -22,6 +23,12 @@ internal sealed class DeletionSteps(DeletionCheck check, DeletionMarker marker)
             await controller.ReportAsync(run, health, cancellationToken);
         }
 
+        if (
+            result is null
+            && DeletionDelays.DescribeOverride(run.Live) is { } request
+            && !run.CompletedSteps.Contains(request)
+        )
+            run.CompletedSteps.Add(request);
         return result
             ?? await marker.MarkAsync(run, cancellationToken)
             ?? await controller.DeleteAsync(run, cancellationToken);

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -80,6 +81,33 @@ public static class DeletionDelays
     /// </summary>
     public static string Format(DateTimeOffset deadline) =>
         deadline.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+
+    /// <summary>Returns the audit log's line for a deadline that a user has changed, or null if none has.</summary>
+    public static string? DescribeOverride(KubeObject live)
+    {
+        if (!HasStarted(live))
+            return null;
+        var annotation = new FieldDelta($"metadata.annotations[{MetadataKeys.DeleteAt}]", null, null);
+        var managers = string.Join(", ", FieldOwners.Of(live, [annotation]).Select(owner => owner.Manager).Distinct());
+        return managers.Length == 0
+            ? null
+            : $"end the deletion delay, because {managers} set {MetadataKeys.DeleteAt} to "
+                + live.Annotation(MetadataKeys.DeleteAt);
+    }
+
+    /// <summary>Adds the deadline to another block of a delayed deletion, because the delay keeps running.</summary>
+    internal static Change MentionDeadline(Change change, ObservedState observed)
+    {
+        if (
+            change is not { Operation: ChangeOperation.Delete, IsScheduled: false, Blocked: { } block }
+            || !IsWaiting(change, observed)
+        )
+            return change;
+        if (DeadlineOf(observed.Find(ResourceKinds.ObjectOf(change.Key))!) is not { } deadline)
+            return change;
+        var end = deadline == DateTimeOffset.MinValue ? "is over" : $"still ends at {Format(deadline)}";
+        return change with { Blocked = block with { Explanation = $"the deletion delay {end}; {block.Explanation}" } };
+    }
 
     /// <summary>Returns the block of a deletion that is still delayed, or the deletion unchanged.</summary>
     /// <param name="deletion">A deletion that nothing else blocks.</param>

@@ -79,6 +79,7 @@ public static class Planner
             .Select(change => Suspension.Apply(change, sourceBlock, observed))
             .Select(change => PolicyGate.Apply(change, policy))
             .Select(parents.Apply)
+            .Select(change => DeletionDelays.MentionDeadline(change, observed))
             .Select(change => IsBlockUnreported(change, observed) ? change with { IsBlockUnreported = true } : change)
             .Select(change => includeInProgress ? WithRetryState(change, observed) : change)
             .ToImmutableArray();

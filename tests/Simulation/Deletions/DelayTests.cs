@@ -53,7 +53,9 @@ public sealed class DelayTests
             await _platform.WaitAsync(minutes: 2);
             _platform.PushInvalid();
             await _platform.WaitAsync(minutes: 2);
-            Assert.Equal("RevisionRejected", (await BlockAsync(Topic))!.Code);
+            var rejected = (await BlockAsync(Topic))!;
+            Assert.Equal("RevisionRejected", rejected.Code);
+            Assert.Contains(DeletionDelays.Format(deadline), rejected.Explanation, StringComparison.Ordinal);
             await _platform.CommitAsync("topic.yaml", null);
             Assert.Equal(deadline, await DeadlineAsync(Topic));
 
@@ -105,6 +107,12 @@ public sealed class DelayTests
             await AnnotateAsync(Topic, "now");
             await _platform.WaitAsync(seconds: 30);
             Assert.Null(Kafka.Topics.Find(Topic.Name));
+            Assert.Equal(
+                "end the deletion delay, because kubectl set gitopskafka.io/delete-at to now",
+                _platform.Events.OfType<PlatformEvent.ChangeApplied>().Last(change => change.Resource == Topic).Effects[
+                    0
+                ]
+            );
         });
 
     [Fact]
