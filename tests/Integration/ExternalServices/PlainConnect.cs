@@ -2,6 +2,7 @@ using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.ExternalServices;
 
@@ -83,8 +84,20 @@ internal sealed class PlainConnect : IAsyncDisposable
         Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
     }
 
-    public async Task<Dictionary<string, string>> GetConfigAsync(string name) =>
-        (await _http.GetFromJsonAsync<Dictionary<string, string>>($"connectors/{name}/config"))!;
+    public async Task<Dictionary<string, string>> GetConfigAsync(string name)
+    {
+        var path = new Uri($"connectors/{name}/config", UriKind.Relative);
+        // Connect 3.9 responds with an error while it starts a new connector.
+        await Eventually.TrueAsync(
+            async () =>
+            {
+                using var response = await _http.GetAsync(path);
+                return (int)response.StatusCode is not (409 or 500);
+            },
+            $"the configuration of connector {name}"
+        );
+        return (await _http.GetFromJsonAsync<Dictionary<string, string>>(path))!;
+    }
 
     public async Task<string[]> ListAsync() =>
         [.. (await _http.GetFromJsonAsync<string[]>("connectors"))!.Order(StringComparer.Ordinal)];

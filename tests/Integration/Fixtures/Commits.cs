@@ -24,8 +24,11 @@ internal static class Commits
     );
 
     /// <summary>Lets the worker apply the resource, and asserts that the outcome is <c>applied</c>.</summary>
-    public static async Task CommitAsync(this IServiceProvider worker, string kind, string name, string spec) =>
-        Assert.IsType<Outcome.Applied>(await worker.TryCommitAsync(kind, name, spec));
+    public static async Task CommitAsync(this IServiceProvider worker, string kind, string name, string spec)
+    {
+        var outcome = await worker.TryCommitAsync(kind, name, spec);
+        Assert.True(outcome is Outcome.Applied, $"{outcome}");
+    }
 
     /// <summary>Lets the worker apply the resource, and returns the outcome.</summary>
     public static Task<Outcome> TryCommitAsync(this IServiceProvider worker, string kind, string name, string spec)
