@@ -64,6 +64,8 @@ internal sealed class ConnectEnvironment : IAsyncDisposable
 
     public static async Task<ConnectEnvironment> StartAsync(KafkaDistribution kafka)
     {
+        // The version in the name of the jar can differ from that of the distribution.
+        var fileConnectors = new DirectoryInfo(Path.Combine(kafka.Home, "libs")).GetFiles("connect-file-*.jar")[0].Name;
         var environment = new ConnectEnvironment(await KafkaBroker.StartNewAsync(default, kafka));
         foreach (var topic in new[] { "letters", "parcels" })
             await environment._admin.CreateTopicAsync(topic, 1, 1, new Dictionary<string, string>(), default);
@@ -74,7 +76,7 @@ internal sealed class ConnectEnvironment : IAsyncDisposable
             "shop",
             $$"""
             {"bootstrapServers": "{{environment._broker.BootstrapServers}}", "version": "{{kafka.Version}}", "jvm": {"heap": "256Mi"}, "secrets": [{"name": "post"}], "config": {"value.converter": "org.apache.kafka.connect.storage.StringConverter", "offset.flush.interval.ms": 1000},
-             "template": {"extraEnv": [{"name": "CLASSPATH", "value": "/opt/kafka/libs/connect-file-{{kafka.Version}}.jar"}]} }
+             "template": {"extraEnv": [{"name": "CLASSPATH", "value": "/opt/kafka/libs/{{fileConnectors}}"}]} }
             """
         );
         environment._pod.MountSecret("post", "topic", "parcels");
