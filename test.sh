@@ -69,31 +69,7 @@ if ! version=$("$dotnet" --version 2>&1); then echo "test.sh: $version" >&2; exi
 # Test processes run for only seconds, so profile-guided optimization costs more CPU time than it saves.
 export DOTNET_TieredPGO=0
 
-# TRX is XML without line breaks inside tags, so awk can split it at "<". No XML tool is available on every machine.
-# shellcheck disable=SC2016 # this is an awk program
-trx='
-  function decode(s) {
-    gsub(/&lt;/, "<", s); gsub(/&gt;/, ">", s); gsub(/&quot;/, "\"", s); gsub(/&apos;/, "\047", s)
-    gsub(/&#xD;|\r/, "", s); gsub(/&#xA;/, "\n", s); gsub(/&amp;/, "\\&", s); return s
-  }
-  function attribute(s, name,   at) {
-    at = index(s, " " name "=\""); if (!at) return ""
-    s = substr(s, at + length(name) + 3); return decode(substr(s, 1, index(s, "\"") - 1))
-  }
-  function text(s) { return decode(substr(s, index(s, ">") + 1)) }
-  function ends(s) { return length(s) <= 2000 ? s : substr(s, 1, 500) "\n…\n" substr(s, length(s) - 1499) } # The end of the output usually has the cause.
-  function indented(s) { sub(/[ \n]+$/, "", s); gsub(/\n/, "\n    ", s); return "    " s }
-  BEGIN { RS = "<" }
-  /^UnitTestResult / { name = attribute($0, "testName"); outcome = attribute($0, "outcome"); count[outcome]++; output = ""; message = "" }
-  /^StdOut>/ { output = text($0) }
-  /^Message>/ { message = text($0) }
-  /^\/UnitTestResult>/ || (/^UnitTestResult / && /\/>[ \n\r]*$/) {
-    if (mode == "skipped" && outcome == "NotExecuted") { reason = message != "" ? message : output; sub(/\n.*/, "", reason); print "  " name ": " reason }
-    if (mode == "output" && outcome == "Passed" && output != "") print "  " name "\n" indented(output)
-    if (mode == "failed" && outcome == "Failed") print "  " name "\n" indented(ends(message))
-  }
-  END { if (mode == "count") print count["Passed"] + 0, count["Failed"] + count["Error"] + count["Timeout"] + count["Aborted"] + 0, count["NotExecuted"] + 0 }
-'
+report() { awk -v mode="$1" -f tests/runner/trx.awk "${@:2}"; } # report MODE TRX...
 
 obtain() { # obtain [--nodes]: prints the output of tests/cluster/parts if it succeeds.
   local parts
@@ -192,10 +168,10 @@ for folder in "${folders[@]}"; do
   fi
   if [ -f "$results/$name.trx" ]; then
     reports+=("$results/$name.trx")
-    read -r p f s < <(awk -v mode=count "$trx" "$results/$name.trx")
+    read -r p f s < <(report count "$results/$name.trx")
     passed=$((passed + p)) failed=$((failed + f)) skipped=$((skipped + s))
     # Print the tables from passed tests, because the console logger shows only the output of failed tests.
-    case $folder in tests/Integration | tests/EndToEnd | "$simulation") awk -v mode=output "$trx" "$results/$name.trx" ;; esac
+    case $folder in tests/Integration | tests/EndToEnd | "$simulation") report output "$results/$name.trx" ;; esac
     if [ $code != 0 ] && [ "$f" = 0 ]; then broken="${broken:+$broken; }$name ended with exit code $code without a failed test"; fi
   elif [ $code != 0 ]; then
     broken="${broken:+$broken; }$name ended with exit code $code without a report"
@@ -205,7 +181,7 @@ done
 code=0
 if ((skipped)); then
   echo "skipped:"
-  awk -v mode=skipped "$trx" "${reports[@]}"
+  report skipped "${reports[@]}"
   if grep -qs 'failed to' "$results/parts.log"; then
     echo "unavailable dependencies:"
     sed -n 's/^[a-z]*: \(failed to\)/  \1/p' "$results/parts.log"
@@ -215,7 +191,7 @@ if ((skipped)); then
     code=1
   fi
 fi
-if ((failed)); then echo "failed:"; awk -v mode=failed "$trx" "${reports[@]}"; code=1; fi
+if ((failed)); then echo "failed:"; report failed "${reports[@]}"; code=1; fi
 if [ -n "$broken" ]; then echo "test.sh: $broken" >&2; code=1; fi
 if ((passed + failed + skipped == 0)); then echo "test.sh: no test ran" >&2; code=1; fi
 exit "$code"
