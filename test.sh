@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# test.sh [TIER] [--filter NAME] [--no-format]: builds everything and runs the tests.
+# test.sh [TIER] [OPTION...]: builds everything and runs the tests.
 #
 #   unit         architecture, unit and simulation tests, and the formatting check
 #   integration  against a real control plane, real Kafka and real Git servers on loopback
@@ -10,6 +10,7 @@
 #                runs only with --filter
 #
 #   --filter X   run only tests whose full name contains X
+#   --shard I/N  with soak: run only part I of N
 #   --no-format  skip the formatting check
 #
 # The integration and end-to-end tests run the programs as the Dockerfile publishes them, or those in the folder
@@ -28,7 +29,7 @@ integration=(tests/Integration)
 e2e=(tests/EndToEnd)
 
 usage() { sed -n '2,/^set /s/^# \{0,1\}//p' "$0"; }
-tier='' filter='' format=1
+tier='' filter='' shard='' format=1
 while (($#)); do
   case $1 in
     unit | integration | e2e | soak | all)
@@ -36,6 +37,8 @@ while (($#)); do
       tier=$1 ;;
     --filter) filter=${2:?--filter needs a name}; shift ;;
     --filter=*) filter=${1#*=} ;;
+    --shard) shard=${2:?--shard needs a part, such as 2/12}; shift ;;
+    --shard=*) shard=${1#*=} ;;
     --no-format) format='' ;;
     --help | -h) usage; exit 0 ;;
     *) usage >&2; exit 2 ;;
@@ -43,6 +46,11 @@ while (($#)); do
   shift
 done
 tier=${tier:-all}
+reject() { echo "test.sh: $1" >&2; exit 2; }
+if [ -n "$shard" ]; then
+  if [ "$tier" != soak ] || [ -n "$filter" ]; then reject "--shard needs the tier soak, and excludes --filter"; fi
+  tests/runner/shards select "$shard" <<< GitOpsKafka.Tests.Unit.Any.Test > /dev/null # Validates the option.
+fi
 
 passed=0 failed=0 skipped=0
 bases='' beside='' publishing='' # the process ids of background jobs
@@ -51,6 +59,7 @@ closing() { # Always prints the counts last, and preserves the exit code.
   local code=$? job
   for job in $beside $publishing; do kill -- "-$job" 2> /dev/null || kill "$job" 2> /dev/null || true; done
   if [ -n "${parts:-}" ]; then cat <&"$parts" > /dev/null; fi # Wait for downloads, which print progress.
+  echo "The run took $((SECONDS / 60)) minutes and $((SECONDS % 60)) seconds."
   echo "$passed passed, $failed failed, $skipped skipped"
   exit "$code"
 }
@@ -71,7 +80,7 @@ export DOTNET_TieredPGO=0
 
 report() { awk -v mode="$1" -f tests/runner/trx.awk "${@:2}"; } # report MODE TRX...
 
-obtain() { # obtain [--nodes]: prints the output of tests/cluster/parts if it succeeds.
+obtain() { # obtain [--nodes|--soak]: prints the output of tests/cluster/parts if it succeeds.
   local parts
   if parts=$(tests/cluster/parts "$@" 2> >(tee "$results/parts.log" >&2)); then echo "$parts"; else echo "test.sh: tests/cluster/parts failed; continuing with the available dependencies" >&2; fi
 }
@@ -80,6 +89,7 @@ rm -f "$results"/*.trx "$results/parts.log"
 case $tier in # Download dependencies during the build: the build is CPU-bound, and the downloads are network-bound.
   unit) exec {parts}< /dev/null ;;
   integration) exec {parts}< <(obtain) ;;
+  soak) exec {parts}< <(obtain --soak) ;;
   *) exec {parts}< <(obtain --nodes) ;;
 esac
 
@@ -92,6 +102,14 @@ echo "restore and build"
 while IFS= read -r line; do
   if [ -n "$line" ]; then export "${line?}"; fi
 done <&"$parts"
+
+groups=''
+if [ -n "$shard" ]; then
+  groups=$(for folder in "${folders[@]}"; do "$dotnet" test "$folder" --no-build -c Release -nologo --list-tests || exit; done \
+    | tests/runner/shards select "$shard")
+  mapfile -t folders < <(cut -d. -f1 <<< "$groups" | uniq | sed -n 's|^.|tests/&|p')
+  if [ "${shard%/*}" != 1 ]; then format=''; fi
+fi
 
 broken=''
 if [ -n "$format" ]; then
@@ -136,26 +154,33 @@ case $tier in
     fi ;;
 esac
 
-selection=()
-if [ -n "$filter" ]; then selection=(--filter "FullyQualifiedName~$filter"); elif [ "$tier" != soak ]; then selection=(--filter "Category!=Soak"); fi
+selection() { # selection PROJECT: prints the filter for dotnet test
+  if [ -n "$shard" ]; then
+    sed -nE "s/^$1(\..*)?\$/FullyQualifiedName~GitOpsKafka.Tests.&./p" <<< "$groups" | paste -sd'|'
+  elif [ -n "$filter" ] || [ "$tier" = soak ]; then
+    echo "FullyQualifiedName~${filter:-GitOpsKafka}"
+  else
+    echo "Category!=Soak"
+  fi
+}
 # xUnit runs one test class per CPU. Many tests wait for servers or timers, so two classes would leave two CPUs idle.
 parallelism=()
 if (($(getconf _NPROCESSORS_ONLN) < 3)); then parallelism=(-- xUnit.MaxParallelThreads=3); fi
 run() { # run FOLDER [PREFIX...]: runs the tests in FOLDER under a command prefix, and writes NAME.trx.
   local name=${1##*/}
-  "${@:2}" "$dotnet" test "$1" --no-build -c Release -nologo "${selection[@]}" --results-directory "$results" \
+  "${@:2}" "$dotnet" test "$1" --no-build -c Release -nologo --filter "$(selection "$name")" --results-directory "$results" \
     --logger "trx;LogFileName=$name.trx" --logger "console;verbosity=minimal" "${parallelism[@]}"
 }
 reports=()
 for folder in "${folders[@]}"; do
   name=${folder##*/}
-  echo "test $name"
+  echo "test $name ($((SECONDS / 60)) minutes since the start)"
   code=0
   case $name in Integration | EndToEnd) await_publishing ;; esac
   if [ "$name" = EndToEnd ] && [ -n "$bases" ]; then wait "$bases" || true; bases=''; fi
   # Tests that wait for servers leave CPU idle, and simulations use a virtual clock. Under soak, the simulations start
   # later, because the integration tests then measure latencies.
-  case $tier/$name in all/Integration | soak/EndToEnd)
+  case $tier$shard/$name in all/Integration | soak/EndToEnd)
     run "$simulation" in_background > "$results/beside.log" 2>&1 &
     beside=$! ;;
   esac
