@@ -4,23 +4,35 @@ using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Packaging;
 
-/// <summary>Checks <c>release.sh</c> and the GitHub Actions workflow without compiling anything.</summary>
+/// <summary>Checks <c>release.sh</c> and the GitHub Actions workflows without compiling anything.</summary>
 public sealed class ReleaseScriptTests : IDisposable
 {
-    private const string Workflow = ".github/workflows/build.yaml";
+    private static readonly string[] Workflows = Directory.GetFiles(Path.Combine(Checkout.Root, ".github/workflows"));
+
+    private static readonly string[] Scripts =
+    [
+        "release.sh",
+        "test.sh",
+        "tests/runner/shards",
+        "tests/cluster/parts",
+        "tests/cluster/nodes",
+    ];
 
     private readonly TempFolder _output = new("release");
 
     public void Dispose() => _output.Dispose();
 
     [SkippableFact]
-    public async Task Script_and_workflow_pass_their_linters()
+    public async Task Scripts_and_workflows_pass_their_linters()
     {
         var dependencies = TestDependencies.Current;
         Skip.If(dependencies.LintersSkipReason is not null, dependencies.LintersSkipReason);
 
-        var script = await RunAsync(dependencies.ShellCheck!, "release.sh");
-        var workflow = await RunAsync(dependencies.Actionlint!, "-shellcheck", dependencies.ShellCheck!, Workflow);
+        var script = await RunAsync(dependencies.ShellCheck!, Scripts);
+        var workflow = await RunAsync(
+            dependencies.Actionlint!,
+            ["-shellcheck", dependencies.ShellCheck!, .. Workflows]
+        );
 
         Assert.Equal("", script.EnsureSuccess().Output);
         Assert.Equal("", workflow.EnsureSuccess().Output);
@@ -30,7 +42,7 @@ public sealed class ReleaseScriptTests : IDisposable
     [Fact]
     public void Every_action_is_pinned_to_a_commit()
     {
-        var actions = Regex.Matches(File.ReadAllText(Path.Combine(Checkout.Root, Workflow)), "uses: .*");
+        var actions = Regex.Matches(string.Concat(Workflows.Select(File.ReadAllText)), "uses: .*");
 
         Assert.NotEmpty(actions);
         Assert.All(actions, action => Assert.Matches(@"@[0-9a-f]{40} # v[0-9.]+$", action.Value));
