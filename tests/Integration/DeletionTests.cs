@@ -51,6 +51,7 @@ public abstract class DeletionTests(LivePlatform platform, ITestOutputHelper out
         });
 
     [SkippableTheory]
+    [Trait("Category", "Soak")]
     [InlineData("background")]
     [InlineData("foreground")]
     public Task Cluster_deleted_with_kubectl_is_torn_down_reported_as_drift_and_recreated(string cascade) =>

@@ -159,6 +159,7 @@ public abstract class DriftTests(LivePlatform platform, ITestOutputHelper output
     /// renderer generates.
     /// </summary>
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Generated_objects_that_are_manually_changed_or_deleted_are_reported_and_restored() =>
         RunOnPlatformAsync(async () =>
         {

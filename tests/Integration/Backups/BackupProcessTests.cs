@@ -15,6 +15,7 @@ public sealed class BackupProcessTests(SharedCaptureBrokers brokers) : IDisposab
     public void Dispose() => _folder.Dispose();
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Two_shards_share_the_partitions_and_the_coordinator_replaces_a_stopped_one()
     {
         var kafka = (await brokers.GetAsync()).Kafka;
@@ -108,6 +109,7 @@ public sealed class BackupProcessTests(SharedCaptureBrokers brokers) : IDisposab
     }
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Pods_run_a_drill_and_a_restore_and_cancel_a_failed_one()
     {
         var kafka = (await brokers.GetAsync()).Kafka;

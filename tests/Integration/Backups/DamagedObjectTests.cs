@@ -16,6 +16,7 @@ public sealed class DamagedObjectTests(SharedCaptureBrokers brokers, S3StoreTest
     private SeaweedServer Server => s3.Server ?? throw new SkipException(TestDependencies.Current.SeaweedSkipReason);
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Damaged_checkpoint_or_pack_costs_only_its_records() =>
         DamageInTurnAsync(key => key == ObjectKeys.Checkpoint(2) || ObjectKeys.SequenceOfPack(key) == 1);
 

@@ -49,6 +49,7 @@ public sealed class ExternalBackupTests : IAsyncLifetime, IDisposable
     }
 
     [SkippableTheory]
+    [Trait("Category", "Soak")]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
     public async Task Backup_and_restore_need_only_the_permissions_of_one_team(string version)
     {

@@ -96,6 +96,7 @@ public sealed class RestoreTargetTests(SharedCaptureBrokers brokers)
     }
 
     [SkippableTheory]
+    [Trait("Category", "Soak")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Pod_waits_until_the_KafkaTopic_keeps_the_records_or_the_loss_is_accepted(bool accepts)

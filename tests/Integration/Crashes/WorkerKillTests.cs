@@ -58,6 +58,7 @@ public sealed class WorkerKillTests(CrashServers servers, ITestOutputHelper outp
     ];
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Worker_killed_before_and_after_its_writes_applies_each_change_exactly_once()
     {
         Skip.If(servers.SkipReason is not null, servers.SkipReason);

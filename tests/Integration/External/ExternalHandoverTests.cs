@@ -18,6 +18,7 @@ public sealed class ExternalHandoverTests(OldServerPlatform platform, ITestOutpu
     private const string ReadAcl = "allow Read on topic \"orders\"";
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Move_rename_and_duplicate_write_nothing_to_Kafka_and_the_last_removal_deletes() =>
         RunOnPlatformAsync(async () =>
         {

@@ -32,6 +32,7 @@ public sealed class StrimziImportTests : IDisposable
     private readonly TempFolder _folder = new("strimzi-import");
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Resources_on_a_server_convert_like_their_files()
     {
         var skipReason = TestDependencies.Current.ControlPlaneSkipReason;

@@ -27,6 +27,7 @@ public sealed class CliInstallTests(ITestOutputHelper output)
 
     /// <summary>The steps share one test, because starting the servers takes longer than all of them.</summary>
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Installation_is_idempotent_and_its_removal_keeps_the_clusters()
     {
         var dependencies = TestDependencies.Current;

@@ -22,6 +22,7 @@ public sealed class BuildPolicyTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public async Task Advisory_fails_only_the_build_that_runs_the_analyzers()
     {
         await using var feed = CreateAdvisoryFeed();

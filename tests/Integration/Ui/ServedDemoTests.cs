@@ -31,6 +31,7 @@ public sealed class ServedDemoTests(ServedDemo demo) : IClassFixture<ServedDemo>
     }
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Every_view_works_and_is_accessible_in_both_themes()
     {
         var browser = await demo.BrowserAsync();

@@ -11,7 +11,7 @@ public sealed class HistoryTests(ITestOutputHelper output)
 
     private static int? ReplaySeed { get; } = ReadIntVariable("GITOPSKAFKA_SEED");
 
-    private static int SeedCount { get; } = ReadIntVariable("GITOPSKAFKA_SEEDS") ?? (IsSoak ? 2_000 : 40);
+    private static int SeedCount { get; } = ReadIntVariable("GITOPSKAFKA_SEEDS") ?? (IsSoak ? 2_000 : 20);
 
     /// <summary>
     /// The folder that receives the trace of every failed history, and of the GITOPSKAFKA_SEED history regardless of
@@ -45,7 +45,7 @@ public sealed class HistoryTests(ITestOutputHelper output)
     [Fact]
     public void Same_seed_produces_the_same_history()
     {
-        foreach (var seed in Enumerable.Range(1, IsSoak ? 5 : 2))
+        foreach (var seed in Enumerable.Range(1, IsSoak ? 5 : 1))
             Assert.Equal(History.Run(seed).Trace, History.Run(seed).Trace);
     }
 

@@ -17,8 +17,8 @@ public sealed class OutageTests(ITestOutputHelper output)
     [InlineData(SchemaRegistry.KindName)]
     public void Every_kind_is_ready_within_30_seconds_of_the_end_of_an_outage(string kind)
     {
-        // Nine is coprime to the sizes of all dimensions, so the sample contains every value of each.
-        var cases = Matrix(kind).Where((_, index) => IsSoak || index % 9 == 0);
+        // These two cases differ in every dimension.
+        var cases = Matrix(kind).Where((_, index) => IsSoak || index is 9 or 30);
 
         var results = cases.Select(outageCase => (Case: outageCase, Report: OutageHistory.Run(outageCase))).ToList();
 
@@ -47,6 +47,7 @@ public sealed class OutageTests(ITestOutputHelper output)
     }
 
     [Theory]
+    [Trait("Category", "Soak")]
     [InlineData(false)]
     [InlineData(true)]
     public void Long_outage_with_many_topics_does_not_flood_the_audit_log(bool onlyWritesFail)

@@ -19,6 +19,7 @@ public sealed class BackupCampaignTests(HistoryServers servers, ITestOutputHelpe
     private const int WaveSize = 25;
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Every_restored_checkpoint_equals_the_model()
     {
         Skip.If(HistoryServers.SkipReason is not null, HistoryServers.SkipReason);

@@ -87,12 +87,12 @@ public sealed class ScalingTests
         });
 
     [Theory]
+    [Trait("Category", "Soak")]
     [InlineData(4, 3)]
     [InlineData(3, 4)]
     public void Next_worker_finishes_scaling_after_a_crash_after_any_write(int from, int to) =>
         AssertScalingSurvivesEachCrash(from, to, crashAfterWrite: true);
 
-    /// <summary>A crash before a write leaves nearly the same state as a crash after the previous write.</summary>
     [Theory]
     [Trait("Category", "Soak")]
     [InlineData(4, 3)]
