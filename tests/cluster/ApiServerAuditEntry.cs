@@ -15,4 +15,11 @@ public sealed record ApiServerAuditEntry(
     string Subresource,
     string Uri,
     int Code
-);
+)
+{
+    /// <summary>The name of the object, or empty for a request about a collection.</summary>
+    public string Name { get; init; } = "";
+
+    /// <summary>When the API server received the request.</summary>
+    public DateTimeOffset Time { get; init; }
+}

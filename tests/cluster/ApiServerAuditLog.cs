@@ -59,6 +59,10 @@ public sealed class ApiServerAuditLog(string path)
                     ? code.GetInt32()
                     : 0
             )
+            {
+                Name = GetString(target, "name"),
+                Time = entry.GetProperty("requestReceivedTimestamp").GetDateTimeOffset(),
+            }
             : null;
     }
 
