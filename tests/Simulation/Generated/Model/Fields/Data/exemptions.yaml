@@ -1,0 +1,21 @@
+# The fields for which the product accepts no edit. The histories still set each field, and expect the rule to reject it.
+- fields: "{RestProxy,SchemaRegistry}.{jvm*,metrics.jmxExporter}"
+  rule: RP-103
+  reason: Karapace runs no JVM, so it has no heap and no JMX exporter.
+- fields: RestProxy.cors*
+  rule: RP-04
+  reason: Karapace allows every origin.
+- fields: RestProxy.consumer.maxInstances
+  rule: RP-103
+  reason: Karapace cannot limit the number of consumers.
+- fields: "{RestProxy,SchemaRegistry}.authentication.type"
+  rule: RP-103
+  reason: Each kind supports only one of the two types.
+- fields: KafkaCluster.authorization.type
+  reason: The default is the only value.
+- fields: SchemaRegistry.mode
+  rule: SR-10
+  reason: Karapace supports only the default.
+- fields: KafkaCluster.zookeeper.storage.metadataVolume
+  rule: KC-033
+  reason: ZooKeeper has no KRaft metadata log.
