@@ -19,8 +19,39 @@ internal sealed class PlanHandler(CliServices services)
 {
     public async Task<int> RunAsync(PlanRequest request, CancellationToken cancellationToken)
     {
-        if (await ReadAsync(request, cancellationToken) is not { } revision)
+        if (await PreviewAsync(request, cancellationToken) is not var (plan, revision, observed, notices))
             return ExitCode.Error;
+        await PrintAsync(request, plan, revision, observed, notices, cancellationToken);
+        foreach (var warning in notices.Notes.Concat(notices.Unknown).Concat(notices.Warnings))
+            services.Console.Warn(warning);
+        foreach (var denial in notices.Denials)
+            services.Console.Warn($"the webhook will deny {denial}");
+        foreach (var (server, rejection) in notices.Rejections)
+            services.Console.Warn($"{server} will reject {rejection}");
+        foreach (var risk in notices.Unchecked)
+            services.Console.Note($"not checked: {risk}{(request.WithKafka ? "" : "; add --with-kafka")}");
+        if (revision.Skipped > 0)
+            services.Console.Note($"{Print.Count(revision.Skipped, "document")} skipped");
+        if (IsPartial(request) && request.Prune is null)
+            services.Console.Note("deletions are not planned for partial input; add --prune if it is the whole source");
+        services.Console.Note(notices.Summarize(plan));
+        if (FailureConditions.FindMet(request.FailOn, plan, notices) is [_, ..] met)
+        {
+            services.Console.Note($"the plan fails because of --fail-on {string.Join(',', met)}");
+            return ExitCode.ConditionMet;
+        }
+
+        return plan.IsEmpty && plan.Outstanding.IsEmpty && notices.Unknown.Count == 0
+            ? ExitCode.Success
+            : ExitCode.Findings;
+    }
+
+    /// <summary>Computes the plan and its notices without printing them.</summary>
+    /// <returns>Null if the manifests have errors, which this method prints.</returns>
+    public async Task<Preview?> PreviewAsync(PlanRequest request, CancellationToken cancellationToken)
+    {
+        if (await ReadAsync(request, cancellationToken) is not { } revision)
+            return null;
         var unknown = new List<string>();
         using var kubernetes = services.Kubernetes(request.Kubernetes);
         var live = await LiveStateReader.ObserveAsync(kubernetes.Api, cancellationToken);
@@ -50,27 +81,7 @@ internal sealed class PlanHandler(CliServices services)
             ],
             Unchecked = [.. notices.Unchecked, .. retention.FindUnchecked()],
         };
-        await PrintAsync(request, plan, revision, observed, notices, cancellationToken);
-        foreach (var warning in notices.Notes.Concat(notices.Unknown).Concat(notices.Warnings))
-            services.Console.Warn(warning);
-        foreach (var denial in notices.Denials)
-            services.Console.Warn($"the webhook will deny {denial}");
-        foreach (var (server, rejection) in notices.Rejections)
-            services.Console.Warn($"{server} will reject {rejection}");
-        foreach (var risk in notices.Unchecked)
-            services.Console.Note($"not checked: {risk}{(request.WithKafka ? "" : "; add --with-kafka")}");
-        if (revision.Skipped > 0)
-            services.Console.Note($"{Print.Count(revision.Skipped, "document")} skipped");
-        if (IsPartial(request) && request.Prune is null)
-            services.Console.Note("deletions are not planned for partial input; add --prune if it is the whole source");
-        services.Console.Note(notices.Summarize(plan));
-        if (FailureConditions.FindMet(request.FailOn, plan, notices) is [_, ..] met)
-        {
-            services.Console.Note($"the plan fails because of --fail-on {string.Join(',', met)}");
-            return ExitCode.ConditionMet;
-        }
-
-        return plan.IsEmpty && plan.Outstanding.IsEmpty && unknown.Count == 0 ? ExitCode.Success : ExitCode.Findings;
+        return new Preview(plan, revision, observed, notices);
     }
 
     /// <param name="onMissing">Receives the notice that the source of <c>--source</c> is not installed.</param>
@@ -273,6 +284,8 @@ internal sealed class PlanHandler(CliServices services)
                 services.Console.Warn(message);
         }
     }
+
+    public sealed record Preview(Plan Plan, Revision Revision, ObservedState Observed, PlanNotices Notices);
 
     private sealed record Planned(
         Plan Plan,
