@@ -49,7 +49,9 @@ public sealed class LoopSupervisor(IMeterFactory meters, TimeProvider time, ILog
             }
 
             await Task.Delay(RestartDelay, time, cancellationToken)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                .ConfigureAwait(
+                    ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext
+                );
         }
     }
 
