@@ -32,6 +32,14 @@ public sealed class SimulatedConnect : IConnectApi
     /// <summary>Whether all requests fail, even if a pod is ready.</summary>
     public bool IsUnreachable { get; set; }
 
+    /// <summary>The connectors, whether or not the workers respond.</summary>
+    internal ImmutableSortedDictionary<string, ConnectorView> Connectors => _connectors;
+
+    /// <summary>The offsets by connector name. They outlive the connector, as in Kafka Connect.</summary>
+    internal Dictionary<string, ImmutableArray<ConnectorOffset>> Offsets { get; } = new(StringComparer.Ordinal);
+
+    internal bool IsUp => !IsUnreachable && _isUp();
+
     public Task ProbeAsync(CancellationToken cancellationToken) => DescribeConnectorsAsync(cancellationToken);
 
     public Task<ImmutableSortedDictionary<string, ConnectorView>> DescribeConnectorsAsync(
@@ -57,11 +65,10 @@ public sealed class SimulatedConnect : IConnectApi
             )
         );
 
-    /// <summary>Returns no offsets, because the simulated tasks copy no records.</summary>
     public Task<ImmutableArray<ConnectorOffset>> DescribeOffsetsAsync(
         string name,
         CancellationToken cancellationToken
-    ) => RespondAsync(() => ImmutableArray<ConnectorOffset>.Empty);
+    ) => RespondAsync(() => Offsets.GetValueOrDefault(name, []));
 
     public Task CreateConnectorAsync(
         string name,
@@ -117,6 +124,16 @@ public sealed class SimulatedConnect : IConnectApi
             _connectors = _connectors.SetItem(name, _connectors[name] with { Tasks = [] });
     }
 
+    /// <summary>Discards all state, as the deletion of the Kafka cluster that stores it does.</summary>
+    internal void Reset()
+    {
+        lock (_lock)
+        {
+            _connectors = _connectors.Clear();
+            Offsets.Clear();
+        }
+    }
+
     private ConnectorView NewView(IReadOnlyDictionary<string, string> config, ConnectorState state) =>
         Rejection is null
             ? View(config, state)
@@ -139,7 +156,7 @@ public sealed class SimulatedConnect : IConnectApi
 
     private Task<T> RespondAsync<T>(Func<T> call)
     {
-        if (IsUnreachable || !_isUp())
+        if (!IsUp)
             return Task.FromException<T>(
                 new KafkaAdminException(isRejection: false, $"the workers of {_key} did not respond: no pod is ready")
             );

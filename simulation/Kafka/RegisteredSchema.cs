@@ -12,6 +12,8 @@ internal sealed record RegisteredSchema(
     IReadOnlyList<SchemaReference> References
 )
 {
+    public required SchemaSpec Spec { get; init; }
+
     /// <summary>Whether the version is soft-deleted. Its id still resolves to it.</summary>
     public bool IsDeleted { get; set; }
 }

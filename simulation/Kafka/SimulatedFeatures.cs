@@ -23,6 +23,8 @@ internal sealed class SimulatedFeatures
     /// </summary>
     public bool HasEligibleLeaders => _levels.GetValueOrDefault("eligible.leader.replicas.version") > 0;
 
+    public ImmutableSortedDictionary<string, int> Levels => _levels;
+
     public FeaturesView View(ImmutableArray<KafkaNode> brokers) =>
         new(_levels, brokers.ToImmutableSortedDictionary(broker => broker.Id, SupportedFeatures));
 

@@ -6,8 +6,9 @@ using GitOpsKafka.Platform.Observation;
 namespace GitOpsKafka.Simulation.Kafka;
 
 /// <summary>
-/// Simulates the producers and the consumer groups of one cluster. No record is stored: each offset is computed from
-/// a constant write rate. Guarded by the cluster's lock.
+/// Simulates the producers and the consumer groups of one cluster. The offsets of a topic with traffic are computed
+/// from a constant write rate, and the others come from <see cref="StoredRecords"/>.
+/// Guarded by the cluster's lock.
 /// </summary>
 internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
 {
@@ -32,7 +33,12 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
             .Where(group => IsResponsive(live[group.Id.Sum(character => character) % live.Length].Id));
         var unresponsive = live.FirstOrDefault(broker => !IsResponsive(broker.Id));
         return new ConsumerGroupsView(
-            [.. listed.Select(group => ViewOf(group, now))],
+            [
+                .. listed
+                    .Select(group => ViewOf(group, now))
+                    .Concat(StoredOffsets().Where(group => selection.Matches(group.Key)).Select(ViewOfStored))
+                    .OrderBy(group => group.Id, StringComparer.Ordinal),
+            ],
             unresponsive is null ? null : $"list groups: broker {unresponsive.Id}: no response"
         );
     }
@@ -52,6 +58,24 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
         names
             .Where(name => RetentionOf(name) is not null)
             .ToImmutableDictionary(name => name, name => RetentionOf(name)!.Value, StringComparer.Ordinal);
+
+    /// <summary>Returns the positions that were committed in stored records, by group.</summary>
+    public IEnumerable<IGrouping<string, KeyValuePair<PartitionId, long>>> StoredOffsets() =>
+        from entry in topics.Partitions
+        from committed in entry.Partition.Records.Committed
+        group KeyValuePair.Create(
+            new PartitionId(entry.Topic.Name, entry.Partition.Id),
+            committed.Value
+        ) by committed.Key;
+
+    private static ConsumerGroupView ViewOfStored(IGrouping<string, KeyValuePair<PartitionId, long>> offsets) =>
+        new(
+            offsets.Key,
+            RebalanceProtocol.Classic,
+            "Empty",
+            new Observed<ImmutableArray<GroupMember>>.Known([]),
+            new Observed<IReadOnlyDictionary<PartitionId, long>>.Known(offsets.ToDictionary())
+        );
 
     private bool IsResponsive(int broker) => brokers.IsUp(broker) && !brokers.Unresponsive.Contains(broker);
 
@@ -103,6 +127,12 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
 
     private OffsetRange RangeOf(PartitionId partition, DateTimeOffset now)
     {
+        if (!_traffic.ContainsKey(partition.Topic))
+        {
+            var records = topics.Find(partition.Topic)!.Partitions[partition.Number].Records;
+            return new OffsetRange(records.StartOffset, records.EndOffset);
+        }
+
         var start = RetentionOf(partition.Topic) is { } retention ? EndAt(partition, now - retention) : 0;
         return new OffsetRange(start, EndAt(partition, now));
     }
@@ -113,8 +143,9 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
         var offset = Math.Max(EndAt(partition, time), range.Start);
         if (offset >= range.End)
             return null;
-        var since = _traffic[partition.Topic].Since;
-        return new TimedOffset(offset, since + TimeSpan.FromSeconds((offset + 1) / RateOf(partition)));
+        if (!_traffic.TryGetValue(partition.Topic, out var traffic))
+            return time <= now - StoredRecords.Age ? new TimedOffset(offset, now - StoredRecords.Age) : null;
+        return new TimedOffset(offset, traffic.Since + TimeSpan.FromSeconds((offset + 1) / RateOf(partition)));
     }
 
     private long EndAt(PartitionId partition, DateTimeOffset time) =>

@@ -87,7 +87,11 @@ public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
     public void MakeUnresponsive(KubeObject pod) =>
         Cluster(KeyOf(pod, pod.Label(MetadataKeys.Cluster)!)).MakeUnresponsive(NodeOf(pod));
 
-    private SimulatedRegistry RegistryOf(ResourceKey key)
+    /// <summary>Simulates the loss of the disk of a node that is down.</summary>
+    /// <param name="pod">A pod of a Kafka cluster.</param>
+    public void LoseDisk(KubeObject pod) => Cluster(KeyOf(pod, pod.Label(MetadataKeys.Cluster)!)).LoseDisk(NodeOf(pod));
+
+    internal SimulatedRegistry RegistryOf(ResourceKey key)
     {
         lock (_lock)
         {
@@ -132,7 +136,7 @@ public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
     private static ResourceKey KeyOf(KubeObject changed, string name) =>
         ResourceKey.Of(KafkaCluster.KindName, changed.Key.Namespace, name);
 
-    private static KafkaNode NodeOf(KubeObject pod)
+    internal static KafkaNode NodeOf(KubeObject pod)
     {
         var id =
             (int.TryParse(EnvironmentVariable(pod, "NODE_ID_OFFSET"), out var offset) ? offset : 0)

@@ -10,7 +10,8 @@ using GitOpsKafka.Simulation.Time;
 namespace GitOpsKafka.Simulation.Kafka;
 
 /// <summary>
-/// An in-memory Kafka cluster that stores only the canary's records. Topics outlive the nodes until the KafkaCluster
+/// An in-memory Kafka cluster that stores the canary's records and counts all others.
+/// Topics outlive the nodes until the KafkaCluster
 /// is deleted. Clients access it through <see cref="SimulatedKafka.For"/>. Thread-safe, because its lock guards all its
 /// components.
 /// </summary>
@@ -116,6 +117,46 @@ public sealed class SimulatedKafkaCluster
             var topic = Topics.Find(partition.Topic)
                 ?? throw new ArgumentException($"{partition} does not exist.", nameof(partition));
             topic.Partitions[partition.Number].LoseRecords(records);
+        }
+    }
+
+    /// <summary>Starts the brokers of a cluster that runs outside Kubernetes and has an authorizer.</summary>
+    internal void StartExternally(string id, string host, int brokers)
+    {
+        Id = id;
+        Users.HasAuthorizer = true;
+        for (var broker = 0; broker < brokers; broker++)
+            OnNodeChanged(new KafkaNode(broker, "combined", host, Version: null), isReady: true);
+    }
+
+    /// <summary>
+    /// Applies what has happened since the last request, and removes the stored records that the configuration no longer
+    /// retains.
+    /// </summary>
+    internal void Advance()
+    {
+        lock (_lock)
+        {
+            _replication.AdvanceTo(Now);
+            foreach (var (topic, partition) in Topics.Partitions)
+            {
+                if (partition.Records.Count > 0 && partition.View.Leader is { } leader)
+                    partition.Records.Clean(CleanupPolicy.Of(topic.Config, name => Settings.ValueOf(leader, name)));
+            }
+        }
+    }
+
+    /// <summary>Erases the disk of a node that is down, with the partitions that have no other replica.</summary>
+    internal void LoseDisk(KafkaNode node)
+    {
+        lock (_lock)
+        {
+            Quorum.LoseDisk(node.Id);
+            foreach (var (_, partition) in Topics.Partitions)
+            {
+                if (partition.View.Replicas is [var only] && only == node.Id)
+                    partition.Records.Lose();
+            }
         }
     }
 

@@ -25,6 +25,8 @@ internal sealed class SimulatedPartition
 
     public SimulatedLog Log => field ??= new SimulatedLog();
 
+    public StoredRecords Records { get; } = new();
+
     public PartitionView View => new(Id, _leader, _replicas, _inSync);
 
     /// <summary>Returns the reassignment in progress, or null if there is none.</summary>

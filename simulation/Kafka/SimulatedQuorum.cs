@@ -17,7 +17,10 @@ internal sealed class SimulatedQuorum(TimeSpan catchUpTime)
     /// </summary>
     private readonly SortedDictionary<int, DateTimeOffset?> _caughtUpAt = [];
 
-    private readonly SortedSet<int> _voters = [];
+    /// <summary>The directory with which each voter was added.</summary>
+    private readonly SortedDictionary<int, DirectoryId> _voters = [];
+
+    private readonly Dictionary<int, short> _lostDisks = [];
 
     /// <summary>
     /// How often the caught-up majority was lost. The latest metadata changes may then be lost, or stall until another
@@ -26,7 +29,10 @@ internal sealed class SimulatedQuorum(TimeSpan catchUpTime)
     public int Losses { get; private set; }
 
     /// <summary>Whether a majority of the voters is down. It is false while no voters are known.</summary>
-    public bool IsLost => _voters.Count > 0 && _voters.Count(id => _caughtUpAt[id] is not null) <= _voters.Count / 2;
+    public bool IsLost =>
+        _voters.Count > 0 && _voters.Keys.Count(id => VoterCaughtUpAt(id) is not null) <= _voters.Count / 2;
+
+    public IEnumerable<int> Voters => _voters.Keys;
 
     /// <summary>Returns the state of the quorum.</summary>
     /// <param name="brokers">The live brokers, which are reported as the voters if no voters are known.</param>
@@ -36,10 +42,18 @@ internal sealed class SimulatedQuorum(TimeSpan catchUpTime)
             return new Observed<QuorumView>.Unknown("the quorum leader did not respond");
         ImmutableArray<VoterView> voters =
             _voters.Count > 0
-                ? [.. _voters.Select(id => View(id, _caughtUpAt[id] <= now))]
+                ?
+                [
+                    .. _voters.Select(voter =>
+                        View(voter.Key, VoterCaughtUpAt(voter.Key) <= now) with
+                        {
+                            Directory = voter.Value,
+                        }
+                    ),
+                ]
                 : [.. brokers.Select(broker => View(broker.Id, isCaughtUp: true))];
         var observers = _caughtUpAt
-            .Where(node => node.Value is not null && !_voters.Contains(node.Key))
+            .Where(node => node.Value is not null && !IsVoter(node.Key))
             .Select(node => View(node.Key, node.Value <= now));
         return new Observed<QuorumView>.Known(
             new QuorumView(voters.FirstOrDefault(voter => voter.Lag == 0)?.Id, voters) { Observers = [.. observers] }
@@ -49,16 +63,16 @@ internal sealed class SimulatedQuorum(TimeSpan catchUpTime)
     /// <returns>Always true. A failure throws an exception.</returns>
     public bool AddVoter(NewVoter voter, DateTimeOffset now)
     {
-        if (_voters.Contains(voter.Id))
+        if (_voters.ContainsKey(voter.Id))
             throw TopicRules.Rejection($"DuplicateVoter: node {voter.Id} is already a voter");
         if (!(_caughtUpAt.GetValueOrDefault(voter.Id) <= now) || voter.Directory != DirectoryOf(voter.Id))
             throw new KafkaAdminException(isRejection: false, $"RequestTimedOut: node {voter.Id} did not catch up");
-        return _voters.Add(voter.Id);
+        return _voters.TryAdd(voter.Id, DirectoryOf(voter.Id));
     }
 
     /// <inheritdoc cref="AddVoter"/>
     public bool RemoveVoter(int id, DirectoryId directory) =>
-        directory == DirectoryOf(id) && _voters.Remove(id)
+        _voters.TryGetValue(id, out var listed) && directory == listed && _voters.Remove(id)
             ? true
             : throw TopicRules.Rejection($"VoterNotFound: node {id} is not a voter");
 
@@ -68,6 +82,9 @@ internal sealed class SimulatedQuorum(TimeSpan catchUpTime)
         _caughtUpAt.Clear();
         _voters.Clear();
     }
+
+    /// <summary>Gives a node a new directory. It is an observer until its old one is replaced. Source: KIP-853.</summary>
+    public void LoseDisk(int id) => _lostDisks[id] = (short)(_lostDisks.GetValueOrDefault(id) + 1);
 
     public void OnNodeChanged(KafkaNode node, bool isReady, DateTimeOffset now)
     {
@@ -84,15 +101,21 @@ internal sealed class SimulatedQuorum(TimeSpan catchUpTime)
             : hadMajority ? now + catchUpTime
             : now;
         if (!isKnown && node.IsInitialVoter)
-            _voters.Add(node.Id);
+            _voters[node.Id] = DirectoryOf(node.Id);
         if (hadMajority && !isReady && !HasMajority(now))
             Losses++;
     }
 
-    private bool HasMajority(DateTimeOffset now) => _voters.Count(id => _caughtUpAt[id] <= now) > _voters.Count / 2;
+    private bool IsVoter(int id) => _voters.TryGetValue(id, out var directory) && directory == DirectoryOf(id);
 
-    private static VoterView View(int id, bool isCaughtUp) =>
+    private DateTimeOffset? VoterCaughtUpAt(int id) => IsVoter(id) ? _caughtUpAt[id] : null;
+
+    private bool HasMajority(DateTimeOffset now) =>
+        _voters.Keys.Count(id => VoterCaughtUpAt(id) <= now) > _voters.Count / 2;
+
+    private VoterView View(int id, bool isCaughtUp) =>
         new(id, isCaughtUp ? 0 : 1, isCaughtUp ? TimeSpan.Zero : null) { Directory = DirectoryOf(id) };
 
-    private static DirectoryId DirectoryOf(int id) => new(new Guid(id, 0, 0, [0, 0, 0, 0, 0, 0, 0, 1]));
+    private DirectoryId DirectoryOf(int id) =>
+        new(new Guid(id, _lostDisks.GetValueOrDefault(id), 0, [0, 0, 0, 0, 0, 0, 0, 1]));
 }

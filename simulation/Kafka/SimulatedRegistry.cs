@@ -25,6 +25,25 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
     /// <summary>Whether every request fails, whatever the state of the pods.</summary>
     public bool IsUnreachable { get; set; }
 
+    public SchemaCompatibility GlobalLevel => _globalLevel;
+
+    /// <summary>The levels of the subjects that have their own.</summary>
+    public IReadOnlyDictionary<string, SchemaCompatibility> SubjectLevels => _subjectLevels;
+
+    /// <summary>All versions by subject, including the deleted ones.</summary>
+    public IReadOnlyDictionary<string, List<RegisteredSchema>> Subjects => _subjects;
+
+    /// <summary>Discards all state, as the deletion of the Kafka cluster that stores it does.</summary>
+    public void Reset()
+    {
+        lock (_lock)
+        {
+            ReplaceData([], []);
+            _subjectLevels.Clear();
+            _globalLevel = SchemaCompatibility.Backward;
+        }
+    }
+
     public void OnPodChanged(string pod, bool isReady)
     {
         lock (_lock)
@@ -121,7 +140,7 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
                     );
                 if (ActiveVersions(subject).Any(version => version.Text == text))
                     return false;
-                var rootType = RootTypeOf(schema);
+                var rootType = RootTypeOf(schema.Spec);
                 if (
                     _subjectLevels.GetValueOrDefault(subject, _globalLevel) != SchemaCompatibility.None
                     && ActiveVersions(subject).LastOrDefault() is { } latest
@@ -137,7 +156,12 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
                     _ids.Add(text);
                 if (!_subjects.TryGetValue(subject, out var versions))
                     _subjects[subject] = versions = [];
-                versions.Add(new RegisteredSchema(versions.Count + 1, text, rootType, schema.Spec.References));
+                versions.Add(
+                    new RegisteredSchema(versions.Count + 1, text, rootType, schema.Spec.References)
+                    {
+                        Spec = schema.Spec,
+                    }
+                );
                 return true;
             },
             cancellationToken
@@ -238,24 +262,24 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
                 .Prepend($"{schema.Spec.Type}")
         );
 
-    private static string RootTypeOf(Schema schema)
+    internal static string RootTypeOf(SchemaSpec schema)
     {
         try
         {
             return
-                schema.Spec.Type != SchemaType.Protobuf
-                && JsonElement.Parse(schema.Spec.Schema) is { ValueKind: JsonValueKind.Object } json
+                schema.Type != SchemaType.Protobuf
+                && JsonElement.Parse(schema.Schema) is { ValueKind: JsonValueKind.Object } json
                 && json.TryGetProperty("type", out var type)
                 ? $"{type}"
                 : "any";
         }
         catch (JsonException failure)
         {
-            throw CreateFailure(isRejection: true, $"Invalid {schema.Spec.Type} schema. Error: {failure.Message}");
+            throw CreateFailure(isRejection: true, $"Invalid {schema.Type} schema. Error: {failure.Message}");
         }
     }
 
-    private Task<T> RespondAsync<T>(Func<T> call, CancellationToken cancellationToken)
+    internal Task<T> RespondAsync<T>(Func<T> call, CancellationToken cancellationToken)
     {
         if (cancellationToken.IsCancellationRequested)
             return Task.FromCanceled<T>(cancellationToken);

@@ -23,6 +23,18 @@ internal sealed class SimulatedSettings
     private ImmutableSortedDictionary<string, string> _desiredStatic = None;
     private KafkaVersion _version = KafkaVersions.Newest;
 
+    /// <summary>The dynamic configuration of all brokers.</summary>
+    public ImmutableSortedDictionary<string, string> ClusterDefaults => _clusterDefaults;
+
+    /// <summary>The dynamic configuration of single brokers, by broker id.</summary>
+    public IReadOnlyDictionary<int, ImmutableSortedDictionary<string, string>> PerBroker => _dynamicByBroker;
+
+    /// <summary>Returns the value that a broker runs with, or null if it uses Kafka's default.</summary>
+    public string? ValueOf(int broker, string name) =>
+        _dynamicByBroker.GetValueOrDefault(broker, None).GetValueOrDefault(name)
+        ?? _clusterDefaults.GetValueOrDefault(name)
+        ?? _staticByBroker.GetValueOrDefault(broker, None).GetValueOrDefault(name);
+
     /// <summary>Applies a change of the KafkaCluster.</summary>
     /// <param name="cluster">The resource; null if it was deleted, which discards the dynamic configuration.</param>
     public void Configure(KafkaCluster? cluster)

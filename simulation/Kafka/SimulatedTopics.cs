@@ -22,6 +22,8 @@ internal sealed class SimulatedTopics(BrokerSet brokers)
     /// <summary>The cluster's <c>default.replication.factor</c>.</summary>
     public int DefaultReplicationFactor { get; set; } = 1;
 
+    public IEnumerable<SimulatedTopic> All => _topics.Values;
+
     public IEnumerable<(SimulatedTopic Topic, SimulatedPartition Partition)> Partitions =>
         _topics.Values.SelectMany(topic => topic.Partitions.Select(partition => (topic, partition)));
 

@@ -45,6 +45,14 @@ internal static class ApiErrors
             errors.Select(error => error.Split(": ")[0])
         );
 
+    public static KubernetesApiException NamespaceTerminating(ObjectKey key) =>
+        new(
+            HttpStatusCode.Forbidden,
+            "Forbidden",
+            $"{key.Type} \"{key.Name}\" is forbidden: unable to create new content in namespace {key.Namespace} "
+                + "because it is being terminated"
+        );
+
     public static KubernetesApiException BadRequest(string message) =>
         new(HttpStatusCode.BadRequest, "BadRequest", message);
 

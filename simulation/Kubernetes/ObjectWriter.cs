@@ -15,6 +15,9 @@ internal sealed class ObjectWriter(ObjectStore store, ServerValues values, TimeP
 {
     public WebhookAdmission? Webhook { get; set; }
 
+    /// <summary>Whether an object can be created only in a Namespace that exists and is not terminating.</summary>
+    public bool RequiresNamespaces { get; set; }
+
     /// <param name="draft">Builds the object to store from the live object, which is null if it does not exist.</param>
     /// <exception cref="KubernetesApiException">The write was rejected.</exception>
     public KubeObject Write(ObjectKey key, WriteRequest request, Func<StoredObject?, ObjectDraft> draft)
@@ -23,6 +26,8 @@ internal sealed class ObjectWriter(ObjectStore store, ServerValues values, TimeP
         while (true)
         {
             var live = store.Find(key);
+            if (live is null && RequiresNamespaces && key.Namespace.Length > 0 && request.Subresource.Length == 0)
+                CheckNamespace(key);
             var old = live is null ? null : ObjectDraft.Copy(live.Object);
             var next = DefaultAndValidate(key, live, old, BuildDraft(key, live, draft), traits);
             if (NeedsAdmission(key, request))
@@ -85,6 +90,14 @@ internal sealed class ObjectWriter(ObjectStore store, ServerValues values, TimeP
         if (live.Object.Generation > 0)
             draft.Metadata["generation"] = live.Object.Generation + 1;
         return draft;
+    }
+
+    /// <summary>Source: the NamespaceLifecycle admission plugin.</summary>
+    private void CheckNamespace(ObjectKey key)
+    {
+        var namespaceKey = new ObjectKey(ResourceType.Namespaces, "", key.Namespace);
+        if ((store.Find(namespaceKey) ?? throw ApiErrors.NotFound(namespaceKey)).Object.IsTerminating)
+            throw ApiErrors.NamespaceTerminating(key);
     }
 
     private static bool IsFinalized(ObjectDraft draft) =>

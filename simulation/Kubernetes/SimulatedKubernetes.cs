@@ -11,7 +11,8 @@ namespace GitOpsKafka.Simulation.Kubernetes;
 /// <summary>
 /// An in-memory Kubernetes API server for namespaced objects of any type. It supports resource versions, watches,
 /// server-side apply with managed fields, defaulting, the status and scale subresources, admission, finalizers and
-/// garbage collection. Every namespace exists. Calls complete synchronously, and <see cref="Faults.FaultyKubernetes"/>
+/// garbage collection. By default, every namespace exists.
+/// Calls complete synchronously, and <see cref="Faults.FaultyKubernetes"/>
 /// adds delays and failures. Thread-safe.
 /// </summary>
 public sealed class SimulatedKubernetes : IKubernetesApi

@@ -195,8 +195,21 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
                 status.SetDefault("startTime", Timestamps.Format(clock.GetUtcNow()));
                 status["conditions"] = Conditions(status, isReady);
                 status["containerStatuses"] = ContainerStatuses(json, isReady, restarts, isCrashLooping);
+                AddMachineFacts(json, status);
             })
         );
+
+    /// <summary>Reports the address of the machine and the start of the containers, if the pod's Node exists.</summary>
+    private void AddMachineFacts(JsonObject pod, JsonObject status)
+    {
+        var key = new ObjectKey(ResourceType.Nodes, "", pod.GetOrAddObject("spec").Text("nodeName") ?? "");
+        if (api.Store.Find(key)?.Object.At("status", "addresses") is not { } addresses)
+            return;
+        status["hostIP"] = addresses[0].GetProperty("address").GetString();
+        var ready = status.ObjectsIn("conditions").Single(condition => condition.Text("type") == "Ready");
+        foreach (var container in status.ObjectsIn("containerStatuses"))
+            container["state"]!["running"]?["startedAt"] = ready.Text("lastTransitionTime");
+    }
 
     private JsonArray Conditions(JsonObject status, bool isReady)
     {

@@ -118,6 +118,11 @@ internal sealed class StatefulSetController(SimulatedKubernetes api)
 
     private void CreatePod(KubeObject statefulSet, int ordinal, string revision)
     {
+        if (
+            api.Store.Find(new ObjectKey(ResourceType.Namespaces, "", statefulSet.Key.Namespace)) is
+            { Object.IsTerminating: true }
+        )
+            return;
         foreach (var pvc in Pods.CreatePvcs(statefulSet, ordinal).Where(pvc => api.Store.Find(pvc.Key) is null))
             api.Verbs.Create(pvc, SimulatedUser.Controllers, ControllerRequest.Manager);
         try

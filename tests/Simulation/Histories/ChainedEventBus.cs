@@ -29,6 +29,9 @@ internal sealed class ChainedEventBus(
     /// <summary>The events as the event topic would store them.</summary>
     public IReadOnlyList<AuditLogRecord> Records => _auditLog;
 
+    /// <summary>Whether each request is compared with the repository, which must then be the only source.</summary>
+    public bool ChecksRequests { get; set; } = true;
+
     public IEventPublisher For(string producer) => new Publisher(this, producer);
 
     public AuditLogReport Verify() => AuditLogVerifier.Verify(_auditLog, [.. _heads.Values]);
@@ -36,8 +39,10 @@ internal sealed class ChainedEventBus(
     private Task PublishAsync(string producer, IReadOnlyList<PlatformEvent> events, CancellationToken cancellationToken)
     {
         if (
-            events.OfType<PlatformEvent.ChangeRequested>().Count(request => request.Operation == ChangeOperation.Delete)
-            > MaxDeletes
+            ChecksRequests
+            && events
+                .OfType<PlatformEvent.ChangeRequested>()
+                .Count(request => request.Operation == ChangeOperation.Delete) > MaxDeletes
         )
             recorder.RecordViolation("one batch requested more deletions than are allowed");
         var published = events.Select(data => Seal(producer, data)).ToList();
@@ -50,7 +55,8 @@ internal sealed class ChainedEventBus(
     private PlatformEvent Seal(string producer, PlatformEvent data)
     {
         recorder.Increment($"event {data.EventType["io.gitopskafka.".Length..]}");
-        Check(producer, data);
+        if (ChecksRequests)
+            Check(producer, data);
         var sealedEvent = EventChain.Seal(
             data,
             clock.GetUtcNow(),

@@ -18,7 +18,10 @@ internal sealed record Push(string Message, ImmutableSortedDictionary<string, st
 /// <summary>An in-memory branch whose commits are read with the real parser and rules.</summary>
 internal sealed class InMemoryRepository(TimeProvider clock)
 {
+    public const string Url = "https://git.example.com/platform.git";
+
     private readonly List<Push> _pushes = [];
+    private readonly List<PastCommit> _commits = [];
     private readonly Dictionary<string, Revision> _revisions = new(StringComparer.Ordinal);
 
     public static ResourceKey Source { get; } = ResourceKey.Of("GitSource", "gitopskafka", "platform");
@@ -35,15 +38,34 @@ internal sealed class InMemoryRepository(TimeProvider clock)
     public void Push(Push push)
     {
         var before = _pushes.Count == 0 ? push.Files.Clear() : Files;
-        var history = _pushes.Count == 0 ? [] : _revisions[Head].History;
         var changed = before.Except(push.Files).Concat(push.Files.Except(before)).Select(file => file.Key);
         _pushes.Add(push);
-        var revision = Read(push, Head);
-        _revisions[Head] = revision with { History = [new PastCommit(revision.Commit, [.. changed]), .. history] };
+        var commit = new Commit(
+            Source,
+            Url,
+            "main",
+            Head,
+            push.Author,
+            push.Author,
+            push.Message,
+            clock.GetUtcNow(),
+            0
+        );
+        _commits.Add(new PastCommit(commit, [.. changed]));
     }
 
+    public Push PushOf(string sha) => _pushes[(int)PushNumberOf(sha) - 1];
+
+    /// <summary>Returns a commit and its ancestors, newest first.</summary>
+    public ImmutableArray<PastCommit> HistoryOf(string sha) => [.. _commits.Take((int)PushNumberOf(sha)).Reverse()];
+
     /// <summary>Returns the revision of a commit as it was pushed. Its sequence number is 0.</summary>
-    public Revision RevisionOf(string sha) => _revisions[sha];
+    public Revision RevisionOf(string sha)
+    {
+        if (!_revisions.TryGetValue(sha, out var revision))
+            _revisions[sha] = revision = Read(sha);
+        return revision;
+    }
 
     /// <summary>
     /// Returns the number of the push that added the commit, or 0 for null. It gives the true order of commits,
@@ -53,23 +75,14 @@ internal sealed class InMemoryRepository(TimeProvider clock)
 
     private static string ShaOf(int number) => $"{number:x8}{new string('0', 32)}";
 
-    private Revision Read(Push push, string sha)
+    private Revision Read(string sha)
     {
-        var commit = new Commit(
-            Source,
-            "https://git.example.com/platform.git",
-            "main",
-            sha,
-            push.Author,
-            push.Author,
-            push.Message,
-            clock.GetUtcNow(),
-            0
-        );
-        var files = push.Files.Select(file =>
-            ManifestParser.Parse(file.Key, Encoding.UTF8.GetBytes(file.Value), ManifestLimits.Default)
-        );
-        return RevisionReader.Read(commit, files);
+        var history = HistoryOf(sha);
+        var files = PushOf(sha)
+            .Files.Select(file =>
+                ManifestParser.Parse(file.Key, Encoding.UTF8.GetBytes(file.Value), ManifestLimits.Default)
+            );
+        return RevisionReader.Read(history[0].Commit, files) with { History = history };
     }
 }
 

@@ -15,6 +15,11 @@ internal sealed class ProcessSupervisor(
     private ProcessIncarnation? _incarnation;
     private CancellationTokenSource? _stop;
 
+    /// <summary>The time before a restart; null for a random time of up to 21 seconds.</summary>
+    public TimeSpan? RestartDelay { get; init; }
+
+    public bool IsRunning => _incarnation is { HasCrashed: false };
+
     /// <summary>Kills the current incarnation immediately, so that it has no further effects.</summary>
     public void Kill()
     {
@@ -40,7 +45,7 @@ internal sealed class ProcessSupervisor(
             await RunIncarnationAsync($"{name}-{number}", cancellationToken);
             if (!cancellationToken.IsCancellationRequested)
                 await Task.Delay(
-                    TimeSpan.FromSeconds(1 + (random.NextDouble() * 20)),
+                    RestartDelay ?? TimeSpan.FromSeconds(1 + (random.NextDouble() * 20)),
                     environment.Clock,
                     CancellationToken.None
                 );

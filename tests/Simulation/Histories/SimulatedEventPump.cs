@@ -35,6 +35,9 @@ internal sealed class SimulatedEventPump(
     /// <summary>Limits concurrent changes; null for no limit.</summary>
     public PumpSlots? Slots { get; init; }
 
+    /// <summary>Receives each exception after which an event is delivered again.</summary>
+    public Action<Exception>? OnFailure { get; init; }
+
     public Task RunAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(
             bus.SubscribeAsync(Group, DeliverAsync, cancellationToken),
@@ -121,6 +124,7 @@ internal sealed class SimulatedEventPump(
                 when (failure is not SimulatedCrashException && !cancellationToken.IsCancellationRequested)
             {
                 trace.Add($"attempt {attempt} of {data.About} failed: {failure.GetType().Name}: {failure.Message}");
+                OnFailure?.Invoke(failure);
             }
 
             await Task.Delay(backoff, clock, cancellationToken);

@@ -17,15 +17,18 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Schemas;
 using GitOpsKafka.Controllers.Topics;
 using GitOpsKafka.Controllers.Users;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Loop;
+using GitOpsKafka.Reconciler.Sources;
 using GitOpsKafka.Simulation.Faults;
 using GitOpsKafka.Worker;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Loop = System.Func<System.Threading.CancellationToken, System.Threading.Tasks.Task>;
 
 namespace GitOpsKafka.Tests.Simulation.Histories;
 
@@ -43,28 +46,24 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
     /// </summary>
     public Outage? Outage { get; init; }
 
+    /// <summary>Set in generated histories. The processes then run every loop that an installation runs.</summary>
+    public IFullInstallation? Installation { get; init; }
+
+    /// <summary>Wraps the ports of each new incarnation. It receives the name of the process.</summary>
+    public Func<string, ProcessIncarnation, ProcessPorts, ProcessPorts> DecoratePorts { get; set; } =
+        (_, _, ports) => ports;
+
     public async Task RunWorkerAsync(ProcessIncarnation incarnation, CancellationToken cancellationToken)
     {
         var (services, caches) = CreateCommonServices(incarnation, "worker");
-        await using var provider = services
+        services
             .AddSingleton(new WorkerName("worker-0"))
             .AddChangeHandling()
             .AddSingleton(
                 new ProgressDeadlineFactory(environment.Clock, caches, SimulationEnvironment.ForkRandom(random))
-            )
-            .AddSingleton<ClusterIdCache>()
-            .AddSingleton<ClusterStatusLoop>()
-            .AddSingleton<QuorumLoop>()
-            .AddSingleton<TeardownReporter>()
-            .AddSingleton<TeardownLoop>()
-            .AddSingleton<ThrottleLoop>()
-            .AddSingleton<UserRemovalLoop>()
-            .AddSingleton<UserSecretLoop>()
-            .AddSingleton<ConnectLoop>()
-            .AddSingleton<ConnectorRemovalLoop>()
-            .AddMetrics()
-            .AddHealthChecking(new ConfigurationBuilder().Build().GetSection(HealthOptions.Section))
-            .BuildServiceProvider();
+            );
+        Installation?.ReplaceServices(services);
+        await using var provider = services.BuildServiceProvider();
         var handler = provider.GetRequiredService<ChangeHandler>();
         var pump = new SimulatedEventPump(
             environment.EventLog,
@@ -81,115 +80,170 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
         )
         {
             Slots = Outage is null ? null : new PumpSlots(new PumpOptions().Concurrency),
+            OnFailure = failure => Installation?.OnFailure("worker", failure),
         };
         environment.Recorder.Pump = pump;
-        List<Func<CancellationToken, Task>> loops =
-        [
-            caches.RunAsync,
-            provider.GetRequiredService<ClusterStatusLoop>().RunAsync,
-            provider.GetRequiredService<MissingParentLoop>().RunAsync,
-            provider.GetRequiredService<DelayLoop>().RunAsync,
-            provider.GetRequiredService<TeardownLoop>().RunAsync,
-            provider.GetRequiredService<HealthLoop>().RunAsync,
-            provider.GetRequiredService<ClusterOutageLoop>().RunAsync,
-            provider.GetRequiredService<QuorumLoop>().RunAsync,
-            provider.GetRequiredService<ThrottleLoop>().RunAsync,
-            pump.RunAsync,
-        ];
-        if (Outage is not null || environment.MonitorsBackups)
-        {
-            loops.Add(provider.GetRequiredService<UserRemovalLoop>().RunAsync);
-            loops.Add(provider.GetRequiredService<KarapaceStatusLoop>().RunAsync);
-            loops.Add(provider.GetRequiredService<SchemaMonitor>().RunAsync);
-            loops.Add(provider.GetRequiredService<ConnectLoop>().RunAsync);
-            loops.Add(provider.GetRequiredService<ConnectorRemovalLoop>().RunAsync);
-        }
-
-        if (environment.MonitorsBackups)
-        {
-            loops.Add(provider.GetRequiredService<BackupLoop>().RunAsync);
-            loops.Add(provider.GetRequiredService<TopicRemovalLoop>().RunAsync);
-            loops.Add(provider.GetRequiredService<UserSecretLoop>().RunAsync);
-            loops.Add(provider.GetRequiredService<ExternalRegistryLoop>().RunAsync);
-            loops.Add(provider.GetRequiredService<ExternalConnectLoop>().RunAsync);
-            loops.Add(provider.GetRequiredService<RegistryScanLoop>().RunAsync);
-            loops.Add(provider.GetRequiredService<ConnectScanLoop>().RunAsync);
-            loops.Add(provider.GetRequiredService<SubjectRetryLoop>().RunAsync);
-            loops.Add(provider.GetRequiredService<ConnectorRetryLoop>().RunAsync);
-        }
-
-        await RunLoopsAsync(cancellationToken, [.. loops]);
+        var loops = Installation is null ? SelectLoops(provider) : await StartAllAsync(provider, cancellationToken);
+        await RunLoopsAsync(cancellationToken, [caches.RunAsync, .. loops, pump.RunAsync]);
     }
 
     public async Task RunReconcilerAsync(ProcessIncarnation incarnation, CancellationToken cancellationToken)
     {
         var (services, caches) = CreateCommonServices(incarnation, "reconciler");
-        var sequence = new RevisionSequence();
-        var dependencies = new DependencyStates();
-        await using var provider = services
-            .AddSingleton(PlanPolicy.Default)
-            .AddSingleton(LoopIntervals.Default)
-            .AddSingleton(sequence)
-            .AddSingleton<IDesiredSource>(new RepositorySource(environment.Repository, sequence))
-            .AddSingleton(Hook = new WakeUpSignal(environment.Clock))
-            .AddSingleton(dependencies)
-            .AddSingleton<DependencyMonitor>()
-            .AddSingleton(new RequestLog(environment.Clock, TimeSpan.FromMinutes(5), dependencies))
-            .AddSingleton<TrackedSources>()
-            .AddSingleton<RevisionTracker>()
-            .AddSingleton<CachedObserver>()
-            .AddMetrics()
-            .AddSingleton<LoopSupervisor>()
-            .AddSingleton<PassLoop>()
-            .AddKindObservers()
-            .AddSingleton<ServerViews>()
-            .AddSingleton<GitOpsKafka.Reconciler.Loop.Reconciler>()
-            .AddSingleton<ReconcileLoop>()
-            .BuildServiceProvider();
-        await RunLoopsAsync(cancellationToken, caches.RunAsync, provider.GetRequiredService<ReconcileLoop>().RunAsync);
+        var settings = new Dictionary<string, string?> { ["Git:Url"] = InMemoryRepository.Url };
+        services
+            .AddReconciler(new ConfigurationBuilder().AddInMemoryCollection(settings).Build())
+            .AddSingleton<IDesiredSource>(provider => new RepositorySource(
+                environment.Repository,
+                provider.GetRequiredService<RevisionSequence>()
+            ))
+            .AddSingleton(Hook = new WakeUpSignal(environment.Clock));
+        Installation?.ReplaceServices(services);
+        await using var provider = services.BuildServiceProvider();
+        var passes = provider.GetRequiredService<ReconcileLoop>();
+        if (Installation is null)
+        {
+            await RunLoopsAsync(cancellationToken, caches.RunAsync, passes.RunAsync);
+            return;
+        }
+
+        await RunLoopsAsync(
+            cancellationToken,
+            caches.RunAsync,
+            Supervise(provider, nameof(ReconcileLoop), passes.RunAsync),
+            Supervise(
+                provider,
+                nameof(OwnRepositoryReporter),
+                provider.GetRequiredService<OwnRepositoryReporter>().RunAsync
+            ),
+            Supervise(provider, nameof(SuspensionRecorder), provider.GetRequiredService<SuspensionRecorder>().RunAsync),
+            Supervise(provider, nameof(StoredSources), token => Installation.TrackSourcesAsync(provider, token))
+        );
     }
 
     /// <summary>
-    /// Registers the services that both processes use. The container compiles a service on the thread pool when it is
-    /// resolved a second time, so resolve each service only once.
+    /// Starts every hosted service of the worker's modules, and returns their loops. The host would start a loop on the
+    /// thread pool. Only the exporters of metrics are missing, on which no change depends.
     /// </summary>
+    private static async Task<List<Loop>> StartAllAsync(IServiceProvider provider, CancellationToken cancellationToken)
+    {
+        var loops = new List<Loop>();
+        foreach (var service in provider.GetServices<IHostedService>())
+        {
+            if (service is BackgroundService)
+            {
+                var type = service.GetType().GenericTypeArguments.Single();
+                loops.Add(Supervise(provider, type.Name, ((ILoop)provider.GetRequiredService(type)).RunAsync));
+            }
+            else
+            {
+                await service.StartAsync(cancellationToken);
+            }
+        }
+
+        return loops;
+    }
+
+    private static Loop Supervise(IServiceProvider provider, string name, Loop loop) =>
+        token => provider.GetRequiredService<LoopSupervisor>().RunAsync(name, loop, token);
+
+    /// <summary>Returns only the loops that the scenario needs, because each timer slows a long history down.</summary>
+    private List<Loop> SelectLoops(IServiceProvider provider)
+    {
+        List<Type> types =
+        [
+            typeof(ClusterStatusLoop),
+            typeof(MissingParentLoop),
+            typeof(DelayLoop),
+            typeof(TeardownLoop),
+            typeof(HealthLoop),
+            typeof(ClusterOutageLoop),
+            typeof(QuorumLoop),
+            typeof(ThrottleLoop),
+        ];
+        if (Outage is not null || environment.MonitorsBackups)
+        {
+            types.AddRange(
+                typeof(UserRemovalLoop),
+                typeof(KarapaceStatusLoop),
+                typeof(SchemaMonitor),
+                typeof(ConnectLoop),
+                typeof(ConnectorRemovalLoop)
+            );
+        }
+
+        if (environment.MonitorsBackups)
+        {
+            types.AddRange(
+                typeof(BackupLoop),
+                typeof(TopicRemovalLoop),
+                typeof(UserSecretLoop),
+                typeof(ExternalRegistryLoop),
+                typeof(ExternalConnectLoop),
+                typeof(RegistryScanLoop),
+                typeof(ConnectScanLoop),
+                typeof(SubjectRetryLoop),
+                typeof(ConnectorRetryLoop)
+            );
+        }
+
+        return types.ConvertAll<Loop>(type => ((ILoop)provider.GetRequiredService(type)).RunAsync);
+    }
+
+    /// <summary>Registers the services that both processes use.</summary>
     private (IServiceCollection Services, WatchCaches Caches) CreateCommonServices(
         ProcessIncarnation incarnation,
         string process
     )
     {
-        var logs = new TraceLoggerFactory(environment.Trace, process);
-        var kubernetes = WithInjectedBug(
-            new FaultyKubernetes(
-                new CheckedKubernetes(environment.Kubernetes, environment.Invariants, environment.Recorder, process),
-                environment.KubernetesFaults,
-                incarnation
-            )
+        var logs = new TraceLoggerFactory(environment.Trace, process)
+        {
+            OnLoopFailure = failure => Installation?.OnFailure(process, failure),
+        };
+        var servers = Installation?.Connect(process) ?? ConnectWithChecks(process);
+        var ports = DecoratePorts(
+            process,
+            incarnation,
+            servers with
+            {
+                Kubernetes = WithInjectedBug(
+                    new FaultyKubernetes(servers.Kubernetes, environment.KubernetesFaults, incarnation)
+                ),
+                Kafka = WithInjectedBug(new FaultyKafka(servers.Kafka, environment.KafkaFaults, incarnation)),
+                Events = WithInjectedBug(new FaultyPublisher(servers.Events, environment.BusFaults, incarnation)),
+            }
         );
         // Types that no history uses come last, because each cache draws its own random generator and would shift the
         // later ones.
         var caches = new WatchCaches(
             WatchScope.All(null).OrderByDescending(scope => FaultyKubernetes.IsUsedInHistories(scope.Type)),
-            kubernetes,
+            ports.Kubernetes,
             environment.Clock,
             SimulationEnvironment.ForkRandom(random),
             logs
         );
-        var kafka = Outage ?? (IKafkaAdminProvider)new CheckedKafka(environment.Kafka, environment.Invariants, process);
         var services = new ServiceCollection()
+            .AddMetrics()
             .AddSingleton<TimeProvider>(environment.Clock)
             .AddSingleton<ILoggerFactory>(logs)
             .AddSingleton(typeof(ILogger<>), typeof(Logger<>))
-            .AddSingleton(kubernetes)
-            .AddSingleton(WithInjectedBug(new FaultyKafka(kafka, environment.KafkaFaults, incarnation)))
-            .AddSingleton(
-                WithInjectedBug(new FaultyPublisher(environment.Bus.For(process), environment.BusFaults, incarnation))
-            )
-            .AddSingleton(Outage ?? (IConnectApiProvider)environment.Connects)
-            .AddSingleton<IBackupApi>(environment.Backups)
+            .AddSingleton(ports.Kubernetes)
+            .AddSingleton(ports.Kafka)
+            .AddSingleton(ports.Events)
+            .AddSingleton(ports.Connect)
+            .AddSingleton(ports.Backups)
             .AddSingleton(caches);
         return (services, caches);
     }
+
+    private ProcessPorts ConnectWithChecks(string process) =>
+        new(
+            new CheckedKubernetes(environment.Kubernetes, environment.Invariants, environment.Recorder, process),
+            Outage ?? (IKafkaAdminProvider)new CheckedKafka(environment.Kafka, environment.Invariants, process),
+            Outage ?? (IConnectApiProvider)environment.Connects,
+            environment.Backups,
+            environment.Bus.For(process)
+        );
 
     private IKubernetesApi WithInjectedBug(IKubernetesApi api) =>
         bug == InjectedBug.NoSequenceCheck ? new SequenceHidingKubernetes(api) : api;

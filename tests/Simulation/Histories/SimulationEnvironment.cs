@@ -16,12 +16,13 @@ namespace GitOpsKafka.Tests.Simulation.Histories;
 /// </summary>
 internal sealed class SimulationEnvironment
 {
-    public SimulationEnvironment(Random random)
+    /// <param name="partitionBytes">The size of the smallest partitions, on which the time of a move depends.</param>
+    public SimulationEnvironment(Random random, NodeTiming? timing = null, long partitionBytes = 64L << 20)
     {
         Trace = new Trace(Clock);
         Kubernetes = new SimulatedKubernetes(Clock, ForkRandom(random));
-        Nodes = new SimulatedNodes(Kubernetes, Clock, ForkRandom(random));
-        Kafka = new SimulatedKafka(Kubernetes, Clock, trace: Trace);
+        Nodes = new SimulatedNodes(Kubernetes, Clock, ForkRandom(random), timing);
+        Kafka = new SimulatedKafka(Kubernetes, Clock, trace: Trace, partitionBytes: partitionBytes);
         Connects = new SimulatedConnects(Kubernetes);
         Backups = new SimulatedBackups(Kubernetes, Clock);
         EventLog = new SimulatedBus(Clock, ForkRandom(random), Trace);

@@ -6,6 +6,9 @@ namespace GitOpsKafka.Tests.Simulation.Histories;
 /// <summary>Writes the log messages of a process to the trace.</summary>
 internal sealed class TraceLoggerFactory(Trace trace, string process) : ILoggerFactory, ILogger
 {
+    /// <summary>Receives each exception after which a loop is restarted.</summary>
+    public Action<Exception>? OnLoopFailure { get; init; }
+
     public ILogger CreateLogger(string categoryName) => this;
 
     public void AddProvider(ILoggerProvider provider) { }
@@ -25,6 +28,8 @@ internal sealed class TraceLoggerFactory(Trace trace, string process) : ILoggerF
         Func<TState, Exception?, string> formatter
     )
     {
+        if (eventId.Name == "LoopFailed")
+            OnLoopFailure?.Invoke(exception!);
         if (IsEnabled(logLevel))
             trace.Add(
                 $"{process} {logLevel}: "

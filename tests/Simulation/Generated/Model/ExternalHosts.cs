@@ -10,4 +10,7 @@ internal static class ExternalHosts
     public const string OtherKafka = "other-kafka.test";
     public const string Connect = "connect.test";
     public const string Registry = "registry.test";
+
+    public const string KafkaClusterId = "kafka-test-cluster-idA";
+    public const string OtherKafkaClusterId = "other-test-cluster-idA";
 }

@@ -17,6 +17,9 @@ internal interface IGeneratedPlatform
     /// <summary>The writes to Kubernetes, Kafka, Connect and the registries so far, oldest first.</summary>
     IReadOnlyList<PlatformWrite> Writes { get; }
 
+    /// <summary>The exceptions so far that no server caused, such as a process that exited.</summary>
+    IReadOnlyList<string> Violations => [];
+
     /// <summary>Creates the objects of <see cref="GeneratedHistory.Prerequisites"/> and their namespaces.</summary>
     Task CreateAsync(string prerequisites);
 

@@ -2,7 +2,10 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Model;
 
-/// <summary>Something that happens to a platform without a commit. Immutable.</summary>
+/// <summary>
+/// Something that happens to a platform without a commit. It has no effect if its object does not exist, or if the
+/// webhook denies it. Immutable.
+/// </summary>
 internal abstract record Incident
 {
     private Incident() { }
@@ -12,6 +15,12 @@ internal abstract record Incident
 
     /// <summary>A Kafka node restarts with an empty disk.</summary>
     public sealed record DiskLost(string Namespace, string Pod) : Incident;
+
+    /// <summary>An administrator deletes the PVCs of a pod and forces its deletion. It is recreated empty.</summary>
+    public sealed record PodReplaced(string Namespace, string Pod) : Incident;
+
+    /// <summary>An administrator annotates a resource with kubectl. A null value removes the annotation.</summary>
+    public sealed record ResourceAnnotated(ResourceKey Resource, string Name, string? Value) : Incident;
 
     /// <summary>An administrator deletes a namespace with everything in it.</summary>
     public sealed record NamespaceDeleted(string Namespace) : Incident;

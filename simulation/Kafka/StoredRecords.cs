@@ -1,0 +1,46 @@
+namespace GitOpsKafka.Simulation.Kafka;
+
+/// <summary>
+/// Counts the records that applications wrote to one partition, and stores the positions of the groups that read them.
+/// All records have the same age and size, so that only a change of the configuration removes them, and never the
+/// passing of time. Guarded by the cluster's lock.
+/// </summary>
+internal sealed class StoredRecords
+{
+    public static readonly TimeSpan Age = TimeSpan.FromDays(1);
+
+    private const int RecordBytes = 1024;
+    private const int DistinctKeys = 10;
+
+    public long StartOffset { get; private set; }
+
+    public long EndOffset { get; private set; }
+
+    /// <summary>The number of records, which is lower than the range of offsets after a compaction.</summary>
+    public long Count { get; private set; }
+
+    /// <summary>The committed offsets by group. Kafka deletes them together with the topic.</summary>
+    public SortedDictionary<string, long> Committed { get; } = new(StringComparer.Ordinal);
+
+    public void Append(long records)
+    {
+        EndOffset += records;
+        Count += records;
+    }
+
+    /// <summary>Removes the records that the log cleaner and the retention would remove.</summary>
+    public void Clean(CleanupPolicy policy)
+    {
+        if (policy.Compacts)
+            Count = Math.Min(Count, DistinctKeys);
+        var retained = policy.RetentionMs <= Age.TotalMilliseconds ? 0 : policy.RetentionBytes / RecordBytes;
+        if (retained < Count)
+        {
+            Count = retained;
+            StartOffset = EndOffset - retained;
+        }
+    }
+
+    /// <summary>Empties the log, as the loss of its only replica does.</summary>
+    public void Lose() => StartOffset = EndOffset = Count = 0;
+}

@@ -1,0 +1,45 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Tests.Simulation.Histories;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Platform;
+
+/// <summary>Connects the reconciler and the worker to the simulated servers, and journals their writes.</summary>
+internal sealed class SimulatedInstallation(
+    SimulationEnvironment environment,
+    SimulatedServers servers,
+    WriteJournal journal
+) : IFullInstallation
+{
+    private readonly ServedCertificates _certificates = new(environment.Kubernetes);
+
+    public ProcessPorts Connect(string process)
+    {
+        var clients = new SimulatedClients(environment, servers, journal, _certificates);
+        var kubernetes = new JournaledKubernetes(environment.Kubernetes, journal);
+        return new ProcessPorts(kubernetes, clients, clients, environment.Backups, environment.Bus.For(process));
+    }
+
+    public void ReplaceServices(IServiceCollection services) =>
+        services
+            .AddSingleton<ITlsProbe>(_certificates)
+            .AddSingleton<ICanaryClientFactory>(environment.Kafka)
+            .AddSingleton<IDesiredSource>(provider => new ValidatedSource(
+                environment.Repository,
+                provider.GetRequiredService<RevisionSequence>(),
+                provider.GetRequiredService<WatchCaches>()
+            ));
+
+    public Task TrackSourcesAsync(IServiceProvider reconciler, CancellationToken cancellationToken) =>
+        new SourceTracker(reconciler).RunAsync(cancellationToken);
+
+    /// <summary>The failure of a request and a crash are expected. Any other exception is a fault of the product.</summary>
+    public void OnFailure(string process, Exception failure)
+    {
+        if (failure is not (KubernetesApiException or KafkaAdminException or SimulatedCrashException))
+            environment.Recorder.RecordViolation($"the {process} failed unexpectedly: {failure}");
+    }
+}

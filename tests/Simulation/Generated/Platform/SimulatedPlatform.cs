@@ -1,0 +1,225 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Simulation.Nodes;
+using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Simulation.Histories;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Platform;
+
+/// <summary>
+/// An installation with all loops of the reconciler and the worker, and with the webhook, on simulated servers and in
+/// simulated time. The same seed and the same calls give the same run.
+/// </summary>
+internal sealed class SimulatedPlatform : IGeneratedPlatform
+{
+    /// <summary>Shorter than in reality, because the worker polls while it waits for a pod.</summary>
+    private static readonly NodeTiming Timing = new(
+        TimeSpan.FromSeconds(6),
+        TimeSpan.FromSeconds(2),
+        TimeSpan.FromSeconds(1)
+    );
+
+    private static readonly SimulationLimits Limits = SimulationLimits.Strict with { MaxSteps = 20_000_000 };
+    private static readonly TimeSpan Tick = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RestartDelay = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan SettleTimeout = TimeSpan.FromHours(1);
+
+    /// <summary>Exceeds the intervals at which the product checks Git, the servers and the certificates.</summary>
+    private static readonly TimeSpan QuietWhenHealthy = TimeSpan.FromSeconds(65);
+
+    /// <summary>Exceeds the time for which the product waits for a dependency, an outage or a mounted Secret.</summary>
+    private static readonly TimeSpan QuietWithProblems = TimeSpan.FromMinutes(4.5);
+
+    /// <summary>Exceeds the time for which a running change waits for a pod.</summary>
+    private static readonly TimeSpan QuietWhileWaiting = TimeSpan.FromMinutes(11);
+
+    private readonly SimulatedServers _servers;
+    private readonly WriteJournal _journal;
+    private readonly SimulatedInfrastructure _infrastructure;
+    private readonly SimulatedIncidents _incidents;
+    private readonly ActivityMonitor _activity;
+    private readonly SimulatedInstallation _installation;
+    private readonly SimulatedProcesses _processes;
+    private readonly SortedDictionary<string, ProcessSupervisor> _supervisors = new(StringComparer.Ordinal);
+    private readonly List<Task> _running = [];
+    private readonly CancellationToken _stopping;
+    private int _commits;
+
+    private SimulatedPlatform(int seed, CancellationToken stopping)
+    {
+        var random = new Random(seed);
+        _stopping = stopping;
+        Environment = new SimulationEnvironment(
+            SimulationEnvironment.ForkRandom(random),
+            Timing,
+            partitionBytes: 1 << 20
+        );
+        Environment.Bus.ChecksRequests = false;
+        _servers = new SimulatedServers(Environment);
+        _journal = new WriteJournal(Environment.Clock, Environment.Trace);
+        _infrastructure = new SimulatedInfrastructure(Environment.Kubernetes);
+        _incidents = new SimulatedIncidents(Environment, _infrastructure, _servers);
+        _activity = new ActivityMonitor(Environment, _servers, _journal);
+        _installation = new SimulatedInstallation(Environment, _servers, _journal);
+        _processes = new SimulatedProcesses(Environment, random, InjectedBug.None) { Installation = _installation };
+        SimulatedAdmission.Register(Environment.Kubernetes, Environment.Clock);
+        Supervise("worker", _processes.RunWorkerAsync);
+        Supervise("reconciler", _processes.RunReconcilerAsync);
+
+        void Supervise(string name, Func<ProcessIncarnation, CancellationToken, Task> run) =>
+            _supervisors[name] = new ProcessSupervisor(name, Environment, random, run) { RestartDelay = RestartDelay };
+    }
+
+    public SimulationEnvironment Environment { get; }
+
+    /// <inheritdoc cref="SimulatedProcesses.DecoratePorts"/>
+    /// <remarks>The processes start with the first push.</remarks>
+    public Func<string, ProcessIncarnation, ProcessPorts, ProcessPorts> DecoratePorts
+    {
+        get => _processes.DecoratePorts;
+        set => _processes.DecoratePorts = value;
+    }
+
+    /// <summary>Returns whether an injected fault is still active, so that the platform is not at rest.</summary>
+    public Func<bool> IsDisturbed { get; set; } = () => false;
+
+    public TimeSpan Elapsed => Environment.Clock.Elapsed;
+
+    public IReadOnlyList<PlatformEvent> Events => [.. Environment.EventLog.Records.Select(record => record.Event)];
+
+    public IReadOnlyList<PlatformWrite> Writes => _journal.Writes;
+
+    public IReadOnlyList<string> Violations => Environment.Recorder.Violations;
+
+    /// <summary>Runs a scenario on a new platform, on the calling thread.</summary>
+    public static T Run<T>(int seed, Func<SimulatedPlatform, Task<T>> scenario)
+    {
+        using var shutdown = new CancellationTokenSource();
+        var platform = new SimulatedPlatform(seed, shutdown.Token);
+        return new SimulationLoop(platform.Environment.Clock, Limits).Run(async () =>
+        {
+            await platform._servers.FillAsync();
+            platform._running.Add(platform.Environment.Nodes.RunAsync(shutdown.Token));
+            platform._running.Add(platform.RunSurroundingsAsync());
+            try
+            {
+                return await scenario(platform);
+            }
+            finally
+            {
+                shutdown.Cancel();
+                await Task.WhenAll(platform._running)
+                    .ConfigureAwait(
+                        ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext
+                    );
+            }
+        });
+    }
+
+    /// <summary>Kills the process <c>worker</c> or <c>reconciler</c>. It restarts after two seconds.</summary>
+    public void Kill(string process) => _supervisors[process].Kill();
+
+    public Task CreateAsync(string prerequisites)
+    {
+        _infrastructure.CreatePrerequisites(prerequisites);
+        return Task.CompletedTask;
+    }
+
+    public Task<PlanPreview> PlanAsync(ImmutableSortedDictionary<string, string> files)
+    {
+        var ports = _installation.Connect("cli");
+        return CliReports.PlanAsync(
+            files,
+            () => ports.Kubernetes,
+            () => ports.Kafka,
+            () => ports.Connect,
+            Environment.Clock
+        );
+    }
+
+    public Task<string> PushAsync(HistoryStep step)
+    {
+        Environment.Trace.Add($"push {step.Description}");
+        _infrastructure.CreateNamespacesOf(step.Files.Values);
+        Environment.Repository.Push(new Push(step.Description, step.Files, ++_commits));
+        if (_commits == 1)
+            _running.AddRange(_supervisors.Values.Select(supervisor => supervisor.RunAsync(_stopping)));
+        else
+            _processes.Hook?.Signal();
+        return Task.FromResult(Environment.Repository.Head);
+    }
+
+    public Task CauseAsync(Incident incident) => _incidents.CauseAsync(incident);
+
+    public async Task<bool> SettleAsync()
+    {
+        _activity.Reset();
+        for (var deadline = Elapsed + SettleTimeout; Elapsed < deadline; )
+        {
+            await WaitAsync(Tick);
+            if (IsDisturbed() || (_commits > 0 && !_supervisors.Values.All(supervisor => supervisor.IsRunning)))
+                _activity.Reset();
+            if (await IsAtRestAsync(_activity.MeasureQuietTime()))
+                return true;
+        }
+
+        return false;
+    }
+
+    public async Task WaitAsync(TimeSpan duration)
+    {
+        await Task.Delay(duration, Environment.Clock);
+        // A simulated component has failed if its task has ended.
+        foreach (var ended in _running.Where(task => task.IsCompleted))
+            await ended;
+    }
+
+    public Task UseTopicsAsync()
+    {
+        _servers.UseTopics();
+        return Task.CompletedTask;
+    }
+
+    public Task<PlatformSnapshot> SnapshotAsync()
+    {
+        var objects = ImmutableSortedDictionary.CreateBuilder<string, JsonElement>(StringComparer.Ordinal);
+        foreach (var live in Environment.Kubernetes.Store.FindAll(IsInSnapshot))
+            objects[ServerObjects.NameOf(live.Key)] = live.Json;
+        objects.AddRange(_servers.Clusters.SelectMany(cluster => ServerObjects.Of(cluster.Name, cluster.Server)));
+        objects.AddRange(_servers.Connects.SelectMany(connect => ServerObjects.Of(connect.Name, connect.Server)));
+        objects.AddRange(_servers.Registries.SelectMany(registry => ServerObjects.Of(registry.Name, registry.Server)));
+        return Task.FromResult(new PlatformSnapshot(objects.ToImmutable()));
+    }
+
+    public Task<ImmutableArray<string>> FindProblemsAsync() =>
+        CliReports.FindProblemsAsync(Environment.Kubernetes, Environment.Clock);
+
+    /// <summary>Kubernetes deletes Events after an hour, and the product writes no cluster-scoped object.</summary>
+    private static bool IsInSnapshot(KubeObject live) =>
+        live.Key.Type != ResourceType.Events && live.Key.Namespace.Length > 0;
+
+    private async Task<bool> IsAtRestAsync(TimeSpan quietTime)
+    {
+        if (quietTime < QuietWhenHealthy)
+            return false;
+        if (Environment.Recorder.Pump?.InProgress.Any() == true)
+            return quietTime >= QuietWhileWaiting;
+        return quietTime >= QuietWithProblems
+            || (quietTime < QuietWhenHealthy + Tick && (await FindProblemsAsync()).IsEmpty);
+    }
+
+    private async Task RunSurroundingsAsync()
+    {
+        var jobs = new SimulatedJobs(Environment);
+        while (true)
+        {
+            await Task.Delay(Tick, Environment.Clock, _stopping);
+            _infrastructure.Reconcile();
+            jobs.Run();
+        }
+    }
+}
