@@ -29,6 +29,7 @@ public sealed class ControlPlane : IAsyncDisposable
     private readonly LoopbackPort apiPort = LoopbackPort.Reserve();
     private readonly LoopbackPort controllersPort = LoopbackPort.Reserve();
     private readonly string token = RandomNumberGenerator.GetHexString(32, lowercase: true);
+    private readonly List<string> volumesBeforeRestores = [];
     private ChildProcess? etcd;
     private ChildProcess? apiServer;
     private VolumeResizer? resizer;
@@ -183,6 +184,36 @@ public sealed class ControlPlane : IAsyncDisposable
         StopAsync(controllers, ControllersGracePeriod, cancellationToken);
 
     /// <summary>
+    /// Replaces the data of etcd with a snapshot. As the Kubernetes documentation requires, it stops the API server
+    /// first, and restarts it and the controllers afterward. See
+    /// https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#restoring-an-etcd-cluster.
+    /// </summary>
+    /// <param name="bumpsRevision">
+    /// Whether the revision continues after the last one, which makes all watches expire. Otherwise resource versions
+    /// go backward.
+    /// </param>
+    public async Task RestoreEtcdAsync(EtcdSnapshot snapshot, bool bumpsRevision, CancellationToken cancellationToken)
+    {
+        ArgumentNullException.ThrowIfNull(snapshot);
+        // Kubernetes forgets the volumes that are newer than the snapshot, so it would never delete their folders.
+        volumesBeforeRestores.AddRange(await HostPathVolumes.ListFoldersAsync(Http, cancellationToken));
+        await StopControllersAsync(cancellationToken);
+        await StopApiServerAsync(cancellationToken);
+        var lastRevision = await EtcdRevision.ReadAsync(EtcdServer, cancellationToken);
+        await StopAsync(etcd, ControllersGracePeriod, cancellationToken);
+        Directory.Delete(folder.File("etcd"), recursive: true);
+        await snapshot.RestoreAsync(folder.File("etcd"), etcdPeerPort, cancellationToken);
+        await StartEtcdAsync(cancellationToken);
+        if (bumpsRevision)
+        {
+            await EtcdRevision.BumpAsync(EtcdServer, lastRevision, cancellationToken);
+        }
+
+        await StartApiServerAsync(cancellationToken);
+        await StartControllersAsync(cancellationToken);
+    }
+
+    /// <summary>
     /// Writes a kubeconfig for an existing service account and returns its path. The token is valid for one hour. Use
     /// it to run a process with the RBAC permissions that it ships with.
     /// </summary>
@@ -242,7 +273,7 @@ public sealed class ControlPlane : IAsyncDisposable
         await DisposeAsync(controllers);
         if (apiServer is { HasExited: false })
         {
-            await HostPathVolumes.DeleteLeftoversAsync(Http);
+            await HostPathVolumes.DeleteLeftoversAsync(Http, volumesBeforeRestores);
         }
 
         await DisposeAsync(apiServer);

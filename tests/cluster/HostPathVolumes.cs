@@ -1,5 +1,5 @@
 using System.Net.Http.Json;
-using System.Text.Json;
+using System.Text.Json.Nodes;
 
 namespace GitOpsKafka.TestCluster;
 
@@ -38,26 +38,30 @@ internal static class HostPathVolumes
         _ = response.EnsureSuccessStatusCode();
     }
 
+    /// <summary>Returns the folders of all volumes.</summary>
+    public static async Task<List<string>> ListFoldersAsync(HttpClient http, CancellationToken cancellationToken)
+    {
+        var volumes = JsonNode.Parse(await http.GetStringAsync("api/v1/persistentvolumes", cancellationToken))!;
+        return
+        [
+            .. volumes["items"]!
+                .AsArray()
+                .Select(volume => (string?)volume!["spec"]!["hostPath"]?["path"])
+                .OfType<string>()
+                .Where(path => path.StartsWith(Root, StringComparison.Ordinal)),
+        ];
+    }
+
     /// <summary>Deletes the folders of the PVCs that the tests left behind, which nothing else would remove.</summary>
-    public static async Task DeleteLeftoversAsync(HttpClient http)
+    /// <param name="forgotten">Further folders, which Kubernetes may no longer know.</param>
+    public static async Task DeleteLeftoversAsync(HttpClient http, IEnumerable<string> forgotten)
     {
         try
         {
             using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(5));
-            using var volumes = JsonDocument.Parse(
-                await http.GetStringAsync("api/v1/persistentvolumes", timeout.Token)
-            );
-            foreach (var volume in volumes.RootElement.GetProperty("items").EnumerateArray())
+            foreach (var path in (await ListFoldersAsync(http, timeout.Token)).Union(forgotten).Where(Directory.Exists))
             {
-                if (
-                    volume.GetProperty("spec").TryGetProperty("hostPath", out var host)
-                    && host.GetProperty("path").GetString() is { } path
-                    && path.StartsWith(Root, StringComparison.Ordinal)
-                    && Directory.Exists(path)
-                )
-                {
-                    Directory.Delete(path, recursive: true);
-                }
+                Directory.Delete(path, recursive: true);
             }
         }
         catch (Exception exception)

@@ -36,6 +36,8 @@ internal sealed class LocalNodes : IAsyncDisposable
 
     public ControlPlane ControlPlane { get; }
 
+    public WritableVolumes Volumes => volumes;
+
     /// <summary>The cluster's DNS server and ingress controller.</summary>
     public ClusterNetwork Network => network!;
 

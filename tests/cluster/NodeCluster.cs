@@ -42,6 +42,9 @@ public sealed class NodeCluster : IAsyncDisposable
     /// <summary>The API requests of the product's service accounts. Available only with local nodes.</summary>
     public ApiServerAuditLog AuditLog => RequiredLocalNodes.ControlPlane.AuditLog!;
 
+    /// <summary>The API server, etcd and the controllers. Available only with local nodes.</summary>
+    public ControlPlane ControlPlane => RequiredLocalNodes.ControlPlane;
+
     /// <summary>
     /// Whether the harness runs the nodes on this machine. Only local nodes can be powered off and can load images.
     /// </summary>
@@ -115,6 +118,17 @@ public sealed class NodeCluster : IAsyncDisposable
     public async Task<string> BuildDockerfileAsync(CancellationToken cancellationToken) =>
         (await RequiredLocalNodes.RunScriptAsync(cancellationToken, "dockerfile")).Output.Trim();
 
+    /// <summary>Makes each volume that is created from now on one of the <see cref="SmallVolumes"/>.</summary>
+    public void UseSmallVolumes() => RequiredLocalNodes.Volumes.AreSmall = true;
+
+    /// <summary>Returns this machine's process id of a pod's first container, or null if none is running.</summary>
+    public async Task<int?> FindProcessAsync(string pod, CancellationToken cancellationToken)
+    {
+        var run = await RequiredLocalNodes.RunScriptAsync(cancellationToken, "pids", pod);
+        var first = run.Output.Split('\n')[0];
+        return first.Length == 0 ? null : int.Parse(first, CultureInfo.InvariantCulture);
+    }
+
     /// <summary>Sends SIGKILL to the processes of a pod.</summary>
     public Task KillPodAsync(string pod, CancellationToken cancellationToken) =>
         RequiredLocalNodes.RunScriptAsync(cancellationToken, "kill", pod);
@@ -131,7 +145,7 @@ public sealed class NodeCluster : IAsyncDisposable
     public Task PowerOffNodeAsync(int node, CancellationToken cancellationToken) =>
         RequiredLocalNodes.RunScriptAsync(cancellationToken, "lose", node.ToString(CultureInfo.InvariantCulture));
 
-    /// <summary>Powers a node on again and waits until it is Ready.</summary>
+    /// <summary>Powers a node on again, unless it is on, and waits until it is Ready.</summary>
     public Task PowerOnNodeAsync(int node, CancellationToken cancellationToken) =>
         RequiredLocalNodes.RunScriptAsync(cancellationToken, "return", node.ToString(CultureInfo.InvariantCulture));
 
@@ -140,6 +154,14 @@ public sealed class NodeCluster : IAsyncDisposable
     {
         await RequiredLocalNodes.ControlPlane.StopApiServerAsync(cancellationToken);
         await RequiredLocalNodes.ControlPlane.StartApiServerAsync(cancellationToken);
+    }
+
+    /// <summary>Restores etcd, and then restarts the components that cache its objects, including the kubelets.</summary>
+    /// <inheritdoc cref="ControlPlane.RestoreEtcdAsync"/>
+    public async Task RestoreEtcdAsync(EtcdSnapshot snapshot, bool bumpsRevision, CancellationToken cancellationToken)
+    {
+        await ControlPlane.RestoreEtcdAsync(snapshot, bumpsRevision, cancellationToken);
+        await RequiredLocalNodes.RunScriptAsync(cancellationToken, "restart");
     }
 
     /// <summary>Wraps a command line so that it resolves Service names as a pod does.</summary>

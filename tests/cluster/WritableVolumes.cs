@@ -17,12 +17,25 @@ internal sealed class WritableVolumes : IDisposable
         {
             NotifyFilter = NotifyFilters.DirectoryName,
         };
-        _watcher.Created += (_, created) => MakeWritable(created.FullPath);
+        _watcher.Created += (_, created) => Prepare(created.FullPath);
         _watcher.EnableRaisingEvents = true;
     }
 
+    /// <summary>Whether each new volume becomes one of the <see cref="SmallVolumes"/>.</summary>
+    public bool AreSmall { get; set; }
+
     /// <inheritdoc/>
     public void Dispose() => _watcher.Dispose();
+
+    private void Prepare(string volume)
+    {
+        if (AreSmall)
+        {
+            SmallVolumes.Mount(volume);
+        }
+
+        MakeWritable(volume);
+    }
 
     private static void MakeWritable(string volume)
     {

@@ -16,6 +16,8 @@ public sealed class ReleaseScriptTests : IDisposable
         "tests/runner/shards",
         "tests/cluster/parts",
         "tests/cluster/nodes",
+        "tests/cluster/firewall",
+        "tests/EndToEnd/mock-network",
     ];
 
     private readonly TempFolder _output = new("release");

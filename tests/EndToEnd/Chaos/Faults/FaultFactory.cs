@@ -1,0 +1,78 @@
+using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using k8s;
+using k8s.Models;
+
+namespace GitOpsKafka.Tests.EndToEnd.Chaos.Faults;
+
+/// <summary>
+/// Creates faults for a Helm installation and one KafkaCluster. The same random numbers select the same target, except
+/// that "the leader" is whichever reconciler holds the Lease.
+/// </summary>
+internal sealed class FaultFactory(EmptyCluster cluster, string kafkaNamespace, string kafkaCluster)
+{
+    /// <summary>The number of machines. Kafka nodes with higher ordinals come and go, so they are no targets.</summary>
+    private const int Machines = 3;
+
+    /// <summary>Creates a fault. It always draws two random numbers, so later draws do not depend on the cluster.</summary>
+    public async Task<IFault> CreateAsync(FaultKind kind, Random random)
+    {
+        var variant = random.Next();
+        var target = random.Next();
+        var machine = new Machine(1 + (target % Machines));
+        var broker = new PodName(kafkaNamespace, $"{kafkaCluster}-brokers-{target % Machines}");
+        return kind switch
+        {
+            FaultKind.PowerLoss => new PowerLoss(cluster, machine),
+            FaultKind.FrozenProcess => new FrozenProcess(cluster, await SelectProcessAsync(target)),
+            FaultKind.NetworkPartition => (variant % 3) switch
+            {
+                0 => new NodePartition(cluster, machine),
+                1 => new ApiServerPartition(cluster, machine),
+                _ => new KafkaPartition(cluster, await SelectProcessAsync(target)),
+            },
+            FaultKind.ApiServerOutage => new ApiServerCrash(cluster),
+            FaultKind.EtcdRestore => new EtcdRestore(cluster, bumpsRevision: variant % 2 == 0),
+            FaultKind.FullBrokerDisk => new FullDisk(cluster, broker),
+            FaultKind.FullSpool => new FullDisk(cluster, await SelectProcessAsync(target)),
+            FaultKind.LostVolume => (variant % 3) switch
+            {
+                0 => new LostVolume(cluster, broker),
+                1 => new LostVolume(cluster, await FindControllerAsync(target) ?? broker),
+                _ => new LostVolume(cluster, await SelectProcessAsync(target)),
+            },
+            _ => throw new ArgumentOutOfRangeException(nameof(kind)),
+        };
+    }
+
+    /// <summary>Returns the reconciler that holds the Lease.</summary>
+    public Task<PodName> GetLeaderAsync() =>
+        Eventually.GetAsync(
+            async () =>
+            {
+                var leases = cluster.Kubernetes.CoordinationV1;
+                var lease = await leases.ReadNamespacedLeaseAsync("gitopskafka-reconciler", HelmRelease.Namespace);
+                return lease.Spec.HolderIdentity is { Length: > 0 } holder ? PodName.OfProduct(holder) : null;
+            },
+            "a reconciler to lead"
+        );
+
+    /// <summary>Selects the leader in half of the cases, and otherwise a worker.</summary>
+    private async Task<PodName> SelectProcessAsync(int target)
+    {
+        if (target % 2 == 0)
+            return await GetLeaderAsync();
+        var sets = cluster.Kubernetes.AppsV1;
+        var workers = await sets.ReadNamespacedStatefulSetAsync("gitopskafka-worker", HelmRelease.Namespace);
+        return PodName.OfProduct($"gitopskafka-worker-{target / 2 % workers.Spec.Replicas}");
+    }
+
+    /// <returns>Null if the brokers are also the controllers.</returns>
+    private async Task<PodName?> FindControllerAsync(int target)
+    {
+        var name = $"{kafkaCluster}-controllers";
+        var sets = await cluster.Kubernetes.AppsV1.ListNamespacedStatefulSetAsync(kafkaNamespace);
+        return sets.Items.Any(set => set.Name() == name)
+            ? new PodName(kafkaNamespace, $"{name}-{target % Machines}")
+            : null;
+    }
+}
