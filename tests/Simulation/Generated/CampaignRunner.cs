@@ -17,6 +17,7 @@ internal sealed class CampaignRunner(string test, ITestOutputHelper output)
 {
     private const int DetailsPerCause = 3;
     private const int NamesPerCause = 12;
+    private const int LinesPerException = 8;
 
     /// <summary>Returns the arguments of a campaign's theory, such as <c>3/8</c>. Only a full run is split.</summary>
     public static TheoryData<string> Parts(int count) =>
@@ -99,7 +100,8 @@ internal sealed class CampaignRunner(string test, ITestOutputHelper output)
         catch (Exception exception)
         {
             var origin = exception.GetBaseException();
-            return [new Failure($"{origin.GetType().Name} in {origin.TargetSite?.Name}", exception.ToString())];
+            var trace = string.Join('\n', origin.ToString().Split('\n').Take(LinesPerException));
+            return [new Failure($"{origin.GetType().Name} in {origin.TargetSite?.Name}", trace)];
         }
     }
 

@@ -5,4 +5,7 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Model;
 /// <param name="Verb">One of <c>create</c>, <c>update</c>, <c>status</c> and <c>delete</c>.</param>
 /// <param name="Detail">The request, such as <c>alter-topic retention.ms</c>.</param>
 /// <param name="HadEffect">Whether the object differs from what it was before the write.</param>
-internal sealed record PlatformWrite(TimeSpan Time, string Target, string Verb, string Detail, bool HadEffect);
+internal sealed record PlatformWrite(TimeSpan Time, string Target, string Verb, string Detail, bool HadEffect)
+{
+    public override string ToString() => $"{Time.TotalSeconds:F1} s: {Verb} {Target} ({Detail})";
+}

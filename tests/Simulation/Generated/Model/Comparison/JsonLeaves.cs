@@ -44,7 +44,7 @@ internal static partial class JsonLeaves
             case JsonValueKind.String:
                 leaves[path] = value.GetString()!;
                 break;
-            case JsonValueKind.Null:
+            case JsonValueKind.Null or JsonValueKind.Undefined:
                 break;
             default:
                 leaves[path] = value.GetRawText();
@@ -55,7 +55,9 @@ internal static partial class JsonLeaves
     private static void AddItems(Dictionary<string, string> leaves, string path, List<JsonElement> items)
     {
         var field = path.EndsWith("conditions", StringComparison.Ordinal) ? "type" : "name";
-        var keys = items.ConvertAll(item => path == "acls" ? item.ToString() : item.Text(field));
+        var keys = items.ConvertAll(item =>
+            path == "acls" && item.ValueKind == JsonValueKind.String ? item.GetString() : item.Text(field)
+        );
         var hasKeys = !keys.Contains(null) && keys.Distinct().Count() == keys.Count;
         foreach (var (index, item) in items.Index())
             Add(leaves, hasKeys ? $"{path}[{keys[index]}]" : $"{path}[{index}]", item);

@@ -34,7 +34,10 @@ internal sealed partial class VolatileValues
         var provided = secrets[false].SelectMany(data => data.Values).ToHashSet();
         var passwords = secrets[true]
             .SelectMany(data => data)
-            .Where(entry => entry.Key.EndsWith("password", StringComparison.Ordinal) && !provided.Contains(entry.Value))
+            .Where(entry =>
+                (entry.Key == "token" || entry.Key.EndsWith("password", StringComparison.Ordinal))
+                && !provided.Contains(entry.Value)
+            )
             .Select(entry => Decode(entry.Value!));
         _generated = [.. clusterIds.Concat(passwords).OfType<string>().Where(value => value.Length > 0).Distinct()];
     }
@@ -44,10 +47,12 @@ internal sealed partial class VolatileValues
     {
         var leaves = JsonLeaves.Of(json);
         var generation = leaves.GetValueOrDefault("metadata.generation");
+        // An empty map can have a meaning in Kubernetes, as in an empty selector.
+        var isKubernetes = ObjectName.Parse(name).IsKubernetes;
         var isSecret = name.StartsWith("kubernetes/Secret/", StringComparison.Ordinal);
         foreach (var (path, value) in leaves.ToList())
         {
-            if (BookkeepingPath().IsMatch(path))
+            if (BookkeepingPath().IsMatch(path) || (value is "{}" or "[]" && !isKubernetes))
                 leaves.Remove(path);
             else if (path.EndsWith(".observedGeneration", StringComparison.Ordinal))
                 leaves[path] = value == generation ? "<current>" : "<outdated>";
@@ -73,12 +78,18 @@ internal sealed partial class VolatileValues
                 leaves.Remove(path);
             else if (field == "Pod metadata.labels.controller-revision-hash")
                 leaves[path] = value == NewestRevisionOf(json) ? "<current>" : "<outdated>";
+            else if (HashesToken(json) && path.EndsWith("/config-hash", StringComparison.Ordinal))
+                leaves[path] = Mask;
             else
                 leaves[path] = AssignedField().IsMatch(field) ? Mask : MaskText(value);
         }
 
         return leaves;
     }
+
+    /// <summary>The configuration of the pods of a backup or a restore includes a generated token.</summary>
+    private static bool HashesToken(JsonElement json) =>
+        json.Text("metadata", "labels", "gitopskafka.io/cluster")?.Split('.') is ["backup" or "restore", _, ..];
 
     private string? NewestRevisionOf(JsonElement pod)
     {
@@ -109,6 +120,8 @@ internal sealed partial class VolatileValues
     [GeneratedRegex(
         """
             ^(\w+\ metadata\.annotations\.gitopskafka\.io/(commit|changed-in|sequence|change)
+            |KafkaBackup\ status\.lastRecoverablePoint\.(checkpoint|commit|hash)
+            |Secret\ data\.revision-\w+
             |StatefulSet\ status\.(currentRevision|currentReplicas|collisionCount)
             |(KafkaCluster|ExternalKafkaCluster)\ status\.sla\..*
             )$
@@ -125,6 +138,7 @@ internal sealed partial class VolatileValues
             |Service\ spec\.clusterIPs?(\[\d+\])?
             |Pod\ (spec\.nodeName|status\.(podIP|hostIP).*)
             |PersistentVolumeClaim\ spec\.volumeName
+            |KafkaMirror\ status\.connection\.revision
             |(topic|cluster)\ id
             )$
             """,
@@ -138,10 +152,11 @@ internal sealed partial class VolatileValues
     /// <summary>Matches certificates, keys, key stores, UIDs, and commits in messages.</summary>
     [GeneratedRegex(
         """
-            (?<=-----BEGIN\ [A-Z\ ]+-----)[A-Za-z0-9+/=\s]+(?=-----END)
+            (?<=-----BEGIN\ [A-Z\ ]+-----)[A-Za-z0-9+/=\s\\]+(?=-----END)
             |^binary:.*
+            |(?<=\brevision-)[0-9a-f]{8,}\b
             |\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b
-            |(?<=[Cc]ommit\ )[0-9a-f]{7,40}\b
+            |(?<=[Cc]ommit\ |"(head|appliedCommit|commit)":")[0-9a-f]{7,40}\b
             """,
         RegexOptions.IgnorePatternWhitespace
     )]

@@ -1,0 +1,43 @@
+using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
+
+/// <summary>
+/// Checks that the state depends only on the manifests: it equals a fresh installation, and a revert restores the
+/// previous state. <see cref="LegitimateDifferences"/> lists the exceptions.
+/// </summary>
+internal static class ConvergenceOracle
+{
+    /// <summary>Compares a step with the first earlier step that had the same files.</summary>
+    public static IEnumerable<Failure> CheckRevert(StepRecord step) =>
+        IsComparable(step) && FindOriginal(step) is { } original ? Compare("revert", original.After, step) : [];
+
+    /// <summary>
+    /// Returns the step that is worth the cost of a fresh installation: the last one whose files are new. Any later
+    /// step is compared with an earlier one. Null if that is the installation itself.
+    /// </summary>
+    public static StepRecord? SelectForFreshInstallation(IEnumerable<StepRecord> steps) =>
+        steps.LastOrDefault(step => step.Previous is not null && IsComparable(step) && FindOriginal(step) is null);
+
+    /// <param name="fresh">The record of a new platform whose only commit has the files of the step.</param>
+    public static IEnumerable<Failure> CheckFreshInstallation(StepRecord step, StepRecord fresh) =>
+        // A manifest can be valid only as an update, for example if it refers to an earlier version of a schema.
+        IsComparable(fresh) ? Compare("fresh installation", fresh.After, step) : [];
+
+    private static StepRecord? FindOriginal(StepRecord step) =>
+        step
+            .History.Skip(1)
+            .LastOrDefault(earlier => IsComparable(earlier) && earlier.Step.Files.SequenceEqual(step.Step.Files));
+
+    /// <summary>A platform that reports a refused manifest does not claim to match its manifests.</summary>
+    private static bool IsComparable(StepRecord step) =>
+        step is { Commit: not null, IsSettled: true, IsRejected: false, IsImpaired: false }
+        && step.PlanAtRest.Rejections.IsEmpty
+        && !step.PlanAtRest.Plan.Changes.Any(PlannedWork.IsBlocked);
+
+    private static IEnumerable<Failure> Compare(string reference, PlatformSnapshot expected, StepRecord step) =>
+        SnapshotComparison
+            .Between(expected, step.After)
+            .Where(difference => LegitimateDifferences.Explain(difference, step) is null)
+            .Select(difference => new Failure($"{reference}: {difference.Category} differs", $"{difference}"));
+}

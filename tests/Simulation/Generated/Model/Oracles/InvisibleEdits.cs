@@ -1,0 +1,76 @@
+using System.Text.RegularExpressions;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
+
+/// <summary>The fields whose edits have no immediate effect in Kubernetes or Kafka, each with the reason.</summary>
+internal static class InvisibleEdits
+{
+    private static readonly Entry[] Entries =
+    [
+        new(@"\w+", "deletionProtection|deletionDelay|allowDeletion", "It acts when a resource is deleted."),
+        new(@"\w+", "exceptions", "It acts in the validation of a commit."),
+        new("KafkaCluster", "profile", "It acts in the validation of a commit."),
+        new("Schema", "naming|mode", "It acts in the validation of a commit."),
+        new("KafkaCluster|External.*", "tenants", "It decides which resources of other namespaces are accepted."),
+        new(
+            "External.*",
+            "ownership|mode|provider|principal|lockoutCheck",
+            "It decides which later writes are allowed."
+        ),
+        new("External.*", "connection|clusterId", "The worker uses it in its own connections."),
+        new("External.*", "undeclaredChanges", "It selects the changes by other clients that are reported."),
+        new(
+            "KafkaCluster|ExternalKafkaCluster",
+            @"monitoring(?!\.canary\.enabled)",
+            "The worker measures and exports it."
+        ),
+        new("KafkaCluster", "rolling|upgrade|rebalance", "It acts in the next restart, upgrade or scaling."),
+        new("KafkaCluster", "driftDetection", "It acts when another client changes a generated object."),
+        new("KafkaCluster", @"\w+\.storage\.reclaimPolicy", "It acts when a node is removed."),
+        new("KafkaCluster", @"metrics\.jmxExporter\w+", "It configures the exporter, which is disabled.")
+        {
+            When = (step, edit) => step.Active[edit.Resource].Text("spec", "metrics", "jmxExporter") != "true",
+        },
+        new("KafkaTopic", "deletionPolicy", "It acts when the resource is deleted."),
+        new("KafkaTopic", "partitions|replicationFactor", "A topic keeps the value while the manifest omits it.")
+        {
+            When = (step, edit) =>
+                edit.After is null
+                || edit.After
+                    == step.Before.Get(ObjectName.Of(edit.Resource)).Text("status", edit.Path["spec.".Length..]),
+        },
+        new("KafkaTopic|KafkaUser|Schema", "config|quotas|compatibility", "An external server keeps an omitted value.")
+        {
+            When = (step, edit) =>
+                (edit.After is null or "{}" || edit.Before is null or "{}")
+                && step.Active.ParentOf(edit.Resource)!.Kind.StartsWith("External", StringComparison.Ordinal),
+        },
+        new(
+            "KafkaUser",
+            @"authentication\.(validityDays|renewalDays|rotation\.gracePeriod)",
+            "It acts in the next renewal or rotation."
+        ),
+        new("KafkaConnector", "autoRestart", "It acts when a task fails."),
+        new("KafkaConnector", "preservedConfig", "It keeps the values that Kafka Connect has."),
+    ];
+
+    /// <summary>Returns why an edit need not be visible, or null if it must be.</summary>
+    public static string? Explain(StepRecord step, FieldEdit edit) =>
+        step.Active.IsOnlyObserved(edit.Resource)
+            ? "The mode Observe writes nothing."
+            : Array.Find(Entries, entry => entry.Matches(step, edit))?.Reason;
+
+    /// <param name="Kinds">A pattern for the kind.</param>
+    /// <param name="Fields">A pattern for the path below <c>spec</c>. It includes the fields inside a match.</param>
+    private sealed record Entry(string Kinds, string Fields, string Reason)
+    {
+        private readonly Regex _pattern = new($@"^({Kinds}) spec\.({Fields})($|\.|\[)");
+
+        /// <summary>Narrows the entry to some edits of the field.</summary>
+        public Func<StepRecord, FieldEdit, bool> When { get; init; } = (_, _) => true;
+
+        public bool Matches(StepRecord step, FieldEdit edit) =>
+            _pattern.IsMatch($"{edit.Resource.Kind} {edit.Path}") && When(step, edit);
+    }
+}

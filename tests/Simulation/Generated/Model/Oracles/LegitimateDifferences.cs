@@ -1,0 +1,121 @@
+using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
+
+/// <summary>
+/// What may distinguish a platform with a history from a fresh installation of the same manifests, each with the
+/// reason. The left value of a difference is that of the fresh installation.
+/// </summary>
+internal static class LegitimateDifferences
+{
+    private static readonly Entry[] Entries =
+    [
+        new("topic", @"(replicas|isr)\[.*", "The placement depends on the brokers and topics that existed before."),
+        new("group", ".*", "The positions belong to the applications, which began with the earlier topics."),
+        new("topic", "records", "The applications wrote to the partitions that existed at that time."),
+        new("subject", @"versions\[.*", "A registry keeps every version, and a revert registers no new one."),
+        new(
+            "Schema",
+            @"status\.(id|version|ids\b.*)",
+            "A registry numbers versions and IDs in the order of registration."
+        ),
+        new("connector", "offsets.*", "The offsets belong to the records that the connector has copied."),
+        new("ConfigMap", ".*", "The baseline for undeclared changes and the canary's results record the past.")
+        {
+            When = (difference, _) =>
+                ReportingWrites.IsReport(difference.Name)
+                && !difference.Name.EndsWith("/gitopskafka-repository", StringComparison.Ordinal),
+        },
+        new("KafkaCluster", @"metadata\.annotations\.gitopskafka\.io/removals-due", "It describes the last change."),
+        new("topic|KafkaTopic", @"(status\.)?(partitions|replicationFactor)", "A topic keeps what its manifest omits.")
+        {
+            When = (difference, step) => !IsDeclared(difference, step),
+        },
+        new("Secret", @"data\..*\.before\.crt", "A node may still serve the certificate that it had before."),
+        new("broker", @"config\..*", "A new broker reads from its file what a running broker was given dynamically.")
+        {
+            When = IsDesiredBrokerValue,
+        },
+        new("Secret", "", "The previous Secret of a user stays until the user is deleted, as the manual says.")
+        {
+            When = (difference, step) =>
+                difference.Left is null
+                && WriteMatching
+                    .OwnersInKubernetes(step.After, difference.Name)
+                    .Any(owner => owner.Kind == "KafkaUser" && step.Active.Contains(owner)),
+        },
+        new("Schema", @"status\.conditions\[\w+\]\.message", "The message has the numbers of the versions.")
+        {
+            When = (difference, _) =>
+                new[] { difference.Left, difference.Right }.All(message =>
+                    message?.StartsWith("the schema is version ", StringComparison.Ordinal) == true
+                ),
+        },
+        new("PersistentVolumeClaim", "", "The volumes of removed nodes are retained by default.")
+        {
+            When = (difference, _) => difference.Left is null,
+        },
+        new("topic|principal|subject|connector", "", "An external server keeps what Git no longer declares.")
+        {
+            When = (difference, step) =>
+                difference.Left is null && IsExternal(difference) && !step.Active.Declaring(difference.Name).Any(),
+        },
+        new(
+            "topic|principal|subject",
+            @"config\b.*|quotas\b.*|compatibility",
+            "An external server keeps a value that the manifest omits."
+        )
+        {
+            When = (difference, step) => IsExternal(difference) && !IsDeclared(difference, step),
+        },
+    ];
+
+    /// <summary>Returns why a difference is legitimate, or null if it is a fault.</summary>
+    public static string? Explain(SnapshotDifference difference, StepRecord step) =>
+        Array.Find(Entries, entry => entry.Matches(difference, step))?.Reason;
+
+    /// <summary>Returns whether the only dynamic value is that of the manifest, or else Kafka's default.</summary>
+    private static bool IsDesiredBrokerValue(SnapshotDifference difference, StepRecord step)
+    {
+        var server = $"kafka/{ObjectName.Parse(difference.Name).Scope}";
+        var cluster = step.Active.Keys.FirstOrDefault(key => step.Active.ServerOf(key) == server);
+        var setting = difference.Path["config.".Length..];
+        var desired = step.Active[cluster].Text("spec", "config", setting)
+            ?? DynamicSettings.Of(KafkaVersions.Newest).FirstOrDefault(known => known.Name == setting)?.Default;
+        return (difference.Left is null || difference.Right is null)
+            && (difference.Left ?? difference.Right) == desired;
+    }
+
+    private static bool IsExternal(SnapshotDifference difference) =>
+        ObjectName.Parse(difference.Name).Scope.EndsWith(".test", StringComparison.Ordinal);
+
+    /// <summary>Returns whether a manifest that is managed sets the value. Quotas have camelCase names there.</summary>
+    private static bool IsDeclared(SnapshotDifference difference, StepRecord step)
+    {
+        var path = difference
+            .Path.Replace("status.", "", StringComparison.Ordinal)
+            .Replace("_", "", StringComparison.Ordinal);
+        var owners = ObjectName.Parse(difference.Name).Resource is { } resource
+            ? [resource]
+            : step.Active.Declaring(difference.Name);
+        return owners
+            .Where(key => !step.Active.IsOnlyObserved(key))
+            .SelectMany(key => JsonLeaves.Of(step.Active[key].Field("spec")))
+            .Any(leaf => leaf.Value != "{}" && leaf.Key.Equals(path, StringComparison.OrdinalIgnoreCase));
+    }
+
+    /// <param name="Sorts">A pattern for <see cref="ObjectName.Sort"/>.</param>
+    /// <param name="Paths">A pattern for the path. The empty path stands for the existence of the object.</param>
+    private sealed record Entry(string Sorts, string Paths, string Reason)
+    {
+        private readonly Regex _pattern = new($"^({Sorts}) ({Paths})$");
+
+        /// <summary>Narrows the entry to some differences.</summary>
+        public Func<SnapshotDifference, StepRecord, bool> When { get; init; } = (_, _) => true;
+
+        public bool Matches(SnapshotDifference difference, StepRecord step) =>
+            _pattern.IsMatch($"{ObjectName.Parse(difference.Name).Sort} {difference.Path}") && When(difference, step);
+    }
+}

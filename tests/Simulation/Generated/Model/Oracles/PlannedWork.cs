@@ -1,0 +1,41 @@
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
+
+/// <summary>Reads a plan as its reviewer does: what will happen, and what will not.</summary>
+internal static class PlannedWork
+{
+    /// <summary>The blocks that the manual describes as ending without a user's action.</summary>
+    private static readonly string[] TemporaryBlocks =
+    [
+        "ParentChangePending",
+        "DependentDeletionPending",
+        "TenantDeletionPending",
+        "HandoverPending",
+        "FinalCheckpointPending",
+        "BeingDeleted",
+    ];
+
+    /// <summary>Returns the changes that are neither blocked nor denied.</summary>
+    public static IEnumerable<Change> Allowed(PlanPreview preview) =>
+        preview.Plan.Changes.Where(change => !IsBlocked(change) && !IsDenied(preview, change.Key));
+
+    /// <summary>Returns the changes that may happen, which includes the deletions that wait for a delay.</summary>
+    public static IEnumerable<Change> Possible(PlanPreview preview) =>
+        Allowed(preview).Concat(preview.Plan.Changes.Where(change => change.IsScheduled));
+
+    public static bool IsBlocked(Change change) =>
+        change.Blocked is { } blocked && !TemporaryBlocks.Contains(blocked.Code);
+
+    public static bool IsDenied(PlanPreview preview, ResourceKey key) =>
+        preview.Rejections.Any(rejection => StepRecord.Mentions(rejection, key));
+
+    /// <summary>Returns whether the plan says that the manifest of a resource is not applied.</summary>
+    public static bool IsRefused(StepRecord step, ResourceKey key) =>
+        new[] { step.Preview, step.IsImpaired ? step.PlanAtRest : null }
+            .OfType<PlanPreview>()
+            .Any(preview =>
+                IsDenied(preview, key) || preview.Plan.Changes.Any(change => change.Key == key && IsBlocked(change))
+            );
+}

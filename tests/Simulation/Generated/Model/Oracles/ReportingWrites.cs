@@ -1,0 +1,21 @@
+using System.Text.RegularExpressions;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
+
+/// <summary>The writes that only report something. No plan and no audit event lists them.</summary>
+internal static partial class ReportingWrites
+{
+    public static bool Contain(PlatformWrite write) => write.Verb == "status" || IsReport(write.Target);
+
+    /// <summary>Returns whether the object holds a report or the memory of a process, and no desired state.</summary>
+    public static bool IsReport(string name) => Report().IsMatch(name);
+
+    /// <summary>
+    /// Matches Kubernetes events, Leases, the status of the reconciler's own source, the history of the canary, and the
+    /// baseline for undeclared changes.
+    /// </summary>
+    [GeneratedRegex(
+        @"^kubernetes/(Event/|Lease/|ConfigMap/[^/]+/(gitopskafka-repository|.*\.sla-history|.*-baseline)$)"
+    )]
+    private static partial Regex Report();
+}

@@ -1,0 +1,69 @@
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
+
+/// <summary>The writes that a plan does not list one by one, each with the reason.</summary>
+internal static class UnplannedWrites
+{
+    /// <summary>The blocks that only the state of a server reveals.</summary>
+    private static readonly string?[] ServerBlocks =
+    [
+        "DriftReportOnly",
+        "PartitionsCannotDecrease",
+        "PasswordExists",
+        "PreservedConfigMasked",
+        "PreservedConfigMissing",
+        "ReplicationFactorFixed",
+        "SelfLockout",
+        "UndeclaredAcls",
+        "UndeclaredConfig",
+        "UnsupportedByProvider",
+    ];
+
+    /// <summary>Returns why the plan of a step need not list a write, or null if it must.</summary>
+    /// <param name="owners">The resources that declare or own the written object.</param>
+    public static string? Explain(StepRecord step, PlatformWrite write, HashSet<ResourceKey> owners)
+    {
+        var name = ObjectName.Parse(write.Target);
+        var changes = PlannedWork.Possible(step.Preview!).Where(change => owners.Contains(change.Key)).ToList();
+        if (BackgroundWrites.Explain(step, write) is { } reason)
+            return reason;
+        if (write.Verb != "delete" && step.Preview!.Plan.Outstanding.Any(work => owners.Contains(work.Key)))
+            return "The plan shows that an earlier change is outstanding.";
+        if (!name.IsKubernetes)
+            return write.Verb != "delete" && changes.Count > 0 && IsServerUnknown(step, name)
+                ? "The plan cannot query a server whose resource is not applied yet, or that is unavailable."
+                : null;
+        if (
+            write.Verb != "delete"
+            && step.Preview!.Plan.Changes.Any(change =>
+                change.Key == name.Resource && ServerBlocks.Contains(change.Blocked?.Code)
+            )
+        )
+            return "The worker applies a resource before it queries the server, so that the status can show the block.";
+        if (name.Resource is not null)
+            return
+                write.Verb == "update"
+                && step.Preview!.Plan.Changes.Any(change =>
+                    change.Key == name.Resource && change.Operation == ChangeOperation.Delete
+                )
+                ? "A deletion marks its resource and removes the finalizer."
+                : null;
+        if (changes.Exists(change => change.Operation == ChangeOperation.Delete))
+            return "The generated objects are deleted with their resource.";
+        if (name.Sort == "Secret" && changes.Exists(change => change.Key.Kind is "KafkaUser" or "KafkaMirror"))
+            return "A plan reads no Secrets, so it names only the change of the user or the mirror.";
+        return null;
+    }
+
+    /// <summary>Returns whether no ready resource connected the plan to a server.</summary>
+    private static bool IsServerUnknown(StepRecord step, ObjectName name)
+    {
+        var live = ResourceSet.Of(step.Before);
+        return !step
+            .Active.Keys.Where(key => step.Active.ServerOf(key) == $"{name.System}/{name.Scope}")
+            .All(key => live.ServerOf(key) == step.Active.ServerOf(key) && live[key].HasCondition("Ready"));
+    }
+}

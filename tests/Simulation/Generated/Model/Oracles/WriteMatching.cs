@@ -1,0 +1,102 @@
+using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
+
+/// <summary>Relates a write that a server recorded to the resources and the effects that can account for it.</summary>
+internal static class WriteMatching
+{
+    private const string Moves = "move |change replication factor|drain|rebalance|copy ";
+
+    /// <summary>For each operation, the words with which a plan or an event describes it. NAME is its object.</summary>
+    private static readonly Dictionary<string, string> Descriptions = new()
+    {
+        ["create-topic"] = "create topic NAME",
+        ["alter-topic"] = "set on topic NAME",
+        ["add-partitions"] = "add partitions to topic NAME",
+        ["delete-topic"] = "delete topic NAME",
+        ["reassign"] = Moves,
+        ["cancel-reassignments"] = Moves,
+        ["elect-leaders"] = $"{Moves}|restart ",
+        ["alter-settings"] = "reconfigure ",
+        ["add-voter"] = "add to the quorum",
+        ["remove-voter"] = "remove from the quorum",
+        ["unregister-broker"] = "remove broker|scale brokers",
+        ["raise-features"] = "finalize the upgrade",
+        ["set-password"] = "password (for|of) user",
+        ["remove-password"] = "revoke the (password|previous credential) of user|remove from user",
+        ["add-acls"] = "ACLs of user .*add ",
+        ["remove-acls"] = "ACLs of user .*remove |remove from user|revoke the previous credential",
+        ["set-quota"] = "set quotas of user|remove from user|revoke the previous credential",
+        ["create-connector"] = "create connector NAME",
+        ["configure-connector"] = "configure connector NAME",
+        ["set-connector-state"] = "set connector NAME|create connector NAME",
+        ["restart-connector"] = "restart .* connector NAME",
+        ["delete-connector"] = "delete connector NAME",
+        ["register-schema"] = "schema of subject NAME",
+        ["set-compatibility"] = "set compatibility of (the registry|subject NAME)",
+        ["delete-subject"] = "delete subject NAME",
+    };
+
+    /// <summary>Returns the first word of the request, such as <c>add-voter</c>.</summary>
+    public static string OperationOf(PlatformWrite write) => write.Detail.Split(' ')[0];
+
+    /// <summary>Returns the sort of a write, such as <c>update Service</c> or <c>add-voter</c>.</summary>
+    public static string CategoryOf(PlatformWrite write) =>
+        ObjectName.Parse(write.Target) is { IsKubernetes: true } name
+            ? $"{write.Verb} {name.Sort}"
+            : OperationOf(write);
+
+    /// <summary>Returns whether the one-line description of an effect accounts for a write to a server.</summary>
+    public static bool IsDescribedBy(PlatformWrite write, string effect)
+    {
+        // The manual counts a replication throttle as a part of the moves.
+        var pattern = write.Detail.Contains("replication.throttled", StringComparison.Ordinal)
+            ? Moves
+            : Descriptions.GetValueOrDefault(OperationOf(write));
+        var name = Regex.Escape(ObjectName.Parse(write.Target).Name) + @"(?![\w.-])";
+        return pattern is not null && Regex.IsMatch(effect, pattern.Replace("NAME", name, StringComparison.Ordinal));
+    }
+
+    /// <summary>Returns the resources that declare or own an object, before or after a step.</summary>
+    public static HashSet<ResourceKey> OwnersOf(StepRecord step, string target)
+    {
+        var name = ObjectName.Parse(target);
+        if (name.IsKubernetes)
+            return [.. OwnersInKubernetes(step.Before, target), .. OwnersInKubernetes(step.After, target)];
+        ResourceSet[] sets = [step.Active, step.PreviousActive, ResourceSet.Of(step.Before)];
+        // A change of a topic's replication factor throttles the brokers.
+        var throttling = step.Active.Keys.Where(key =>
+            name.Sort == "broker"
+            && key.Kind == "KafkaTopic"
+            && step.Active.ServerOf(step.Active.ParentOf(key)) == $"kafka/{name.Scope}"
+        );
+        return
+        [
+            .. throttling,
+            .. sets.SelectMany(set => set.Declaring(target)),
+            .. sets.SelectMany(set => set.Keys.Where(key => set.ServerOf(key) == $"{name.System}/{name.Scope}")),
+        ];
+    }
+
+    /// <summary>Returns the resources that own a Kubernetes object, directly or through other objects.</summary>
+    public static IEnumerable<ResourceKey> OwnersInKubernetes(PlatformSnapshot snapshot, string target)
+    {
+        var name = ObjectName.Parse(target);
+        if (name.Resource is { } resource)
+            return [resource];
+        var metadata = snapshot.Get(target).Field("metadata");
+        var owners = metadata
+            .Items("ownerReferences")
+            .Select(owner => $"kubernetes/{owner.Text("kind")}/{name.Scope}/{owner.Text("name")}")
+            .SelectMany(owner => OwnersInKubernetes(snapshot, owner));
+        // The Secret of a mirror is owned by the Connect cluster that mounts it.
+        if (name.Sort == "Secret" && name.Name.EndsWith("-mirror", StringComparison.Ordinal))
+            owners = owners.Append(ResourceKey.Of("KafkaMirror", name.Scope, name.Name[..^"-mirror".Length]));
+        // A PVC outlives its cluster, so it has only the label.
+        return metadata.Text("labels", "gitopskafka.io/cluster") is { } cluster
+            ? owners.Append(ResourceKey.Of("KafkaCluster", name.Scope, cluster))
+            : owners;
+    }
+}
