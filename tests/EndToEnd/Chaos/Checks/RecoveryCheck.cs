@@ -1,0 +1,34 @@
+using GitOpsKafka.Tests.EndToEnd.Chaos.Observation;
+
+namespace GitOpsKafka.Tests.EndToEnd.Chaos.Checks;
+
+/// <summary>
+/// Tracks which pods have been healthy since a fault ended. They need not be healthy at the same time, because a
+/// rolling restart may take the next node down immediately. Not thread-safe.
+/// </summary>
+internal sealed class RecoveryCheck(Observations observations, IReadOnlyList<int> voters, DateTimeOffset since)
+{
+    private readonly HashSet<string> _recovered = new(StringComparer.Ordinal);
+
+    /// <summary>Returns the pods that have not been healthy yet. Call it at least once per second.</summary>
+    public List<string> FindUnrecovered()
+    {
+        if (
+            observations.Partitions.FindLatestSince(since) is not { } partitions
+            || observations.Quorum.FindLatestSince(since) is not { } quorum
+            || observations.Pods.FindLatestSince(since) is not { } pods
+            || observations.RequiredPods.FindLatestSince(since) is not { } required
+        )
+            return ["Kafka or Kubernetes does not respond to the observer"];
+        _recovered.UnionWith(pods.Where(IsHealthy).Select(pod => pod.Name));
+        return [.. required.Except(_recovered).Select(pod => $"{pod} has not recovered")];
+
+        bool IsHealthy(PodState pod) =>
+            pod.IsReady
+            && (
+                pod.NodeId is not { } node
+                || !partitions.Any(partition => partition.IsOutOfSync(node))
+                    && (!voters.Contains(node) || quorum.Following.Contains(node))
+            );
+    }
+}

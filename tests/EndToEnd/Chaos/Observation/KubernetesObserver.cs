@@ -1,0 +1,115 @@
+using GitOpsKafka.Tests.EndToEnd.Chaos.Load;
+using GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
+using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using k8s;
+using k8s.Autorest;
+using k8s.Models;
+
+namespace GitOpsKafka.Tests.EndToEnd.Chaos.Observation;
+
+/// <summary>
+/// Polls the pods, the StatefulSets and the Secret of the load every second, and adds changes of the pods and of the
+/// cluster's status to the timeline. It polls because a watch would not notice that etcd was restored.
+/// </summary>
+internal sealed class KubernetesObserver : IAsyncDisposable
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    private static readonly TimeSpan PollTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly CancellationTokenSource _stop = new();
+    private readonly EmptyCluster _cluster;
+    private readonly Observations _observations;
+    private readonly Timeline _timeline;
+    private readonly Dictionary<string, string> _reported = new(StringComparer.Ordinal);
+    private readonly Task _polling;
+    private volatile ClientCredentials _credentials;
+
+    public KubernetesObserver(
+        EmptyCluster cluster,
+        ClientCredentials initialCredentials,
+        Observations observations,
+        Timeline timeline
+    )
+    {
+        (_cluster, _credentials, _observations, _timeline) = (cluster, initialCredentials, observations, timeline);
+        _polling = RunAsync();
+    }
+
+    /// <summary>The latest contents of the Secret. Like a mounted Secret, they outlast an API server outage.</summary>
+    public ClientCredentials Credentials => _credentials;
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stop.CancelAsync();
+        await _polling;
+        _stop.Dispose();
+    }
+
+    private async Task RunAsync()
+    {
+        for (; !_stop.IsCancellationRequested; await Task.Delay(Interval, CancellationToken.None))
+        {
+            using var timeout = new CancellationTokenSource(PollTimeout);
+            try
+            {
+                await PollAsync(timeout.Token);
+                Report("api", "the API server responds");
+            }
+            catch (Exception failure)
+                when (failure
+                        is HttpRequestException
+                            or HttpOperationException
+                            or IOException
+                            or OperationCanceledException
+                )
+            {
+                Report("api", $"a request failed with {failure.GetType().Name}");
+            }
+        }
+    }
+
+    private async Task PollAsync(CancellationToken cancellationToken)
+    {
+        var time = DateTimeOffset.UtcNow;
+        var kubernetes = _cluster.Kubernetes;
+        var pods = await kubernetes.CoreV1.ListPodForAllNamespacesAsync(cancellationToken: cancellationToken);
+        var sets = await kubernetes.AppsV1.ListStatefulSetForAllNamespacesAsync(cancellationToken: cancellationToken);
+        List<PodState> states = [.. pods.Items.Select(ToState)];
+        List<string> required =
+        [
+            .. from set in sets.Items
+            from ordinal in Enumerable.Range(0, set.Spec.Replicas ?? 1)
+            select $"{set.Name()}-{ordinal}",
+        ];
+        _observations.Pods.Add(time, states);
+        _observations.RequiredPods.Add(time, required);
+        var unready = required.Except(states.Where(pod => pod.IsReady).Select(pod => pod.Name)).ToList();
+        Report("pods", unready.Count == 0 ? $"all {required.Count} ready" : $"not ready: {string.Join(", ", unready)}");
+
+        _credentials = ClientCredentials.Of(
+            await kubernetes.CoreV1.ReadNamespacedSecretAsync(
+                DesiredPlatform.User,
+                DesiredPlatform.Namespace,
+                cancellationToken: cancellationToken
+            )
+        );
+        var ready = await _cluster
+            .FindReadyConditionAsync($"kafkacluster/{DesiredPlatform.Cluster}", DesiredPlatform.Namespace)
+            .WaitAsync(cancellationToken);
+        if (ready is not null)
+            Report("status", $"Ready={ready["status"]} {ready["reason"]}: {ready["message"]}");
+    }
+
+    private static PodState ToState(V1Pod pod) =>
+        new(pod.Name(), pod.Spec.NodeName, NamespacePods.IsReady(pod), pod.Spec.Containers[0].Image);
+
+    /// <summary>Adds a line to the timeline if it differs from the previous line of its category.</summary>
+    private void Report(string category, string text)
+    {
+        if (_reported.GetValueOrDefault(category) == text)
+            return;
+        _reported[category] = text;
+        _timeline.Add(category, text);
+    }
+}

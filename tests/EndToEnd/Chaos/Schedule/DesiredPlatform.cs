@@ -1,0 +1,120 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Tests.EndToEnd.Fixtures;
+
+namespace GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
+
+/// <summary>What one commit of a chaos run declares. Immutable.</summary>
+/// <param name="HasDedicatedControllers">
+/// False selects three combined nodes, which start sooner but cannot be scaled.
+/// </param>
+internal sealed record DesiredPlatform(bool HasDedicatedControllers)
+{
+    public const string Namespace = "streaming";
+
+    public const string Cluster = "orders";
+
+    /// <summary>The topic of the load. No commit deletes it.</summary>
+    public const string LoadTopic = "orders";
+
+    /// <summary>The KafkaUser of the load, and the name of its Secret.</summary>
+    public const string User = "checkout";
+
+    public const string OldVersion = "4.2.1";
+
+    public const string NewVersion = EmptyCluster.KafkaVersion;
+
+    public const int MinInSyncReplicas = 2;
+
+    public const string StaticSetting = "queued.max.requests";
+
+    public const string DynamicSetting = "log.cleaner.backoff.ms";
+
+    private const string NodeSettings = """
+        storage: {volumes: [{id: 0, size: 1Gi}]}, resources: {requests: {cpu: 50m, memory: 384Mi} }, jvm: {heap: 256Mi}
+        """;
+
+    public string Version { get; init; } = OldVersion;
+
+    /// <summary>Whether the upgrade needs an approval before its finalization, so that it can be reverted.</summary>
+    public bool IsFinalizationHeld { get; init; }
+
+    public int Brokers { get; init; } = 3;
+
+    public int StaticValue { get; init; } = 500;
+
+    public int DynamicValue { get; init; } = 15_000;
+
+    public int CaRotations { get; init; }
+
+    public int PasswordRotations { get; init; }
+
+    public ImmutableSortedDictionary<string, DesiredTopic> Topics { get; init; } =
+        ImmutableSortedDictionary
+            .Create<string, DesiredTopic>(StringComparer.Ordinal)
+            .Add(LoadTopic, new DesiredTopic(Partitions: 3, RetentionDays: 7));
+
+    /// <summary>The node IDs of the voters.</summary>
+    public IReadOnlyList<int> Voters => HasDedicatedControllers ? [1000, 1001, 1002] : [0, 1, 2];
+
+    /// <summary>The value of the user's rotation annotation, or null if no rotation was requested.</summary>
+    public string? PasswordRotation => PasswordRotations == 0 ? null : $"rotation-{PasswordRotations}";
+
+    public string ToYaml() => string.Join("\n---\n", [ClusterYaml(), UserYaml(), .. Topics.Select(TopicYaml)]) + "\n";
+
+    /// <summary>
+    /// Each machine is a rack, so it has one replica of each partition even if it runs two brokers. The load uses the
+    /// listener <c>login</c>, and the observer uses <c>open</c>.
+    /// </summary>
+    private string ClusterYaml() =>
+        $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaCluster
+            metadata:
+              name: {{Cluster}}
+              namespace: {{Namespace}}
+              {{(CaRotations == 0 ? "" : $"annotations: {{gitopskafka.io/rotate-ca: 'cluster:{CaRotations}'}}")}}
+            spec:
+              version: {{Version}}
+              {{(IsFinalizationHeld ? "upgrade: {finalize: Manual}" : "")}}
+              {{(HasDedicatedControllers ? $"controllers: {{replicas: 3, {NodeSettings} }}" : "")}}
+              brokers: {replicas: {{Brokers}}, {{NodeSettings}} }
+              rack: {topologyKey: topology.kubernetes.io/zone}
+              listeners:
+                - {name: open, port: 9094, type: nodeport}
+                - {name: login, port: 9095, type: nodeport, tls: true, authentication: {type: scram-sha-512} }
+              config:
+                default.replication.factor: 3
+                min.insync.replicas: {{MinInSyncReplicas}}
+                auto.create.topics.enable: false
+                offsets.topic.num.partitions: 3
+                transaction.state.log.num.partitions: 3
+                log.cleaner.dedupe.buffer.size: 16777216
+                {{StaticSetting}}: {{StaticValue}}
+                {{DynamicSetting}}: {{DynamicValue}}
+            """;
+
+    private string UserYaml() =>
+        $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaUser
+            metadata:
+              name: {{User}}
+              namespace: {{Namespace}}
+              {{(PasswordRotation is null ? "" : $"annotations: {{gitopskafka.io/rotate: {PasswordRotation}}}")}}
+            spec:
+              clusterRef: {name: {{Cluster}} }
+              authentication: {type: scram-sha-512, rotation: {gracePeriod: 1m} }
+            """;
+
+    private static string TopicYaml(KeyValuePair<string, DesiredTopic> topic) =>
+        $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaTopic
+            metadata: {name: {{topic.Key}}, namespace: {{Namespace}} }
+            spec:
+              clusterRef: {name: {{Cluster}} }
+              partitions: {{topic.Value.Partitions}}
+              replicationFactor: 3
+              config: {retention.ms: {{topic.Value.RetentionMs}} }
+            """;
+}
