@@ -27,7 +27,7 @@ internal sealed record Move(string Name, int Weight, Func<Chain, Dice, Chain?> A
         new("typo", 4, GitMoves.MakeTypo) { DependsOnKind = false },
         new("suspend", 4, IncidentMoves.Suspend) { DependsOnKind = false },
         new("kubectl-delete", 4, IncidentMoves.DeleteDeclared),
-        new("kubectl-delete-predecessor", 5, IncidentMoves.DeletePredecessor) { NeedsHistory = true },
+        new("kubectl-delete-predecessor", 5, IncidentMoves.DeletePredecessor),
         new("delete-namespace", 2, IncidentMoves.DeleteNamespace)
         {
             Scope = ChainScope.Simulator,
