@@ -78,7 +78,7 @@ internal sealed class ChaosDriver(
 
         await InjectAndHealAsync(fault, round);
         var healed = Faults[^1].Healed;
-        var check = new RecoveryCheck(observations, voters, healed);
+        var check = new RecoveryCheck(observations, voters, healed, minHealthyTime: TimeSpan.FromSeconds(3));
         var unrecovered = await WaitAsync("recovery", () => Task.FromResult(check.FindUnrecovered()), RecoveryLimit);
         if (unrecovered.Count == 0)
             Recoveries.Add((fault.Description, DateTimeOffset.UtcNow - healed));
@@ -114,7 +114,12 @@ internal sealed class ChaosDriver(
 
     /// <summary>Returns the replicas and voters that are down now.</summary>
     private List<string> FindMissing(IReadOnlyList<int> voters) =>
-        new RecoveryCheck(observations, voters, DateTimeOffset.UtcNow - TimeSpan.FromSeconds(5)).FindUnrecovered();
+        new RecoveryCheck(
+            observations,
+            voters,
+            DateTimeOffset.UtcNow - TimeSpan.FromSeconds(5),
+            TimeSpan.Zero
+        ).FindUnrecovered();
 
     /// <summary>Polls until there is no problem, and adds the problems to the timeline twice a minute.</summary>
     /// <returns>The problems that remain at the time limit.</returns>

@@ -37,6 +37,8 @@ internal sealed class ChaosRun
     public async Task RunAsync()
     {
         _timeline.Add("run", $"replay with: {_schedule.ReplayCommand}");
+        foreach (var round in _schedule.Rounds)
+            _timeline.Add("schedule", $"{round.CommitBefore.Subject}; {round.Fault}; {round.CommitDuring.Subject}");
         try
         {
             await _installation.InstallAsync(_schedule.Initial);
@@ -73,6 +75,7 @@ internal sealed class ChaosRun
         var violations = await _driver.RunAsync(_schedule);
         var deletions = PodDeletion.ReadAll(_cluster.Nodes.AuditLog);
         violations.AddRange(CheckDeletions(deletions));
+        violations.AddRange(kubernetes.FalseStatuses);
         // The other checks need a working platform, and their timeouts would hide the first failure.
         if (_driver.ConvergenceTime is null)
         {
@@ -99,7 +102,7 @@ internal sealed class ChaosRun
         List<MachineOutage> outages =
         [
             .. from injected in _driver.Faults
-            where injected.Fault.Kind == FaultKind.PowerLoss
+            where injected.Fault.Impact is { Node: not null, Pods.Count: > 0 }
             select new MachineOutage(injected.Fault.Impact.Node!, injected.From, injected.Until),
         ];
         var check = new SecondReplicaCheck(_observations, deletions, outages);

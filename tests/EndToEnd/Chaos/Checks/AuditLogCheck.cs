@@ -15,6 +15,9 @@ internal sealed class AuditLogCheck(
 {
     private static readonly string[] SpoolingRoles = ["reconciler", "worker"];
 
+    /// <summary>A worker may delete a terminating pod again, which is the same restart.</summary>
+    private static readonly TimeSpan MaxRepeatInterval = TimeSpan.FromSeconds(30);
+
     public async Task<List<string>> FindViolationsAsync(IReadOnlyList<PodDeletion> deletions) =>
         [.. await VerifyAsync(), .. await FindUnauditedAsync(deletions)];
 
@@ -53,16 +56,19 @@ internal sealed class AuditLogCheck(
             .ToList();
         await File.WriteAllLinesAsync(exportFile, events.Select(entry => entry.GetRawText()));
         return from deletion in deletions
-            where !events.Exists(entry => Announces(entry, deletion))
+            let previous = deletions.LastOrDefault(other =>
+                other.Pod == deletion.Pod && other.Time < deletion.Time - MaxRepeatInterval
+            )
+            where
+                !events
+                    .Where(entry => TimeOf(entry) > (previous?.Time ?? default) && TimeOf(entry) <= deletion.Time)
+                    .Any(entry => IsRestartOf(deletion.Pod, entry))
             select $"the audit log does not have {deletion}";
     }
 
-    /// <summary>The worker publishes a restart first, and deletes the pod later if its decision has expired.</summary>
-    private static bool Announces(JsonElement entry, PodDeletion deletion) =>
-        TimeOf(entry) <= deletion.Time
-        && TimeOf(entry) > deletion.Time - TimeSpan.FromMinutes(3)
-        && entry.GetProperty("data").TryGetProperty("step", out var step)
-        && step.GetString()!.StartsWith($"restart {deletion.Pod} ", StringComparison.Ordinal);
+    private static bool IsRestartOf(string pod, JsonElement entry) =>
+        entry.GetProperty("data").TryGetProperty("step", out var step)
+        && step.GetString()!.StartsWith($"restart {pod} ", StringComparison.Ordinal);
 
     private static DateTimeOffset TimeOf(JsonElement entry) => entry.GetProperty("time").GetDateTimeOffset();
 }

@@ -54,7 +54,7 @@ internal sealed class ConvergenceCheck(
             ),
             .. pods.Where(pod => !pod.IsReady).Select(pod => $"{pod.Name} is not ready"),
             .. from pod in pods
-            where pod.NodeId is not null && !pod.Image.EndsWith($":{desired.Version}", StringComparison.Ordinal)
+            where pod.NodeId is not null && !pod.Runs(desired.Version)
             select $"{pod.Name} runs {pod.Image}",
         ];
 

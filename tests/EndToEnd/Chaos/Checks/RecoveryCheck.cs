@@ -6,8 +6,17 @@ namespace GitOpsKafka.Tests.EndToEnd.Chaos.Checks;
 /// Tracks which pods have been healthy since a fault ended. They need not be healthy at the same time, because a
 /// rolling restart may take the next node down immediately. Not thread-safe.
 /// </summary>
-internal sealed class RecoveryCheck(Observations observations, IReadOnlyList<int> voters, DateTimeOffset since)
+/// <param name="minHealthyTime">
+/// How long a pod must stay healthy. A single sample can come from a broker that has not noticed the fault.
+/// </param>
+internal sealed class RecoveryCheck(
+    Observations observations,
+    IReadOnlyList<int> voters,
+    DateTimeOffset since,
+    TimeSpan minHealthyTime
+)
 {
+    private readonly Dictionary<string, DateTimeOffset> _healthySince = new(StringComparer.Ordinal);
     private readonly HashSet<string> _recovered = new(StringComparer.Ordinal);
 
     /// <summary>Returns the pods that have not been healthy yet. Call it at least once per second.</summary>
@@ -20,7 +29,16 @@ internal sealed class RecoveryCheck(Observations observations, IReadOnlyList<int
             || observations.RequiredPods.FindLatestSince(since) is not { } required
         )
             return ["Kafka or Kubernetes does not respond to the observer"];
-        _recovered.UnionWith(pods.Where(IsHealthy).Select(pod => pod.Name));
+        var now = DateTimeOffset.UtcNow;
+        foreach (var pod in pods)
+        {
+            if (IsHealthy(pod))
+                _healthySince.TryAdd(pod.Name, now);
+            else
+                _healthySince.Remove(pod.Name);
+        }
+
+        _recovered.UnionWith(_healthySince.Where(pod => now - pod.Value >= minHealthyTime).Select(pod => pod.Key));
         return [.. required.Except(_recovered).Select(pod => $"{pod} has not recovered")];
 
         bool IsHealthy(PodState pod) =>

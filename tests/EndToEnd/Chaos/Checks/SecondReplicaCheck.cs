@@ -65,7 +65,7 @@ internal sealed class SecondReplicaCheck(
             yield break;
         }
 
-        if (WasPoweredOff(node, time))
+        if (WasMachineDown(node, time))
             yield break;
         foreach (var partition in LastBefore(observations.Partitions.All, time) ?? [])
         {
@@ -95,11 +95,11 @@ internal sealed class SecondReplicaCheck(
     }
 
     private bool WasUnavailable(int node, DateTimeOffset time) =>
-        WasPoweredOff(node, time - DetectionTime) && WasPoweredOff(node, time)
+        WasMachineDown(node, time - DetectionTime) && WasMachineDown(node, time)
         || WasKnownDown(observations.Pods.All, node, time, pods => !pods.Any(pod => pod.NodeId == node && pod.IsReady));
 
-    /// <summary>Uses the faults, because Kafka and Kubernetes need many seconds to notice a power loss.</summary>
-    private bool WasPoweredOff(int node, DateTimeOffset time)
+    /// <summary>Uses the faults, because Kafka and Kubernetes need many seconds to notice a lost machine.</summary>
+    private bool WasMachineDown(int node, DateTimeOffset time)
     {
         var machine = LastBefore(observations.Pods.All, time)?.FirstOrDefault(pod => pod.NodeId == node)?.Machine;
         return outages.Any(outage => outage.Machine == machine && outage.From <= time && time <= outage.Until);

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Load;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
@@ -22,6 +24,7 @@ internal sealed class KubernetesObserver : IAsyncDisposable
     private readonly Observations _observations;
     private readonly Timeline _timeline;
     private readonly Dictionary<string, string> _reported = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, int> _falseStatuses = new(StringComparer.Ordinal);
     private readonly Task _polling;
     private volatile ClientCredentials _credentials;
 
@@ -38,6 +41,9 @@ internal sealed class KubernetesObserver : IAsyncDisposable
 
     /// <summary>The latest contents of the Secret. Like a mounted Secret, they outlast an API server outage.</summary>
     public ClientCredentials Credentials => _credentials;
+
+    /// <summary>The claims of the cluster's status that its pods contradicted.</summary>
+    public ICollection<string> FalseStatuses => _falseStatuses.Keys;
 
     public async ValueTask DisposeAsync()
     {
@@ -73,6 +79,10 @@ internal sealed class KubernetesObserver : IAsyncDisposable
     {
         var time = DateTimeOffset.UtcNow;
         var kubernetes = _cluster.Kubernetes;
+        // Read the cluster first. A pod that is still outdated afterward was also outdated when the status was read.
+        var live = await _cluster
+            .FindAsync($"kafkacluster/{DesiredPlatform.Cluster}", DesiredPlatform.Namespace)
+            .WaitAsync(cancellationToken);
         var pods = await kubernetes.CoreV1.ListPodForAllNamespacesAsync(cancellationToken: cancellationToken);
         var sets = await kubernetes.AppsV1.ListStatefulSetForAllNamespacesAsync(cancellationToken: cancellationToken);
         List<PodState> states = [.. pods.Items.Select(ToState)];
@@ -94,11 +104,24 @@ internal sealed class KubernetesObserver : IAsyncDisposable
                 cancellationToken: cancellationToken
             )
         );
-        var ready = await _cluster
-            .FindReadyConditionAsync($"kafkacluster/{DesiredPlatform.Cluster}", DesiredPlatform.Namespace)
-            .WaitAsync(cancellationToken);
-        if (ready is not null)
-            Report("status", $"Ready={ready["status"]} {ready["reason"]}: {ready["message"]}");
+        if (live is not null)
+            ObserveStatus(live, states);
+    }
+
+    private void ObserveStatus(JsonNode live, List<PodState> pods)
+    {
+        var status = live["status"];
+        if ((long?)status?["observedGeneration"] != (long?)live["metadata"]!["generation"])
+            return;
+        var ready = status!["conditions"]!.AsArray().Single(entry => (string?)entry!["type"] == "Ready")!;
+        Report("status", $"Ready={ready["status"]} {ready["reason"]}: {ready["message"]}");
+        var version = (string)live["spec"]!["version"]!;
+        var outdated = pods.Find(pod => pod.NodeId is not null && !pod.Runs(version));
+        if ((string?)ready["status"] == "True" && outdated is not null)
+            _falseStatuses.TryAdd(
+                $"the cluster was Ready with version {version} while {outdated.Name} ran {outdated.Image}",
+                0
+            );
     }
 
     private static PodState ToState(V1Pod pod) =>

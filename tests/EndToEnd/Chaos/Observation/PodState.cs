@@ -17,6 +17,8 @@ internal sealed record PodState(string Name, string? Machine, bool IsReady, stri
     /// <summary>The ID of the pod's node in the cluster of the load, or null for any other pod.</summary>
     public int? NodeId => NodeIdOf(Name);
 
+    public bool Runs(string version) => Image.EndsWith($":{version}", StringComparison.Ordinal);
+
     /// <inheritdoc cref="NodeId"/>
     public static int? NodeIdOf(string pod) =>
         OrdinalOf(pod, BrokerPrefix) ?? (FirstControllerId + OrdinalOf(pod, ControllerPrefix));
