@@ -150,11 +150,19 @@ internal sealed class Reflector(
         var isServed = error is not KubernetesApiException { Status: HttpStatusCode.NotFound };
         // An API server that just started returns 404 for every custom resource until it has loaded the CRDs, so the
         // snapshot is kept.
-        if (!isServed)
+        if (!isServed || IsOutage(error))
             _resourceVersion = null;
         LogFailure(error, isServed);
         return _backoff.NextDelay();
     }
+
+    /// <summary>
+    /// Returns whether the watch has also failed to resume, so that a list must follow. etcd may have been restored in
+    /// the meantime, and the API server would then accept the future resource version and send nothing. After an
+    /// ordinary restart, the resource version has usually expired anyway.
+    /// </summary>
+    private bool IsOutage(Exception error) =>
+        _backoff.Failures > 0 && error is not KubernetesApiException { Status: HttpStatusCode.TooManyRequests };
 
     private void LogFailure(Exception error, bool isServed)
     {

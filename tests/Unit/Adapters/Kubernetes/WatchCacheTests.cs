@@ -111,6 +111,32 @@ public sealed class WatchCacheTests : IDisposable
         Assert.Equal(version, _cache.Version);
     }
 
+    /// <summary>An API server accepts a watch from a future resource version, and sends nothing on it.</summary>
+    [Fact]
+    public void Cache_relists_after_an_outage_because_etcd_may_have_been_restored()
+    {
+        RunSteps(() => _api.Emit(WatchEventType.Added, Topic("bills", "90")));
+        _api.Failure = Unreachable;
+        RunSteps(() => _api.FailWatch(Unreachable));
+        AdvanceTime(TimeSpan.FromSeconds(5));
+
+        _api.Failure = null;
+        AdvanceTime(TimeSpan.FromSeconds(30));
+
+        Assert.Equal([Key("orders")], _cache.Snapshot.Keys);
+        Assert.Equal("1", _api.WatchedFrom[^1]);
+    }
+
+    [Fact]
+    public void Broken_connection_and_throttling_cause_no_relist()
+    {
+        _api.Failure = new KubernetesApiException(HttpStatusCode.TooManyRequests, "TooManyRequests", "try again");
+        RunSteps(() => _api.FailWatch(Unreachable));
+        AdvanceTime(TimeSpan.FromMinutes(1));
+
+        Assert.Equal(1, _api.ListCount);
+    }
+
     [Fact]
     public void Failures_never_empty_the_snapshot()
     {
@@ -130,10 +156,11 @@ public sealed class WatchCacheTests : IDisposable
         _api.Failure = Unreachable;
         RunSteps(() => _api.FailWatch(Unreachable));
         var startedAt = _time.GetUtcNow();
-        for (var watchCount = _api.WatchedFrom.Count; attempts.Count < 14; watchCount = _api.WatchedFrom.Count)
+        int CountRequests() => _api.WatchedFrom.Count + _api.ListCount;
+        for (var requests = CountRequests(); attempts.Count < 14; requests = CountRequests())
         {
             AdvanceTime(TimeSpan.FromMilliseconds(50));
-            if (_api.WatchedFrom.Count > watchCount)
+            if (CountRequests() > requests)
                 attempts.Add((_time.GetUtcNow() - startedAt).TotalSeconds);
         }
 
