@@ -27,7 +27,7 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
     private readonly SemaphoreSlim _readLock = new(1);
     private readonly CancellationTokenSource _closing = new();
     private readonly RevisionSequence _sequence;
-    private int _depth;
+    private readonly FetchDepth _depth;
     private LocalCopy? _copy;
     private volatile Revision? _lastRevision;
 
@@ -54,7 +54,7 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
         };
         _thread = new GitThread("git " + Key.Name, ReleaseCopy);
         _sequence = sequence;
-        _depth = _options.FetchDepth;
+        _depth = new FetchDepth(_options.FetchDepth);
     }
 
     /// <inheritdoc/>
@@ -236,20 +236,22 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
         using var span = Spans.StartChild("fetch");
         long MaxBytes() => Math.Min(_options.MaxFetchBytes, copy.MaxFetchBytes);
 
+        var maxBytes = MaxBytes();
+        var depth = _depth.For(maxBytes);
         // Older packs can be what fills the disk, so a second attempt also helps at depth 1.
-        var mayShrink = _url.Transport is not GitTransport.Local && _depth > 0 && (_depth > 1 || copy.HasPacks);
+        var mayShrink = _url.Transport is not GitTransport.Local && depth > 0 && (depth > 1 || copy.HasPacks);
         try
         {
-            return fetch.Run(copy, tip, _depth, MaxBytes());
+            return fetch.Run(copy, tip, depth, maxBytes);
         }
         catch (DesiredSourceException failure) when (failure.Reason == GitReason.RepositoryTooLarge && mayShrink)
         {
-            _logger.HistoryTooLarge(_url.Text);
+            _logger.HistoryTooLarge(_url.Text, maxBytes);
         }
 
-        _depth = 1;
+        _depth.RecordExceeded(maxBytes);
         copy.Discard();
-        return fetch.Run(copy, tip, _depth, MaxBytes());
+        return fetch.Run(copy, tip, depth: 1, MaxBytes());
     }
 
     private Revision FetchAndRead(LocalCopy copy, BranchTip tip, BranchFetch fetch, CancellationToken cancellationToken)

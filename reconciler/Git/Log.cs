@@ -40,9 +40,10 @@ internal static partial class Log
     [LoggerMessage(
         1020,
         LogLevel.Warning,
-        "{Repository}: the history exceeded the fetch limit; fetching only the newest commit from now on"
+        "{Repository}: the history exceeded the fetch limit of {MaxBytes} bytes, which is MaxFetchBytes or a quarter of "
+            + "the free disk space; fetching only the newest commit until that limit has doubled"
     )]
-    public static partial void HistoryTooLarge(this ILogger logger, string repository);
+    public static partial void HistoryTooLarge(this ILogger logger, string repository, long maxBytes);
 
     [LoggerMessage(1021, LogLevel.Warning, "{Repository}: ignored an entry of the allowed signers: {Problem}")]
     public static partial void SignerIgnored(this ILogger logger, string repository, string problem);

@@ -6,11 +6,12 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Backups.Format;
+using GitOpsKafka.Tests.Unit.Reconciler.Git;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary>Tests the spool and a backup on a disk that other files fill up.</summary>
+/// <summary>Tests the spool, the copy of a repository and a backup on a disk that other files fill up.</summary>
 public sealed class FullDiskTests
 {
     private const int DiskBytes = 256 * 1024;
@@ -81,6 +82,31 @@ public sealed class FullDiskTests
 
             Assert.Equal(BackupReasons.StorageFull, error.Reason);
             Assert.Equal(1000, (await backup.ReadOffsetsAsync(1, "orders")).Count);
+        });
+
+    /// <summary>The history names the commit that changed each resource, so the audit log depends on it.</summary>
+    [SkippableFact]
+    public Task Reconciler_fetches_the_history_again_once_a_full_disk_has_free_space() =>
+        RunOnSmallDiskAsync(async disk =>
+        {
+            Skip.If(TestDependencies.Current.GitSkipReason is not null, TestDependencies.Current.GitSkipReason);
+            await using var server = await GitServer.StartAsync(None);
+            var repository = await server.CreateRepositoryAsync("platform", None);
+            using var origin = new OriginRepository(repository.Path);
+            using var source = new GitSourceFixture(repository.GitUrl, options => options.CacheDirectory = disk);
+            origin.Commit("main", ("orders.yaml", "orders"));
+            await source.ReadAsync();
+            await File.WriteAllBytesAsync(Path.Combine(disk, "others"), new byte[new DriveInfo(disk).TotalFreeSpace]);
+            origin.Commit("main", ("invoices.yaml", "invoices"));
+            await source.AssertReadFailsAsync();
+
+            Free(disk);
+            origin.Commit("main", ("refunds.yaml", "refunds"));
+            var revision = await source.ReadAsync();
+
+            using var copy = new LibGit2Sharp.Repository(Directory.GetDirectories(disk, "*.git").Single());
+            var tip = new LibGit2Sharp.CommitFilter { IncludeReachableFrom = revision.Commit.Sha };
+            Assert.Equal(3, copy.Commits.QueryBy(tip).Count());
         });
 
     private static async Task RunOnSmallDiskAsync(Func<string, Task> test)
