@@ -53,7 +53,7 @@ internal sealed class CampaignRunner(string test, ITestOutputHelper output)
         return [.. Enumerable.Range(0, count).Select(index => all[(int)((long)index * all.Count / count)])];
     }
 
-    private static List<CampaignCase> PartOf(string part, IEnumerable<CampaignCase> cases)
+    public static List<T> PartOf<T>(string part, IEnumerable<T> cases)
     {
         var numbers = Array.ConvertAll(part.Split('/'), number => int.Parse(number, CultureInfo.InvariantCulture));
         var all = cases.ToList();

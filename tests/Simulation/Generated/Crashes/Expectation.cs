@@ -1,0 +1,83 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
+
+/// <summary>Judges the outcome of a run with a fault by the outcomes of runs without faults. Immutable.</summary>
+/// <param name="References">
+/// The outcomes that are right. There are several if a fault may hide a whole commit: each value must then equal that
+/// of one reference, and each count must lie between theirs.
+/// </param>
+/// <param name="Masks">The values that differ between two runs without faults.</param>
+internal sealed record Expectation(ImmutableArray<RunOutcome> References, ImmutableHashSet<(string, string)> Masks)
+{
+    /// <summary>Learns the masks from two runs that differ only in their seeds.</summary>
+    public static Expectation Learn(RunOutcome reference, RunOutcome otherSeed) =>
+        new(
+            [reference],
+            [
+                .. SnapshotComparison
+                    .Between(reference.Snapshot, otherSeed.Snapshot)
+                    .Select(difference => (difference.Name, difference.Path)),
+            ]
+        );
+
+    public Expectation Or(RunOutcome alternative) => this with { References = References.Add(alternative) };
+
+    public List<Failure> Judge(RunOutcome outcome) =>
+        [
+            // A change that waits for good, for example for a lost machine, has no outcome in the reference either.
+            .. outcome.Failures.ExceptBy(
+                References.SelectMany(reference => reference.Failures).Select(failure => failure.Cause),
+                failure => failure.Cause
+            ),
+            .. CompareStates(outcome),
+            .. CompareCounts(outcome),
+            .. CompareAvailability(outcome),
+        ];
+
+    private IEnumerable<Failure> CompareStates(RunOutcome outcome)
+    {
+        var differences = SnapshotComparison
+            .Between(References[0].Snapshot, outcome.Snapshot)
+            .Where(difference => !Masks.Contains((difference.Name, difference.Path)));
+        foreach (var alternative in References.Skip(1))
+        {
+            var others = SnapshotComparison.Between(alternative.Snapshot, outcome.Snapshot).ToLookup(d => d.Name);
+            differences = differences.Where(difference =>
+                others[difference.Name].Any(other => other.Path == difference.Path || other.Path.Length == 0)
+            );
+        }
+
+        return differences
+            .Where(difference => !LegitimateDifferences.Contains(difference))
+            .Select(difference => new Failure($"the final state differs in {difference.Category}", $"{difference}"));
+    }
+
+    private IEnumerable<Failure> CompareCounts(RunOutcome outcome)
+    {
+        var lifecycles = References.Append(outcome).SelectMany(run => run.Counts.Keys).Distinct();
+        foreach (var lifecycle in lifecycles.OrderBy(found => found.ToString(), StringComparer.Ordinal))
+        {
+            var expected = References.Select(reference => reference.Counts.GetValueOrDefault(lifecycle)).ToList();
+            var count = outcome.Counts.GetValueOrDefault(lifecycle);
+            if (count >= expected.Min() && count <= expected.Max())
+                continue;
+            yield return new Failure(
+                $"{(count > expected.Max() ? "more" : "fewer")} of {lifecycle.Verb} {ObjectName.Parse(lifecycle.Name).Sort}",
+                $"{lifecycle.Name}: {count} instead of {string.Join(" or ", expected.Distinct())}"
+            );
+        }
+    }
+
+    private IEnumerable<Failure> CompareAvailability(RunOutcome outcome)
+    {
+        var expected = References.Max(reference => reference.UnavailableWrites);
+        if (outcome.UnavailableWrites > expected)
+            yield return new Failure(
+                "a partition fell below min.insync.replicas",
+                $"{outcome.UnavailableWrites} times instead of {expected}"
+            );
+    }
+}

@@ -1,0 +1,119 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Time;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
+
+/// <summary>
+/// A broker that has fallen behind the metadata log. It reports the topics, users, quotas and features of an earlier
+/// moment, while writes reach the controller. The product sends these reads to any broker.
+/// </summary>
+internal sealed class LaggingBroker(VirtualClock clock)
+{
+    /// <summary>How long the broker responds, counted from the first outdated response.</summary>
+    private static readonly TimeSpan Duration = TimeSpan.FromSeconds(20);
+
+    private (ResourceKey Key, IKafkaAdmin Admin)? _lastWritten;
+    private Metadata? _metadata;
+    private bool _isServing;
+
+    /// <summary>The end of the outdated responses; null before the first one.</summary>
+    public TimeSpan? Until { get; private set; }
+
+    /// <summary>Returns whether a write changes the metadata that this broker reports.</summary>
+    public static bool CanMiss(ProcessWrite write) =>
+        write.Channel == WriteChannel.Kafka
+        && write.Operation
+            is not (
+                "alter-settings"
+                or "reload"
+                or "elect-leaders"
+                or "add-voter"
+                or "remove-voter"
+                or "unregister-broker"
+            );
+
+    public void NoteWriteTo(ResourceKey cluster, IKafkaAdmin admin) => _lastWritten = (cluster, admin);
+
+    /// <summary>Stops following the metadata log of the cluster that is about to receive a write.</summary>
+    public async Task FallBehindAsync()
+    {
+        var (cluster, admin) = _lastWritten!.Value;
+        _metadata = new Metadata(
+            cluster,
+            await admin.ListTopicsAsync(CancellationToken.None),
+            await admin.ListUsersAsync(null, CancellationToken.None),
+            await admin.DescribeQuotasAsync(CancellationToken.None),
+            await admin.DescribeFeaturesAsync(CancellationToken.None)
+        );
+    }
+
+    /// <summary>Sends the next reads of both processes to this broker.</summary>
+    public void Serve() => _isServing = true;
+
+    public IKafkaAdmin Route(ResourceKey cluster, IKafkaAdmin current) =>
+        _isServing && _metadata?.Cluster == cluster && (Until is null || clock.Elapsed < Until)
+            ? new Admin(current, _metadata, () => Until ??= clock.Elapsed + Duration)
+            : current;
+
+    private sealed record Metadata(
+        ResourceKey Cluster,
+        TopicListing Topics,
+        UserListing Users,
+        ImmutableDictionary<QuotaEntity, QuotaLimits> Quotas,
+        FeaturesView Features
+    );
+
+    private sealed class Admin(IKafkaAdmin current, Metadata old, Action onResponse) : DelegatingKafkaAdmin
+    {
+        public override async Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
+            IReadOnlyCollection<string>? names,
+            CancellationToken cancellationToken
+        )
+        {
+            if (names is null)
+                return await RespondAsync(old.Topics.Topics);
+            // The list of all topics omits the internal ones, so their metadata stays current.
+            var listed = (await current.ListTopicsAsync(cancellationToken)).Topics;
+            var internalTopics = (await current.DescribeTopicsAsync(names, cancellationToken)).RemoveRange(listed.Keys);
+            return await RespondAsync(
+                internalTopics.SetItems(old.Topics.Topics.Where(topic => names.Contains(topic.Key)))
+            );
+        }
+
+        public override Task<TopicListing> ListTopicsAsync(CancellationToken cancellationToken) =>
+            RespondAsync(old.Topics);
+
+        public override Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
+            string? name,
+            CancellationToken cancellationToken
+        ) => RespondAsync(UsersNamed(name));
+
+        public override Task<UserListing> ListUsersAsync(string? name, CancellationToken cancellationToken) =>
+            RespondAsync(old.Users with { Users = UsersNamed(name) });
+
+        public override Task<ImmutableDictionary<QuotaEntity, QuotaLimits>> DescribeQuotasAsync(
+            CancellationToken cancellationToken
+        ) => RespondAsync(old.Quotas);
+
+        public override Task<FeaturesView> DescribeFeaturesAsync(CancellationToken cancellationToken) =>
+            RespondAsync(old.Features);
+
+        protected override Task<T> CallAsync<T>(
+            KafkaCall call,
+            Func<IKafkaAdmin, Task<T>> invoke,
+            CancellationToken cancellationToken
+        ) => invoke(current);
+
+        private ImmutableSortedDictionary<string, UserView> UsersNamed(string? name) =>
+            old.Users.Users.RemoveRange(old.Users.Users.Keys.Where(user => name is not null && user != name));
+
+        private Task<T> RespondAsync<T>(T response)
+        {
+            onResponse();
+            return Task.FromResult(response);
+        }
+    }
+}

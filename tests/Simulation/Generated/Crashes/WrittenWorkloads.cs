@@ -1,0 +1,76 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
+
+/// <summary>
+/// The workloads that no generated history expresses, because an annotation starts them or a timer continues them. Also
+/// the workload of the default run, which cannot afford to choose among the generated ones.
+/// </summary>
+internal static class WrittenWorkloads
+{
+    private static readonly ResourceKey Cluster = ResourceKey.Of(KafkaCluster.KindName, "streaming", "orders");
+    private static readonly ResourceKey Topic = ResourceKey.Of(KafkaTopic.KindName, "streaming", "orders.v1");
+    private static readonly ResourceKey User = ResourceKey.Of(KafkaUser.KindName, "streaming", "checkout");
+
+    private static readonly ManifestSet SingleNode = Baselines.Get("single-node").Manifests;
+    private static readonly ManifestSet Secured = Baselines.Get("secured").Manifests;
+
+    public static Workload TopicRecreation { get; } =
+        Create("topic-recreation", minutes: 0, SingleNode, SingleNode.Without(Topic), SingleNode);
+
+    public static IEnumerable<Workload> All()
+    {
+        yield return TopicRecreation;
+
+        var delayed = Patch(SingleNode, Cluster, """{"spec": {"deletionDelay": "5m"}}""");
+        yield return Create("delayed-deletion", minutes: 5, delayed, delayed.Without(Topic), delayed);
+
+        var brokers = Baselines.Get("three-brokers").Manifests;
+        var drained = Annotate(brokers, Cluster, MetadataKeys.Rebalance, "drain=2");
+        yield return Create("drain", minutes: 0, brokers, drained);
+
+        foreach (var ca in new[] { "cluster", "clients" })
+        {
+            var rotated = Annotate(Secured, Cluster, MetadataKeys.RotateCa, ca);
+            yield return Create($"{ca}-ca-rotation", minutes: 10, Secured, rotated);
+        }
+
+        foreach (var type in new[] { "scram-sha-512", "mtls" })
+        {
+            var user = Patch(Secured, User, $$"""{"spec": {"authentication": {"type": "{{type}}"} } }""");
+            yield return Create($"{type}-rotation", minutes: 0, user, Rotate(user));
+            var graceful = Patch(user, User, """{"spec": {"authentication": {"rotation": {"gracePeriod": "5m"}}}}""");
+            yield return Create($"graceful-{type}-rotation", minutes: 5, graceful, Rotate(graceful));
+        }
+    }
+
+    private static Workload Create(string name, int minutes, params ManifestSet[] commits)
+    {
+        var history = new GeneratedHistory(name, "", [.. commits.Select(set => new HistoryStep(name, set.ToFiles()))]);
+        return Workload.Of(history, step: 1) with
+        {
+            Name = name,
+            Prerequisites = Prerequisites.For(history.Steps),
+            Duration = TimeSpan.FromMinutes(minutes),
+        };
+    }
+
+    private static ManifestSet Rotate(ManifestSet set) => Annotate(set, User, MetadataKeys.Rotate, "first");
+
+    private static ManifestSet Annotate(ManifestSet set, ResourceKey key, string name, string value) =>
+        Patch(set, key, $$"""{"metadata": {"annotations": {"{{name}}": "{{value}}"} } }""");
+
+    private static ManifestSet Patch(ManifestSet set, ResourceKey key, string mergePatch)
+    {
+        var manifest = set.Get(key);
+        JsonMergePatch.Apply(manifest, JsonNode.Parse(mergePatch)!.AsObject());
+        return set.With(manifest);
+    }
+}
