@@ -18,6 +18,7 @@ public sealed class WatchCaches
     private readonly ChangeSignal _workloadChanges;
     private readonly DeletionTracker _deletions = new();
     private readonly ImmutableArray<WatchCache> _caches;
+    private volatile LastObservation? _last;
 
     /// <param name="namespace">The namespaces to watch, separated by commas; null for all namespaces.</param>
     public WatchCaches(IKubernetesApi api, string? @namespace, TimeProvider time, Random random, ILoggerFactory loggers)
@@ -105,10 +106,19 @@ public sealed class WatchCaches
     /// <summary>
     /// Returns the cached objects by type. A type that is not synced is omitted, so that it does not look empty.
     /// </summary>
-    public ImmutableDictionary<ResourceType, ImmutableDictionary<ObjectKey, KubeObject>> Observe() =>
-        _caches
-            .Where(cache => cache.IsSynced)
-            .ToImmutableDictionary(cache => cache.Scope.Type, cache => cache.Snapshot);
+    public ImmutableDictionary<ResourceType, ImmutableDictionary<ObjectKey, KubeObject>> Observe()
+    {
+        // Every loop calls this method in each pass, and most passes find no change.
+        var snapshots = _caches.Select(cache => cache.IsSynced ? cache.Snapshot : null).ToArray();
+        if (_last is { } last && last.Snapshots.SequenceEqual(snapshots))
+            return last.Objects;
+        var objects = _caches
+            .Zip(snapshots)
+            .Where(entry => entry.Second is not null)
+            .ToImmutableDictionary(entry => entry.First.Scope.Type, entry => entry.Second!);
+        _last = new LastObservation(snapshots, objects);
+        return objects;
+    }
 
     /// <summary>
     /// Returns the resources and generated cluster objects that were deleted and have not been recreated, each with its
@@ -122,4 +132,9 @@ public sealed class WatchCaches
             cancellationToken,
             [.. _caches.Select<WatchCache, Func<CancellationToken, Task>>(cache => cache.RunAsync)]
         );
+
+    private sealed record LastObservation(
+        ImmutableDictionary<ObjectKey, KubeObject>?[] Snapshots,
+        ImmutableDictionary<ResourceType, ImmutableDictionary<ObjectKey, KubeObject>> Objects
+    );
 }

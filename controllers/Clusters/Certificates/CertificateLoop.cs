@@ -50,7 +50,7 @@ internal sealed class CertificateLoop(
         var clusters = ReadableClusters
             .Of(observed)
             .Where(cluster => !cluster.IsTerminating)
-            .Select(cluster => ResourceJson.Read<KafkaCluster>(cluster.Json))
+            .Select(ReadableClusters.Read)
             .ToList();
         // Stop reporting on a cluster that no longer uses TLS, because the expiry of its certificates does not matter.
         reporter.RetainOnly(

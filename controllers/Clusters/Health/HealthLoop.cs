@@ -60,7 +60,7 @@ internal sealed class HealthLoop(
 
     private async Task CheckAsync(KubeObject live, ObservedState observed, CancellationToken cancellationToken)
     {
-        var cluster = ResourceJson.Read<KafkaCluster>(live.Json);
+        var cluster = ReadableClusters.Read(live);
         var nodes = ClusterNodes.Of(cluster, observed);
         var view = nodes.Roles[^1].Ready == 0 ? null : await QueryHealthAsync(cluster, cancellationToken);
         if (view is not null)

@@ -55,7 +55,7 @@ internal sealed class HealthReporter(
 
     private IReadOnlyList<Condition> PreviousConditions(KubeObject live)
     {
-        var liveConditions = ResourceJson.Read<KafkaCluster>(live.Json).Status?.Conditions ?? [];
+        var liveConditions = ReadableClusters.Read(live).Status?.Conditions ?? [];
         return
         [
             .. Conditions.Next(

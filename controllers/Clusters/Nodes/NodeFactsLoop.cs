@@ -37,7 +37,7 @@ internal sealed class NodeFactsLoop(
         CancellationToken cancellationToken
     )
     {
-        var kafkaCluster = ResourceJson.Read<KafkaCluster>(cluster.Json);
+        var kafkaCluster = ReadableClusters.Read(cluster);
         var missing = MissingPodAnnotations.Of(kafkaCluster, observed).ToList();
         // Update the certificates first. The kubelet refreshes mounted Secrets when the pod changes, so the node starts
         // with a certificate that includes its addresses.

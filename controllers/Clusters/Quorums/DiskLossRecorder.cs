@@ -47,7 +47,7 @@ internal sealed class DiskLossRecorder(
         CancellationToken cancellationToken
     )
     {
-        var cluster = ResourceJson.Read<KafkaCluster>(live.Json);
+        var cluster = ReadableClusters.Read(live);
         var known = _clusters.GetOrAdd(live.Uid, _ => new KnownDisks());
         var disks = NodeDisk.Of(cluster, observed, quorum).ToList();
         foreach (var removed in known.Ids.Keys.Except(disks.Select(disk => (disk.Pod, disk.Pvc))).ToList())

@@ -64,10 +64,10 @@ internal sealed class QuorumLoop(
         live.At("status", "voters") is null || ObservedReleases.AreIncomplete(live, NodesOf(live, observed));
 
     private static ClusterNodes NodesOf(KubeObject live, ObservedState observed) =>
-        ClusterNodes.Of(ResourceJson.Read<KafkaCluster>(live.Json), observed);
+        ClusterNodes.Of(ReadableClusters.Read(live), observed);
 
     private static bool CanQueryQuorum(KubeObject live, ObservedState observed) =>
-        ResourceJson.Read<KafkaCluster>(live.Json) is { Spec.Zookeeper: null } cluster
+        ReadableClusters.Read(live) is { Spec.Zookeeper: null } cluster
         && ClusterNodes.Of(cluster, observed).Roles[^1].Ready > 0;
 
     /// <summary>
@@ -81,7 +81,7 @@ internal sealed class QuorumLoop(
         {
             if (
                 (await kafka.For(key).DescribeClusterAsync(cancellationToken)).ClusterId
-                != KnownClusterId.Of(ResourceJson.Read<KafkaCluster>(cluster.Json), cluster.Uid, observed)
+                != KnownClusterId.Of(ReadableClusters.Read(cluster), cluster.Uid, observed)
             )
                 return;
             metadataCache.Set(

@@ -31,7 +31,7 @@ internal sealed class MetadataFactsCache
     {
         if (!_facts.TryGetValue(cluster.Uid, out var facts))
             return null;
-        if (!facts.IsReportedIn(ResourceJson.Read<KafkaCluster>(cluster.Json).Status))
+        if (!facts.IsReportedIn(ReadableClusters.Read(cluster).Status))
             return facts;
         _facts.TryRemove(KeyValuePair.Create(cluster.Uid, facts));
         return null;

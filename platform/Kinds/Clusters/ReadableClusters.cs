@@ -12,16 +12,22 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
 public static class ReadableClusters
 {
     // A live object is immutable, so each one is parsed only once.
-    private static readonly ConditionalWeakTable<KubeObject, StrongBox<bool>> Cache = [];
+    private static readonly ConditionalWeakTable<KubeObject, StrongBox<KafkaCluster?>> Cache = [];
 
     /// <exception cref="InvalidOperationException">KafkaClusters were not observed.</exception>
     public static IEnumerable<KubeObject> Of(ObservedState observed) =>
         observed.OfType(ResourceKinds.Clusters).Values.Where(Contains);
 
-    public static bool Contains(KubeObject cluster) =>
+    public static bool Contains(KubeObject cluster) => TryRead(cluster) is not null;
+
+    /// <summary>Returns the same instance for each call with the same live object.</summary>
+    /// <exception cref="System.Text.Json.JsonException">The cluster does not match its schema.</exception>
+    public static KafkaCluster Read(KubeObject live) => TryRead(live) ?? ResourceJson.Read<KafkaCluster>(live.Json);
+
+    private static KafkaCluster? TryRead(KubeObject cluster) =>
         Cache
-            .GetValue(cluster, static live => new StrongBox<bool>(
-                ResourceJson.TryRead<KafkaCluster>(live.Json) is not null
+            .GetValue(cluster, static live => new StrongBox<KafkaCluster?>(
+                ResourceJson.TryRead<KafkaCluster>(live.Json)
             ))
             .Value;
 }

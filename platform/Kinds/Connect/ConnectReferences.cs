@@ -35,9 +35,7 @@ public static class ConnectReferences
         return missing is not null
             ? null
             : new ConnectDependencies(
-                found.GetValueOrDefault(KafkaCluster.KindName) is { } cluster
-                    ? ResourceJson.Read<KafkaCluster>(cluster.Json)
-                    : null,
+                found.GetValueOrDefault(KafkaCluster.KindName) is { } cluster ? ReadableClusters.Read(cluster) : null,
                 found.GetValueOrDefault(KafkaUser.KindName) is { } user
                     ? ResourceJson.Read<KafkaUser>(user.Json)
                     : null,

@@ -21,18 +21,18 @@ internal sealed record ClusterObjects(
     /// <param name="changesSpec">Whether a new spec is about to be stored, so that no removal waits.</param>
     public static ClusterObjects Of(KafkaCluster cluster, string uid, ObservedState observed, bool changesSpec = false)
     {
-        var desired = ClusterRenderer.Render(
+        var rendered = RenderedCluster.Of(
             cluster,
             uid,
             observed.Find(ResourceKinds.ObjectOf(cluster.Key))?.At("status", "metadataVersion")?.GetString()
         );
-        desired = ExporterDelivery.Add(desired, cluster.Spec.Metrics, observed);
+        var desired = ExporterDelivery.Add(rendered.Objects, cluster.Spec.Metrics, observed);
         return new ClusterObjects(
             [
                 .. desired
                     .Select(child => EvictionHold.KeepHold(child, observed))
                     .Select(child => VolumeExpansion.KeepTemplatesWhileFailing(child, observed))
-                    .Select(child => ChildDifference.Of(child, observed, cluster.Spec.DriftDetection))
+                    .Select(child => rendered.Compare(child, observed))
                     .Where(child => child.MustApply && !LacksOnlyVolumeReport(child))
                     .Where(child => changesSpec || !MissedRemovals.CanWait(child, cluster, observed)),
             ],

@@ -40,7 +40,7 @@ public static class ClusterStatus
         SlaStatus? sla = null
     )
     {
-        var cluster = ResourceJson.Read<KafkaCluster>(live.Json);
+        var cluster = ReadableClusters.Read(live);
         var identity = new ClusterIdentity(cluster, live.Uid);
         var nodes = ClusterNodes.Of(cluster, observed);
         var brokers = nodes.Roles[^1];
@@ -125,7 +125,7 @@ public static class ClusterStatus
             teardown.Stage == TeardownStage.Held
                 ? new Health.Stalled("DeletionProtected", teardown.Description)
                 : new Health.Retrying("Deleting", teardown.Description);
-        var previous = ResourceJson.Read<KafkaCluster>(live.Json).Status?.Conditions ?? [];
+        var previous = ReadableClusters.Read(live).Status?.Conditions ?? [];
         return Of(live, observed, work: null, now) with
         {
             Conditions = Conditions.Next(previous, health, live.Generation, now),
@@ -138,7 +138,7 @@ public static class ClusterStatus
     /// </summary>
     public static bool IsDone(KubeObject live, ObservedState observed)
     {
-        var cluster = ResourceJson.Read<KafkaCluster>(live.Json);
+        var cluster = ReadableClusters.Read(live);
         return live.Annotation(MetadataKeys.Scaling) is null
             && RebalancePlanning.RequestOf(live) is null
             && ClusterNodes.Of(cluster, observed).IsSettled
@@ -153,7 +153,7 @@ public static class ClusterStatus
     /// </summary>
     public static bool NeedsClusterIdLookup(KubeObject live, ObservedState observed)
     {
-        var cluster = ResourceJson.Read<KafkaCluster>(live.Json);
+        var cluster = ReadableClusters.Read(live);
         return cluster.Spec.Zookeeper is not null
             && string.IsNullOrEmpty(cluster.Status?.ClusterId)
             && ClusterNodes.Of(cluster, observed).Roles[^1].Ready > 0;
