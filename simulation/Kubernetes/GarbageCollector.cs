@@ -38,6 +38,8 @@ internal sealed class GarbageCollector(ObjectStore store, ObjectWriter writer, T
     /// <summary>Collects until no garbage is left, because a deleted object may itself have been an owner.</summary>
     private void Collect()
     {
+        if (!store.TakeGarbageHint())
+            return;
         foreach (var owner in OwnersToOrphan())
             OrphanDependents(owner);
         while (Orphans() is { Length: > 0 } orphans)

@@ -20,6 +20,7 @@ internal sealed class ObjectStore(int historyLimit)
     private readonly HashSet<string> _uids = new(StringComparer.Ordinal);
     private ImmutableArray<Action<ObjectChange>> _observers = [];
     private long _version = 1;
+    private bool _mayHaveGarbage;
 
     public StoredObject? Find(ObjectKey key)
     {
@@ -37,8 +38,18 @@ internal sealed class ObjectStore(int historyLimit)
     }
 
     /// <summary>Returns the objects whose owners have all been deleted, ordered by type and key.</summary>
-    public ImmutableArray<KubeObject> Orphans() =>
-        FindAll(item => Owners.Of(item) is { Count: > 0 } owners && !owners.Exists(_uids.Contains));
+    public ImmutableArray<KubeObject> Orphans() => FindAll(IsOrphan);
+
+    /// <summary>Returns whether a change since the last call may have left work for the garbage collector.</summary>
+    public bool TakeGarbageHint()
+    {
+        lock (_lock)
+        {
+            var hint = _mayHaveGarbage;
+            _mayHaveGarbage = false;
+            return hint;
+        }
+    }
 
     /// <summary>Returns the objects that match the predicate, ordered by type and key.</summary>
     public ImmutableArray<KubeObject> FindAll(Func<KubeObject, bool> predicate)
@@ -136,9 +147,14 @@ internal sealed class ObjectStore(int historyLimit)
         if (store.History.Count > historyLimit)
             store.Trim(1, store.History[0].Version);
         _ = change.Type == WatchEventType.Deleted ? _uids.Remove(change.Object.Uid) : _uids.Add(change.Object.Uid);
+        _mayHaveGarbage |=
+            change.Type == WatchEventType.Deleted || change.Object.IsTerminating || IsOrphan(change.Object);
         foreach (var observer in _observers)
             observer(change);
     }
+
+    private bool IsOrphan(KubeObject item) =>
+        Owners.Of(item) is { Count: > 0 } owners && !owners.Exists(_uids.Contains);
 
     private static WatchEventType TypeOf(KubeObject? before, ObjectDraft? draft) =>
         draft is null ? WatchEventType.Deleted

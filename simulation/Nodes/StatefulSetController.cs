@@ -158,25 +158,24 @@ internal sealed class StatefulSetController(SimulatedKubernetes api)
             && ready == updated;
         if (isRolloutComplete)
             current = revision;
+        var status = new JsonObject
+        {
+            ["observedGeneration"] = statefulSet.Generation,
+            ["replicas"] = pods.Length,
+            ["availableReplicas"] = ready,
+            ["currentRevision"] = current,
+            ["updateRevision"] = revision,
+            ["collisionCount"] = 0,
+        };
+        PutCount(status, "readyReplicas", ready);
+        PutCount(status, "currentReplicas", CountAtRevision(pods, current));
+        PutCount(status, "updatedReplicas", updated);
+        if (statefulSet.At("status") is { } reported && JsonNode.DeepEquals(JsonObject.Create(reported), status))
+            return;
         ConcurrentDeletion.Ignore(() =>
             api.Verbs.Update(statefulSet.Key, ControllerRequest with { Subresource = "status" }, json =>
-            {
-                var status = new JsonObject
-                {
-                    ["observedGeneration"] = statefulSet.Generation,
-                    ["replicas"] = pods.Length,
-                    ["availableReplicas"] = ready,
-                };
-                (status["currentRevision"], status["updateRevision"], status["collisionCount"]) = (
-                    current,
-                    revision,
-                    0
-                );
-                PutCount(status, "readyReplicas", ready);
-                PutCount(status, "currentReplicas", CountAtRevision(pods, current));
-                PutCount(status, "updatedReplicas", updated);
-                json["status"] = status;
-            })
+                json["status"] = status.DeepClone()
+            )
         );
     }
 
