@@ -130,8 +130,8 @@ public sealed class SimulatedKafkaCluster
     }
 
     /// <summary>
-    /// Applies what has happened since the last request, and removes the stored records that the configuration no longer
-    /// retains.
+    /// Applies what has happened since the last request, and removes the stored records that the configuration no
+    /// longer retains.
     /// </summary>
     internal void Advance()
     {

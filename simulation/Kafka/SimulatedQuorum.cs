@@ -83,7 +83,7 @@ internal sealed class SimulatedQuorum(TimeSpan catchUpTime)
         _voters.Clear();
     }
 
-    /// <summary>Gives a node a new directory. It is an observer until its old one is replaced. Source: KIP-853.</summary>
+    /// <summary>Gives a node a new directory. It observes until the old one is replaced. Source: KIP-853.</summary>
     public void LoseDisk(int id) => _lostDisks[id] = (short)(_lostDisks.GetValueOrDefault(id) + 1);
 
     public void OnNodeChanged(KafkaNode node, bool isReady, DateTimeOffset now)

@@ -21,6 +21,9 @@ internal sealed class SimulatedTopic(
 
     public ImmutableSortedDictionary<string, string> Config { get; private set; } = config;
 
+    /// <summary>Whether MirrorMaker writes to the topic.</summary>
+    public bool IsMirrored { get; set; }
+
     public int ReplicationFactor => Partitions[0].View.Replicas.Length;
 
     public TopicView View => new(name, [.. Partitions.Select(partition => partition.View)], Config);

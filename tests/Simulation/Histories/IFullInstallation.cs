@@ -11,7 +11,7 @@ internal interface IFullInstallation
     /// <summary>Replaces the services that would use the network, and that are not among the ports.</summary>
     void ReplaceServices(IServiceCollection services);
 
-    /// <summary>Tracks the GitSource resources in place of the reconciler's loop, which fetches from their URLs.</summary>
+    /// <summary>Tracks the GitSources in place of the reconciler's loop, which would fetch their URLs.</summary>
     Task TrackSourcesAsync(IServiceProvider reconciler, CancellationToken cancellationToken);
 
     /// <summary>Receives each exception after which a process repeats a loop or a change.</summary>

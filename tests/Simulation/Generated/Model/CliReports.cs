@@ -67,7 +67,7 @@ internal static class CliReports
         }
     }
 
-    /// <summary>Returns each finding that makes the command exit with 1, as <c>KEY REASON: MESSAGE. REMEDY</c>.</summary>
+    /// <summary>Returns each finding that is not a note, as <c>KEY REASON: MESSAGE. REMEDY</c>.</summary>
     public static async Task<ImmutableArray<string>> FindProblemsAsync(IKubernetesApi kubernetes, TimeProvider time) =>
         [
             .. from finding in await new ResourceDiagnoser(kubernetes, time).DiagnoseAllAsync(

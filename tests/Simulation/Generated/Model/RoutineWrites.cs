@@ -1,14 +1,20 @@
+using System.Text.RegularExpressions;
+
 namespace GitOpsKafka.Tests.Simulation.Generated.Model;
 
 /// <summary>Identifies the writes that continue by design while a platform is at rest.</summary>
-internal static class RoutineWrites
+internal static partial class RoutineWrites
 {
-    /// <summary>The status of a backup shows each checkpoint, and the canary's results are saved periodically.</summary>
+    /// <summary>The status of a backup shows each checkpoint, and that of a mirror its last check.</summary>
     public static bool IsRoutine(this PlatformWrite write) =>
-        IsSlaHistory(write.Target)
-        || (write.Verb == "status" && write.Target.StartsWith("kubernetes/KafkaBackup/", StringComparison.Ordinal));
+        IsMeasurementStore(write.Target) || (write.Verb == "status" && MeasuredKind().IsMatch(write.Target));
 
-    public static bool IsSlaHistory(string objectName) =>
-        objectName.StartsWith("kubernetes/ConfigMap/", StringComparison.Ordinal)
-        && objectName.EndsWith(".sla-history", StringComparison.Ordinal);
+    /// <summary>Returns whether an object stores the results of a canary or the positions of a mirror.</summary>
+    public static bool IsMeasurementStore(string objectName) => MeasurementStore().IsMatch(objectName);
+
+    [GeneratedRegex("^kubernetes/Kafka(Backup|Mirror)/")]
+    private static partial Regex MeasuredKind();
+
+    [GeneratedRegex(@"^kubernetes/ConfigMap/.*\.(sla-history|mirror-ledger)$")]
+    private static partial Regex MeasurementStore();
 }

@@ -30,6 +30,9 @@ internal sealed class ActivityMonitor
         environment.Kubernetes.Store.Subscribe(OnChanged);
     }
 
+    /// <summary>When the certificates of running nodes were last replaced; null if that has not happened.</summary>
+    public TimeSpan? CertificatesChangedAt { get; private set; }
+
     /// <summary>Treats the present as active, and every status as new.</summary>
     public void Reset()
     {
@@ -78,9 +81,15 @@ internal sealed class ActivityMonitor
     private void OnChanged(ObjectChange change)
     {
         var live = change.Object;
+        if (
+            change.Type == WatchEventType.Modified
+            && live.Key.Type == ResourceType.Secrets
+            && live.Key.Name.EndsWith("-certs", StringComparison.Ordinal)
+        )
+            CertificatesChangedAt = _environment.Clock.Elapsed;
         var isProgress = IsOnlyStatus(change)
             ? _seenStatuses.Add((live.Key, ConditionsOf(live)))
-            : live.Key.Type != ResourceType.Events && !RoutineWrites.IsSlaHistory(ServerObjects.NameOf(live.Key));
+            : live.Key.Type != ResourceType.Events && !RoutineWrites.IsMeasurementStore(ServerObjects.NameOf(live.Key));
         if (isProgress)
             _lastActivity = _environment.Clock.Elapsed;
     }

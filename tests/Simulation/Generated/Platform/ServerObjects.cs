@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
@@ -14,6 +15,11 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Platform;
 /// </summary>
 internal static class ServerObjects
 {
+    private static readonly JsonSerializerOptions OmitNulls = new()
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    };
+
     public static string NameOf(ObjectKey key) => $"kubernetes/{key.Type.Kind}/{key.Namespace}/{key.Name}";
 
     /// <summary>Returns the name of the principal that has a quota, or else a name for the quota's entity.</summary>
@@ -104,7 +110,7 @@ internal static class ServerObjects
     }
 
     private static JsonElement Describe(SimulatedTopic topic) =>
-        ToJson(
+        JsonSerializer.SerializeToElement(
             new
             {
                 id = topic.Id,
@@ -113,8 +119,10 @@ internal static class ServerObjects
                 config = topic.Config,
                 replicas = topic.Partitions.Select(partition => partition.View.Replicas),
                 isr = topic.Partitions.Select(partition => partition.View.InSyncReplicas),
+                isMirrored = topic.IsMirrored ? true : (bool?)null,
                 records = topic.Partitions.Sum(partition => partition.Records.Count),
-            }
+            },
+            OmitNulls
         );
 
     private static JsonElement Describe(UserView user) =>

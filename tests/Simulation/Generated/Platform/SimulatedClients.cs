@@ -71,7 +71,7 @@ internal sealed class SimulatedClients(
         return new ExternalClusterGuard(cluster, resolver, admin);
     }
 
-    /// <summary>Checks that a request of an external service reaches the server at a host, and returns that host.</summary>
+    /// <summary>Returns the host if a request to an external service reaches it, and otherwise throws.</summary>
     private async Task<string> ReachAsync(ResourceKey service, string host, bool isWrite)
     {
         var live = environment.Kubernetes.Store.Find(ResourceKinds.ObjectOf(service))?.Object;

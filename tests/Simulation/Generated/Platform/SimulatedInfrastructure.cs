@@ -36,7 +36,7 @@ internal sealed partial class SimulatedInfrastructure
     private readonly SimulatedKubernetes _api;
     private readonly List<KubeObject> _prerequisites = [];
 
-    /// <summary>The namespaces that exist or are created again after their deletion, and those that stay deleted.</summary>
+    /// <summary>False for a namespace that was deleted and must not be created again yet.</summary>
     private readonly SortedDictionary<string, bool> _isNamespaceWanted = new(StringComparer.Ordinal);
 
     private int _loadBalancers;
@@ -169,7 +169,7 @@ internal sealed partial class SimulatedInfrastructure
             """
         );
 
-    /// <summary>Creates the ConfigMap for the status of the repository, and the StatefulSet that names the image.</summary>
+    /// <summary>Creates the ConfigMap for the repository's status, and the StatefulSet with the image.</summary>
     private void CreateInstallation()
     {
         CreateNamespace("gitopskafka");
@@ -184,7 +184,8 @@ internal sealed partial class SimulatedInfrastructure
             ResourceType.StatefulSets,
             """
             {"metadata": {"name": "gitopskafka-worker", "namespace": "gitopskafka"},
-             "spec": {"replicas": 0, "serviceName": "gitopskafka-worker", "selector": {"matchLabels": {"app": "worker"}},
+             "spec": {"replicas": 0, "serviceName": "gitopskafka-worker",
+               "selector": {"matchLabels": {"app": "worker"}},
                "template": {"metadata": {"labels": {"app": "worker"}},
                  "spec": {"containers": [{"name": "worker", "image": "registry.example.com/gitopskafka:0.1.0"}]}}}}
             """

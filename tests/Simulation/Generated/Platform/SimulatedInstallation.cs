@@ -36,7 +36,7 @@ internal sealed class SimulatedInstallation(
     public Task TrackSourcesAsync(IServiceProvider reconciler, CancellationToken cancellationToken) =>
         new SourceTracker(reconciler).RunAsync(cancellationToken);
 
-    /// <summary>The failure of a request and a crash are expected. Any other exception is a fault of the product.</summary>
+    /// <summary>A failed request and a crash are expected. Any other exception is a fault of the product.</summary>
     public void OnFailure(string process, Exception failure)
     {
         if (failure is not (KubernetesApiException or KafkaAdminException or SimulatedCrashException))

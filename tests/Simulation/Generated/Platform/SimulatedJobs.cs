@@ -10,8 +10,8 @@ using GitOpsKafka.Tests.Simulation.Histories;
 namespace GitOpsKafka.Tests.Simulation.Generated.Platform;
 
 /// <summary>
-/// Does the work of the backup pods and the restore pods that are Ready. A backup takes its checkpoints on schedule, and
-/// a restore completes without any records.
+/// Does the work of the backup pods and the restore pods that are Ready. A backup takes its checkpoints on schedule,
+/// and a restore completes without any records.
 /// </summary>
 internal sealed class SimulatedJobs(SimulationEnvironment environment)
 {

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Simulation.Faults;
 using GitOpsKafka.Simulation.Nodes;
 using GitOpsKafka.Simulation.Time;
@@ -31,11 +32,14 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     /// <summary>Exceeds the intervals at which the product checks Git, the servers and the certificates.</summary>
     private static readonly TimeSpan QuietWhenHealthy = TimeSpan.FromSeconds(65);
 
-    /// <summary>Exceeds the time for which the product waits for a dependency, an outage or a mounted Secret.</summary>
-    private static readonly TimeSpan QuietWithProblems = TimeSpan.FromMinutes(4.5);
+    /// <summary>Exceeds the wait for a dependency, and the time before an outage is reported.</summary>
+    private static readonly TimeSpan QuietWithProblems = TimeSpan.FromMinutes(2.5);
 
-    /// <summary>Exceeds the time for which a running change waits for a pod.</summary>
-    private static readonly TimeSpan QuietWhileWaiting = TimeSpan.FromMinutes(11);
+    /// <summary>Exceeds the time for which a change waits for a pod, and after which it is requested again.</summary>
+    private static readonly TimeSpan QuietWhileReconciling = TimeSpan.FromMinutes(11);
+
+    /// <summary>Exceeds the time between a new certificate and the restart of a node that cannot reload it.</summary>
+    private static readonly TimeSpan CertificateDelay = TimeSpan.FromMinutes(4.5);
 
     private readonly SimulatedServers _servers;
     private readonly WriteJournal _journal;
@@ -204,22 +208,33 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
 
     private async Task<bool> IsAtRestAsync(TimeSpan quietTime)
     {
-        if (quietTime < QuietWhenHealthy)
+        if (quietTime < QuietWhenHealthy || Elapsed - _activity.CertificatesChangedAt < CertificateDelay)
             return false;
-        if (Environment.Recorder.Pump?.InProgress.Any() == true)
-            return quietTime >= QuietWhileWaiting;
-        return quietTime >= QuietWithProblems
-            || (quietTime < QuietWhenHealthy + Tick && (await FindProblemsAsync()).IsEmpty);
+        var running = Environment.Recorder.Pump?.InProgress.ToList() ?? [];
+        if (running.Count == 0 && (await FindProblemsAsync()).IsEmpty)
+            return true;
+        // A topic or a user that waits for its server is retried for as long as that takes.
+        var mayTimeOut =
+            running.Count == 0
+                ? !Environment
+                    .Kubernetes.Store.FindAll(live =>
+                        live.IsConditionTrue("Reconciling") && !live.IsConditionTrue("RetryPending")
+                    )
+                    .IsEmpty
+                : running.Exists(request => !Dependencies.IsAppliedInParent(request.Resource.Kind));
+        return quietTime >= (mayTimeOut ? QuietWhileReconciling : QuietWithProblems);
     }
 
     private async Task RunSurroundingsAsync()
     {
         var jobs = new SimulatedJobs(Environment);
+        var mirrors = new SimulatedMirrorMaker(Environment, _servers);
         while (true)
         {
             await Task.Delay(Tick, Environment.Clock, _stopping);
             _infrastructure.Reconcile();
             jobs.Run();
+            mirrors.Run();
         }
     }
 }

@@ -100,7 +100,7 @@ internal sealed class SimulatedServers
         );
     }
 
-    /// <summary>Writes 100 records to each partition of each empty topic, and commits a position in the middle.</summary>
+    /// <summary>Writes 100 records to each partition of each unused topic, and commits the middle one.</summary>
     public void UseTopics()
     {
         const int Records = 100;
@@ -120,7 +120,9 @@ internal sealed class SimulatedServers
     }
 
     private static bool IsUnused(SimulatedTopic topic) =>
-        !TopicRules.IsInternal(topic.Name) && topic.Partitions.All(partition => partition.Records.EndOffset == 0);
+        !TopicRules.IsInternal(topic.Name)
+        && !topic.IsMirrored
+        && topic.Partitions.All(partition => partition.Records.EndOffset == 0);
 
     private static ResourceKey KeyOf(string kind, string host) => ResourceKey.Of(kind, "external", host);
 

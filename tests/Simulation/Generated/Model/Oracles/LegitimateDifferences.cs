@@ -13,6 +13,13 @@ internal static class LegitimateDifferences
     private static readonly Entry[] Entries =
     [
         new("topic", @"(replicas|isr)\[.*", "The placement depends on the brokers and topics that existed before."),
+        new("topic", ".*", "A mirror creates its topics once, and never deletes them.")
+        {
+            When = (difference, step) =>
+                step.After.Get(difference.Name).Field("isMirrored").Exists()
+                && !step.Active.Declaring(difference.Name).Any(),
+        },
+        new("connector", @"offsets\b.*", "The offsets record what a connector has copied, and outlive it."),
         new("group", ".*", "The positions belong to the applications, which began with the earlier topics."),
         new("topic", "records", "The applications wrote to the partitions that existed at that time."),
         new("subject", @"versions\[.*", "A registry keeps every version, and a revert registers no new one."),
