@@ -8,6 +8,7 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.Connectors;
@@ -138,14 +139,12 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
             api,
             cancellationToken
         );
+        var next = isRestarted
+            ? ConnectorStatus.Restarted(live, view, restarts, time.GetUtcNow())
+            : ConnectorStatus.FromView(live, view, restarts, willRestart, time.GetUtcNow());
         // A failed write is repeated in the next pass.
-        await _writer.TryWriteAsync(
-            live,
-            isRestarted
-                ? ConnectorStatus.Restarted(live, view, restarts, time.GetUtcNow())
-                : ConnectorStatus.FromView(live, view, restarts, willRestart, time.GetUtcNow()),
-            cancellationToken
-        );
+        if (!ApplyRejection.WouldBeHiddenBy(next, live))
+            await _writer.TryWriteAsync(live, next, cancellationToken);
     }
 
     /// <returns>

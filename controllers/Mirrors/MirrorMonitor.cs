@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.Mirrors;
@@ -117,7 +118,8 @@ internal sealed class MirrorMonitor(
                 isRestarted |= result.IsRestarted;
             }
 
-            return status.WithConnectors(live, views, restarts, isRestarted, time.GetUtcNow());
+            var next = status.WithConnectors(live, views, restarts, isRestarted, time.GetUtcNow());
+            return ApplyRejection.WouldBeHiddenBy(next, live) ? status : next;
         }
         catch (KafkaAdminException failure)
         {

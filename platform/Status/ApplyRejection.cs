@@ -1,3 +1,4 @@
+using System.Net;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -15,6 +16,28 @@ public static class ApplyRejection
 
     /// <summary>Returns whether the status has the condition. Only the next change removes it.</summary>
     public static bool IsReported(KubeObject? live) => live?.IsCondition(ConditionType, "False") == true;
+
+    /// <summary>Returns whether <c>Ready</c> reports the rejection, as it does for the kinds without the condition.</summary>
+    public static bool IsReportedInReady(KubeObject? live) =>
+        live?.At("status", "conditions") is { } conditions
+        && conditions
+            .EnumerateArray()
+            .Any(condition =>
+                condition.GetProperty("type").ValueEquals("Ready")
+                && condition.TryGetProperty("reason", out var reason)
+                && reason.GetString()
+                    is "Invalid"
+                        or nameof(HttpStatusCode.UnprocessableEntity)
+                        or nameof(HttpStatusCode.Forbidden)
+                        or nameof(HttpStatusCode.BadRequest)
+            );
+
+    /// <summary>
+    /// Returns whether a status would report the resource as ready although its manifest is rejected. The previous spec
+    /// keeps working, so only a change may end that report.
+    /// </summary>
+    public static bool WouldBeHiddenBy(ResourceStatus next, KubeObject live) =>
+        IsReportedInReady(live) && next.Conditions.Any(condition => condition is { Type: "Ready", Status: "True" });
 
     /// <param name="error">The message of the API server.</param>
     public static Condition Of(KubeObject live, string error, DateTimeOffset now) =>

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
@@ -24,7 +25,7 @@ internal static class ConnectorPlanning
         var view = connectors.GetValueOrDefault(connector.ConnectorName);
         var restartRequest = PendingRestartRequest(difference, connector);
         var effects = PlanEffects(difference, connector, view, restartRequest).ToList();
-        if (!difference.MustApply && effects.Count == 0)
+        if (!difference.MustApply && effects.Count == 0 && !ApplyRejection.IsReportedInReady(difference.Live))
             return null;
         var change = difference.ToChange(
             effects,

@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Mirrors;
 
@@ -35,7 +36,7 @@ internal static class MirrorPlanning
             external = external.With(drift.Deltas.Select(delta => Qualify(delta, connector)));
         }
 
-        if (!difference.MustApply && effects.Count == 0)
+        if (!difference.MustApply && effects.Count == 0 && !ApplyRejection.IsReportedInReady(difference.Live))
             return null;
         string?[] versions = [connection.Revision, difference.ClusterMissingSince, restartRequest];
         var change = difference.ToChange(effects, external with { Versions = [.. versions.OfType<string>()] }, null);
