@@ -102,7 +102,12 @@ public abstract record ClusterEffect : Effect
 
     public sealed record UpgradeVersion(string From, string To) : ClusterEffect
     {
-        public override string Describe() => $"upgrade Kafka {From} → {To}";
+        /// <summary>Whether a <see cref="Finalize"/> change follows without a further approval.</summary>
+        public bool IsFinalizationApproved { get; init; }
+
+        public override string Describe() =>
+            $"upgrade Kafka {From} → {To}"
+            + (IsFinalizationApproved ? ", and later finalize the upgrade, which prevents a downgrade" : "");
 
         public override RiskClass Risk => RiskClass.Restart;
     }

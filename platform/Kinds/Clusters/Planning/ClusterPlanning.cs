@@ -142,6 +142,12 @@ internal static class ClusterPlanning
 
     private static IEnumerable<Effect> UpgradeEffects(KafkaCluster cluster, ResourceDifference difference) =>
         difference.Previous?.At("spec", "version")?.GetString() is { } from && from != cluster.Spec.Version
-            ? [new ClusterEffect.UpgradeVersion(from, cluster.Spec.Version)]
+            ?
+            [
+                new ClusterEffect.UpgradeVersion(from, cluster.Spec.Version)
+                {
+                    IsFinalizationApproved = FinalizePlanning.FollowsUpgrade(from, cluster, difference.Live!),
+                },
+            ]
             : [];
 }

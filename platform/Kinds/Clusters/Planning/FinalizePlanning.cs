@@ -75,6 +75,18 @@ public static class FinalizePlanning
         && TargetMetadataVersion(version, live) is not null
         && CheckApproval(cluster, version, live) is not null;
 
+    /// <summary>Returns whether the upgrade from a version is finalized without a further approval.</summary>
+    internal static bool FollowsUpgrade(string from, KafkaCluster cluster, KubeObject live)
+    {
+        var version = cluster.Spec.Version;
+        // A patch release has the metadata version of its release line.
+        var isNewLine =
+            KafkaVersions.IsOlder(from, version) && KafkaVersions.LineOf(from) != KafkaVersions.LineOf(version);
+        var approved = cluster.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Finalize)
+            ?? live.Annotation(MetadataKeys.Finalize);
+        return isNewLine && (cluster.Spec.Upgrade.Finalize == FinalizePolicy.Auto || approved == version);
+    }
+
     /// <summary>
     /// Returns the metadata version to finalize, or null if the cluster has it or it is not known yet.
     /// </summary>

@@ -128,7 +128,10 @@ public sealed class ClusterPlanningTests
                 .Changes
         );
 
-        Assert.Contains(new ClusterEffect.UpgradeVersion("4.2.1", "4.3.1"), change.Effects);
+        Assert.Equal(
+            "upgrade Kafka 4.2.1 → 4.3.1, and later finalize the upgrade, which prevents a downgrade",
+            Assert.Single(change.Effects.OfType<ClusterEffect.UpgradeVersion>()).Describe()
+        );
         var restart = Assert.IsType<ClusterEffect.RestartNodes>(change.Effects[^1]);
         Assert.Equal(
             [
