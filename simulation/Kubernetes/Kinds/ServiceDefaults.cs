@@ -4,7 +4,8 @@ namespace GitOpsKafka.Simulation.Kubernetes.Kinds;
 
 /// <summary>
 /// Sets the API server's defaults for a Service, and allocates its cluster IP and node ports. Source:
-/// https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/v1/defaults.go.
+/// https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/v1/defaults.go. A Service that becomes internal
+/// loses the fields of its earlier type, as in dropTypeDependentFields of pkg/registry/core/service/strategy.go.
 /// </summary>
 internal static class ServiceDefaults
 {
@@ -21,6 +22,8 @@ internal static class ServiceDefaults
         var isExternal = spec.Text("type") is "NodePort" or "LoadBalancer";
         if (isExternal)
             spec.SetDefault("externalTrafficPolicy", "Cluster");
+        else
+            spec.Remove("externalTrafficPolicy");
         foreach (var port in spec.ObjectsIn("ports"))
             SetPortDefaults(port, isExternal, values);
         json.SetDefault("status", new JsonObject { ["loadBalancer"] = new JsonObject() });
@@ -32,5 +35,7 @@ internal static class ServiceDefaults
         port.SetDefault("targetPort", port["port"]?.DeepClone());
         if (isExternal)
             port.SetDefault("nodePort", values.NextNodePort());
+        else
+            port.Remove("nodePort");
     }
 }
