@@ -11,7 +11,8 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Platform;
 
 /// <summary>
 /// Does the work of the backup pods and the restore pods that are Ready. A backup takes its checkpoints on schedule,
-/// and a restore completes without any records.
+/// and a restore completes without any records. A store without a KafkaBackup has expired records, so its restore waits
+/// for <c>acceptRecordLoss</c>, and keeps a pod on which edits can act.
 /// </summary>
 internal sealed class SimulatedJobs(SimulationEnvironment environment)
 {
@@ -25,10 +26,17 @@ internal sealed class SimulatedJobs(SimulationEnvironment environment)
                 pod.TakeCheckpoint();
         }
 
-        foreach (var (_, pod) in RunningPodsOf(ResourceKinds.Restores))
+        foreach (var (live, pod) in RunningPodsOf(ResourceKinds.Restores))
         {
             if (pod.Report.Restore!.Phase != RestorePhase.Pending)
                 continue;
+            if (live.At("spec", "storage") is not null && live.At("spec", "acceptRecordLoss")?.GetBoolean() != true)
+            {
+                var fault = new JobFault(BackupReasons.RecordsWouldBeLost, "the target would delete 100 records");
+                pod.Update(waiting => waiting with { Fault = fault });
+                continue;
+            }
+
             var report = new RestoreReport
             {
                 Phase = RestorePhase.Completed,

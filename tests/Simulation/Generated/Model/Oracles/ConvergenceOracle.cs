@@ -17,12 +17,20 @@ internal static class ConvergenceOracle
     /// step is compared with an earlier one. Null if that is the installation itself.
     /// </summary>
     public static StepRecord? SelectForFreshInstallation(IEnumerable<StepRecord> steps) =>
-        steps.LastOrDefault(step => step.Previous is not null && IsComparable(step) && FindOriginal(step) is null);
+        steps.LastOrDefault(step =>
+            step.Previous is not null && IsComparable(step) && !HasStoppedParent(step) && FindOriginal(step) is null
+        );
 
     /// <param name="fresh">The record of a new platform whose only commit has the files of the step.</param>
     public static IEnumerable<Failure> CheckFreshInstallation(StepRecord step, StepRecord fresh) =>
         // A manifest can be valid only as an update, for example if it refers to an earlier version of a schema.
         IsComparable(fresh) ? Compare("fresh installation", fresh.After, step) : [];
+
+    /// <summary>A fresh installation cannot create the connectors or subjects of a parent that has no pods.</summary>
+    private static bool HasStoppedParent(StepRecord step) =>
+        step.Active.Keys.Any(key =>
+            step.Active.ParentOf(key) is { } parent && step.Active[parent].Number("spec", "replicas") == 0
+        );
 
     private static StepRecord? FindOriginal(StepRecord step) =>
         step

@@ -26,12 +26,20 @@ internal static class InvisibleEdits
             "The worker measures and exports it."
         ),
         new("KafkaCluster", "rolling|upgrade|rebalance", "It acts in the next restart, upgrade or scaling."),
-        new("KafkaCluster", "driftDetection", "It acts when another client changes a generated object."),
+        new(@"\w+", "driftDetection", "It acts when another client changes a generated object."),
         new("KafkaCluster", @"\w+\.storage\.reclaimPolicy", "It acts when a node is removed."),
         new("KafkaCluster", @"metrics\.jmxExporter\w+", "It configures the exporter, which is disabled.")
         {
             When = (step, edit) => step.Active[edit.Resource].Text("spec", "metrics", "jmxExporter") != "true",
         },
+        new("GitSource", @"\w+", "It selects how a repository is read, and the simulated repository is empty."),
+        new("KafkaRestore", @"\w+", "A restore runs once, and has no pod after it has completed.")
+        {
+            When = (step, edit) => step.Before.Get(ObjectName.Of(edit.Resource)).Text("status", "phase") == "Completed",
+        },
+        new("RestProxy", "formats", "It acts in the validation of a commit."),
+        new("RestProxy|SchemaRegistry", "metrics", "It is ignored, and rule RP-134 warns about that."),
+        new("RestProxy", @"authentication\.users", "It is ignored, and rule RP-134 warns about that."),
         new("KafkaTopic", "deletionPolicy", "It acts when the resource is deleted."),
         new("KafkaTopic", "partitions|replicationFactor", "A topic keeps the value while the manifest omits it.")
         {

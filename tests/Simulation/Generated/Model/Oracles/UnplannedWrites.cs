@@ -53,10 +53,15 @@ internal static class UnplannedWrites
                 : null;
         if (changes.Exists(change => change.Operation == ChangeOperation.Delete))
             return "The generated objects are deleted with their resource.";
+        if (write.Verb != "delete" && changes.Exists(change => RefersToNewResource(step, change.Key)))
+            return "The generated objects cannot be rendered before the resources that they depend on exist.";
         if (name.Sort == "Secret" && changes.Exists(change => change.Key.Kind is "KafkaUser" or "KafkaMirror"))
             return "A plan reads no Secrets, so it names only the change of the user or the mirror.";
         return null;
     }
+
+    private static bool RefersToNewResource(StepRecord step, ResourceKey key) =>
+        step.Active.ReferencesOf(key).Any(other => !step.Before.Get(ObjectName.Of(other)).Exists());
 
     /// <summary>Returns whether no ready resource connected the plan to a server.</summary>
     private static bool IsServerUnknown(StepRecord step, ObjectName name)

@@ -270,7 +270,7 @@
   values: ["registry.test/gitopskafka:1.0.0", "registry.test/gitopskafka:1.1.0"]
 - fields: "{KafkaBackup,KafkaRestore}.storage.volume*"
   with: {storage: {volume: {claimName: first-claim}}}
-- fields: KafkaRestore.backupRef*
+- fields: KafkaRestore.{backupRef*,acceptRecordLoss}
   baselines: [restore-backup]
 - fields: KafkaRestore.journal
   values: [{volume: {claimName: first-claim}}]
