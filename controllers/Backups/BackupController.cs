@@ -30,6 +30,8 @@ internal sealed class BackupController<T>(
     /// <summary>False, because the plan depends on the live status, which changes often.</summary>
     public override bool StartsFromCache => false;
 
+    public override bool DerivesStatusFromPods => true;
+
     public override ResourceKey ParentOf(DesiredResource desired) => BackupRenderer.ReferencedBy(desired.Value)[0];
 
     /// <summary>Deletes the resource. A restore remains until <see cref="RestoreFinalizer"/> releases it.</summary>

@@ -35,7 +35,7 @@ internal sealed class BackupPodObserver(
     )
     {
         if (resource is KafkaRestore { NeedsPod: false })
-            return new PodObservation();
+            return new PodObservation { Work = workTracker.Get(resource.Key) };
 
         var pods = new PodObservation
         {

@@ -32,6 +32,8 @@ internal sealed class KarapaceController<T>(
     /// <summary>False, because the desired number of pods may come from the live resource.</summary>
     public override bool StartsFromCache => false;
 
+    public override bool DerivesStatusFromPods => true;
+
     public override ResourceKey ParentOf(DesiredResource desired) => KarapaceRenderer.ReferencedBy(desired.Value)[0];
 
     public override async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)

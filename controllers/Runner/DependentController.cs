@@ -15,6 +15,8 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
 
     public virtual bool StartsFromCache => true;
 
+    public virtual bool DerivesStatusFromPods => false;
+
     protected CachedReader Cache => cache;
 
     public virtual ChangeRun CreateRun(RunContext context, DesiredResource desired) => new(context, desired);

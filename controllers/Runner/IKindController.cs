@@ -20,6 +20,12 @@ internal interface IKindController
     /// </summary>
     bool StartsFromCache => false;
 
+    /// <summary>
+    /// Whether a loop derives the status from the pods of the live resource. Such a loop clears a retried failure as
+    /// soon as the pods are healthy.
+    /// </summary>
+    bool DerivesStatusFromPods => false;
+
     /// <summary>Creates the state that the steps of one change share.</summary>
     ChangeRun CreateRun(RunContext context, DesiredResource desired) => new(context, desired);
 

@@ -74,7 +74,8 @@ internal sealed class RunWaiter(
         CancellationToken stoppingToken
     )
     {
-        if (parent is not null)
+        var hasOwnHealth = controller.DerivesStatusFromPods && run.Resource.Live is not null;
+        if (parent is not null && !hasOwnHealth)
         {
             var wait = new StepResult.Requeue(denial.Reason, denial.Message);
             return await WaitForDependencyAsync(wait, denial, supersededToken, stoppingToken);

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
+using GitOpsKafka.Platform.Kinds.Backups.Status;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
@@ -27,7 +28,8 @@ internal static class BackupPlanning
             : null;
         if (objects is null or { Pending: not null })
             return difference.MustApply ? difference.ToChange([], ExternalDifferences.None, null) : null;
-        if (!difference.MustApply && objects.AreUpToDate)
+        // Only a change clears a rejection from the status after the rejected commit was reverted.
+        if (!difference.MustApply && objects.AreUpToDate && PodHealth.FindRejection(difference.Live) is null)
             return null;
 
         Effect[] deletions = [.. objects.Obsolete.Select(live => new Effect.DeleteObject(live.Key, live.Uid))];

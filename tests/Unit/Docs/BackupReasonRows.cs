@@ -210,6 +210,11 @@ internal static class BackupReasonRows
             "Finish the transaction, or abort it with `kafka-transactions.sh`.",
         ],
         ["UnexpectedFailure", "A backup pod or a restore pod failed because of a bug.", "Report the error in its log."],
+        [
+            "UpdateRejected",
+            "Kubernetes rejected the last change of a KafkaBackup or KafkaRestore, so the previous spec is still active.",
+            "Correct the field that the message names, or revert the commit.",
+        ],
         ["WaitingForCheckpoint", "The deletion of a topic waits for a final checkpoint of its backup.", "None."],
         [
             "WaitingForRestore",

@@ -38,7 +38,7 @@ public static class BackupStatus
             WorkerImage = pods.WorkerImage ?? previous.WorkerImage,
         };
         var health = PodHealth.Of(live, BackupIdentity.Of(backup, live.Uid), status.WorkerImage, pods, observed, now)
-            ?? HealthOf(backup.Spec, report);
+            ?? PodHealth.WithRejection(HealthOf(backup.Spec, report), pods.Work, live);
         var external = observed.FindExternalCluster(BackupIdentity.Of(backup).ClusterKey);
         var drillProblem = external is null ? null : ExternalTargets.FindDrillProblem(external);
         ImmutableArray<CheckResult> checks = [.. Checks(backup.Spec, status, report, drillProblem, now)];

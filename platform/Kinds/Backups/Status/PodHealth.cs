@@ -9,6 +9,32 @@ namespace GitOpsKafka.Platform.Kinds.Backups.Status;
 /// <summary>Determines the health of a backup or a restore until its pods run without a fault. Pure.</summary>
 internal static class PodHealth
 {
+    /// <summary>The reason of Stalled while the pods work according to a spec that Git no longer has.</summary>
+    public const string UpdateRejected = nameof(UpdateRejected);
+
+    /// <summary>
+    /// Returns the health, unless it would hide that the last change was rejected. The reconciler repeats such a
+    /// change, so the report also stays while a change is in progress.
+    /// </summary>
+    public static Health WithRejection(Health health, Work? work, KubeObject live)
+    {
+        var rejection = work switch
+        {
+            { Failure: { } failure, IsRetried: false } => failure.Explanation,
+            { Failure: null } => FindRejection(live),
+            _ => null,
+        };
+        return health is Health.Ready && rejection is not null ? new Health.Stalled(UpdateRejected, rejection) : health;
+    }
+
+    /// <summary>Returns the message of the rejection that the status reports, or null if there is none.</summary>
+    public static string? FindRejection(KubeObject? live) =>
+        live is not null
+        && ReconcileProgress.FindTrueCondition(live, "Stalled") is { } stalled
+        && stalled.GetProperty("reason").ValueEquals(UpdateRejected)
+            ? stalled.GetProperty("message").GetString()
+            : null;
+
     /// <summary>
     /// Returns what keeps the pods from working, or null if nothing does. Only a change in progress yields a reason
     /// that implies an active worker, so neither a long restore nor a fault makes the reconciler request anything.

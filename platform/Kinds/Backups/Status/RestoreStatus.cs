@@ -42,6 +42,7 @@ public static class RestoreStatus
             Source = (restore.NeedsPod ? SourceOf(restore, observed) : null) ?? previous.Source,
         };
         var health = HealthOf(live, restore with { Status = status }, pods, observed, now);
+        health = PodHealth.WithRejection(health, pods.Work, live);
         status = status with { Conditions = Conditions.Next(previous.Conditions, health, live.Generation, now) };
         return new StatusUpdate(status, report is null ? [] : [.. EventsOf(restore, previous, status, report)]);
     }
