@@ -44,7 +44,13 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHel
     public bool StaysReadyWhileHeld => true;
 
     internal override IEnumerable<Rule> Rules =>
-        [.. RegistryRules.All, .. HttpServerRules.All, .. KarapaceRules.All, .. KarapaceConfigRules.All];
+        [
+            .. RegistryRules.All,
+            .. HttpServerRules.All,
+            .. HttpOptionRules.All,
+            .. KarapaceRules.All,
+            .. KarapaceConfigRules.All,
+        ];
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 

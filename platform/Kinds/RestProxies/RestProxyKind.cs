@@ -42,6 +42,7 @@ public sealed class RestProxyKind : StatelessKindDefinition<RestProxy>
     internal override IEnumerable<Rule> Rules =>
         [
             .. HttpServerRules.All,
+            .. HttpOptionRules.All,
             .. ProxyAccessRules.All,
             .. ProxyClientRules.All,
             .. ProxyFormatRules.All,

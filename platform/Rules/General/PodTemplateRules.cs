@@ -4,7 +4,7 @@ using k8s.Models;
 
 namespace GitOpsKafka.Platform.Rules.General;
 
-/// <summary>GEN-130 and GEN-131: the Kubernetes types and pod settings in pod templates.</summary>
+/// <summary>GEN-130, GEN-131 and GEN-133: the Kubernetes types and pod settings in pod templates.</summary>
 internal static class PodTemplateRules
 {
     /// <summary>The service accounts of the installation. They can read the Secrets of all namespaces.</summary>
@@ -34,6 +34,14 @@ internal static class PodTemplateRules
                 "The service account, user and topology spread constraints of a pod template are usable",
                 "Otherwise the pods cannot start, or they run with the permissions of GitOpsKafka itself.",
                 (resource, _) => ForEachTemplate(resource, CheckPodSettings)
+            )
+            .For(PodGroup.Kinds),
+        Rule.State<Resource>(
+                "GEN-133",
+                Severity.Deny,
+                "Labels, annotations, tolerations and environment variables are valid in a pod",
+                "The API server would reject the pods, so a pod that is deleted for a restart would not return.",
+                (resource, _) => ForEachTemplate(resource, PodFieldCheck.Check)
             )
             .For(PodGroup.Kinds),
     ];

@@ -26,15 +26,19 @@ internal static partial class SelectorCheck
     /// <summary>Returns whether the text is a valid label key.</summary>
     public static bool IsValidKey(string? key) => LabelKey().IsMatch(key ?? "");
 
+    public static bool IsValidValue(string? value) => LabelValue().IsMatch(value ?? "");
+
+    /// <param name="path">The path of the map.</param>
+    public static IEnumerable<Finding> CheckLabels(IReadOnlyDictionary<string, string>? labels, FieldPath path) =>
+        labels?.SelectMany(label => Check(label.Key, label.Value, path)) ?? [];
+
     /// <param name="path">The path of the selector.</param>
     public static IEnumerable<Finding> Check(LabelSelector? selector, FieldPath path) =>
         selector is null
             ? []
             :
             [
-                .. (selector.MatchLabels ?? new Dictionary<string, string>()).SelectMany(label =>
-                    Check(label.Key, label.Value, path.Field("matchLabels"))
-                ),
+                .. CheckLabels(selector.MatchLabels, path.Field("matchLabels")),
                 .. (selector.MatchExpressions ?? [])
                     .Index()
                     .Where(entry => entry.Item is not null)
@@ -45,7 +49,7 @@ internal static partial class SelectorCheck
     {
         if (!IsValidKey(key))
             yield return Finding.Invalid(path, Print.Value(key), KeyHint);
-        else if (!LabelValue().IsMatch(value ?? ""))
+        else if (!IsValidValue(value))
             yield return Finding.Invalid(path.Key(key), Print.Value(value!), ValueHint);
     }
 
@@ -64,7 +68,7 @@ internal static partial class SelectorCheck
                 path.Field("values"),
                 $"operator {requirement.Operator} checks only the key; remove the values"
             );
-        foreach (var (index, value) in values.Index().Where(entry => !LabelValue().IsMatch(entry.Item ?? "")))
+        foreach (var (index, value) in values.Index().Where(entry => !IsValidValue(entry.Item)))
             yield return Finding.Invalid(path.Field("values").Index(index), Print.Value(value), ValueHint);
     }
 

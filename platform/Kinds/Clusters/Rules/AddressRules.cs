@@ -1,11 +1,11 @@
 using System.Net;
-using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 
 /// <summary>KC-037 and KC-045: the addresses that clients connect to.</summary>
-internal static partial class AddressRules
+internal static class AddressRules
 {
     public static IEnumerable<Rule> All { get; } =
     [
@@ -110,7 +110,7 @@ internal static partial class AddressRules
     private static bool IsValidHost(string host, bool isIngress)
     {
         var name = host.Replace(ExternalAccess.IdPlaceholder, "0", StringComparison.Ordinal);
-        return HostName().IsMatch(name) || (!isIngress && IPAddress.TryParse(name, out _));
+        return ServiceCheck.IsHostName(name) || (!isIngress && IPAddress.TryParse(name, out _));
     }
 
     /// <summary>
@@ -125,10 +125,4 @@ internal static partial class AddressRules
         && host.StartsWith(prefix, StringComparison.Ordinal)
         && host.EndsWith(suffix, StringComparison.Ordinal)
         && host[prefix.Length..^suffix.Length].All(char.IsAsciiDigit);
-
-    [GeneratedRegex(
-        @"^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\z",
-        RegexOptions.ExplicitCapture
-    )]
-    private static partial Regex HostName();
 }

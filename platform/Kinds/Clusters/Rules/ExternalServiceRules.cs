@@ -1,7 +1,6 @@
-using System.Globalization;
 using System.Net;
-using System.Net.Sockets;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 
@@ -68,14 +67,14 @@ internal static class ExternalServiceRules
         ];
 
     private static IEnumerable<Finding> CheckSourceRanges(KafkaCluster cluster, RuleInput input) =>
-        from entry in ListenerRules.WithExternalOptions(cluster)
-        from range in (entry.Listener.External?.SourceRanges ?? []).Index()
-        where !IsCidr(range.Item)
-        select Finding.Invalid(
-            entry.Path.Field("external").Field("sourceRanges").Index(range.Index),
-            Print.Value(range.Item ?? ""),
-            "must be a CIDR block such as 10.0.0.0/8 or 2001:db8::/32"
-        );
+        ListenerRules
+            .WithExternalOptions(cluster)
+            .SelectMany(entry =>
+                ServiceCheck.CheckSourceRanges(
+                    entry.Listener.External?.SourceRanges,
+                    entry.Path.Field("external").Field("sourceRanges")
+                )
+            );
 
     private static IEnumerable<Finding> CheckNodePortConflicts(KafkaCluster cluster, RuleInput input)
     {
@@ -105,20 +104,6 @@ internal static class ExternalServiceRules
 
     /// <summary>Returns the number of brokers that get a port. Another rule denies a count above the maximum.</summary>
     private static int BrokerCount(KafkaCluster cluster) => Math.Clamp(cluster.Spec.Brokers.Replicas, 1, MaxBrokers);
-
-    /// <summary>
-    /// Validates a CIDR block as Kubernetes does for a Service. Unlike in a NetworkPolicy, the address may have host
-    /// bits set.
-    /// </summary>
-    private static bool IsCidr(string? text) =>
-        text?.Split('/') is [var address, var length]
-        && IPAddress.TryParse(address, out var parsed)
-        && byte.TryParse(length, NumberStyles.None, CultureInfo.InvariantCulture, out var bits)
-        && (
-            parsed.AddressFamily == AddressFamily.InterNetwork
-                ? bits <= 32 && parsed.ToString() == address
-                : bits <= 128
-        );
 
     private static IEnumerable<Finding> CheckClassUnchanged(KafkaCluster old, KafkaCluster cluster, RuleInput input) =>
         from pair in ListenerRules.PairByName(old, cluster)

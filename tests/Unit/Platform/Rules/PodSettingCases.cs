@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules.General;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.RegistrySamples;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.RuleCase;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
@@ -92,6 +93,91 @@ internal static class PodSettingCases
             Create(Brokers(Spread(ZoneConstraint)))
         ),
         Denies(
+            "GEN-133",
+            Create(Brokers(new() { Tolerations = [new() { Effect = "NoSchedule" }] })),
+            "spec.brokers.template.tolerations[0].key: Required value: "
+                + "set it, or set operator: Exists to tolerate all taints",
+            Create(Brokers(new() { Tolerations = [new() { Effect = "NoSchedule", Operator = "Exists" }] }))
+        ),
+        Denies(
+            "GEN-133",
+            Create(
+                Brokers(
+                    new()
+                    {
+                        Tolerations =
+                        [
+                            new()
+                            {
+                                Key = "pool",
+                                Operator = "Exists",
+                                Value = "kafka",
+                            },
+                        ],
+                    }
+                )
+            ),
+            "spec.brokers.template.tolerations[0].value: Forbidden: operator Exists checks only the key; remove it",
+            Create(Brokers(new() { Tolerations = [new() { Key = "pool", Value = "kafka" }] }))
+        ),
+        Denies(
+            "GEN-133",
+            Create(Brokers(new() { Tolerations = [new() { Key = "pool", TolerationSeconds = 60 }] })),
+            "spec.brokers.template.tolerations[0].tolerationSeconds: Forbidden: requires effect: NoExecute",
+            Create(
+                Brokers(
+                    new()
+                    {
+                        Tolerations =
+                        [
+                            new()
+                            {
+                                Key = "pool",
+                                TolerationSeconds = 60,
+                                Effect = "NoExecute",
+                            },
+                        ],
+                    }
+                )
+            )
+        ),
+        Denies(
+            "GEN-133",
+            Create(Brokers(new() { Tolerations = [new() { Key = "pool=kafka" }] })),
+            $"spec.brokers.template.tolerations[0].key: Invalid value: \"pool=kafka\": {SelectorCheck.KeyHint}",
+            Create(Brokers(new() { Tolerations = [new() { Key = "example.com/pool" }] }))
+        ),
+        Denies(
+            "GEN-133",
+            Create(Proxy(new() { Labels = Entry("team", "Data Platform") })),
+            $"spec.template.labels[team]: Invalid value: \"Data Platform\": {SelectorCheck.ValueHint}",
+            Create(Proxy(new() { Labels = Entry("team", "data-platform") }))
+        ),
+        Denies(
+            "GEN-133",
+            Create(Proxy(new() { NodeSelector = Entry("pool:", "kafka") })),
+            $"spec.template.nodeSelector: Invalid value: \"pool:\": {SelectorCheck.KeyHint}",
+            Create(Proxy(new() { NodeSelector = Entry("pool", "kafka") }))
+        ),
+        Denies(
+            "GEN-133",
+            Create(Proxy(new() { Annotations = Entry("on call", "ada") })),
+            $"spec.template.annotations: Invalid value: \"on call\": {SelectorCheck.KeyHint}",
+            Create(Proxy(new() { Annotations = Entry("Example.com/on-call", "Ada Lovelace") }))
+        ),
+        Denies(
+            "GEN-133",
+            Create(Proxy(new() { ExtraEnv = [new() { Name = "TZ", ValueFrom = Json("{}") }] })),
+            "spec.template.extraEnv[0].valueFrom: Invalid value: must have exactly one source, such as secretKeyRef",
+            Create(Proxy(new() { ExtraEnv = [new() { Name = "TZ" }] }))
+        ),
+        Denies(
+            "GEN-133",
+            Create(Proxy(new() { ExtraEnv = [ValueFrom("secretKeyRef").ExtraEnv[0] with { Value = "UTC" }] })),
+            "spec.template.extraEnv[0].valueFrom: Forbidden: cannot be combined with value; remove either",
+            Create(Proxy(new() { ExtraEnv = ValueFrom("secretKeyRef").ExtraEnv }))
+        ),
+        Denies(
             "GEN-132",
             Create(WithIgnoredPath("/spec/type")),
             $"{IgnorePath}: Invalid value: \"/spec/type\": must be a field path such as {ResourcesPath}",
@@ -123,6 +209,8 @@ internal static class PodSettingCases
     ];
 
     private static FreeFormObject Json(string text) => FreeFormObject.Parse(text);
+
+    private static Dictionary<string, string> Entry(string key, string value) => new() { [key] = value };
 
     private static KafkaCluster Brokers(PodTemplate template) =>
         Prod.Brokers(Prod.Spec.Brokers with { Template = template });

@@ -30,6 +30,7 @@ internal static class RuleCases
         .. ConnectorCases.All,
         .. MirrorCases.All,
         .. RestProxyCases.All,
+        .. HttpOptionCases.All,
         .. PodSettingCases.All,
         .. KarapaceConfigCases.All,
         .. AccessCases.All,
