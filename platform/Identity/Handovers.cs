@@ -158,9 +158,18 @@ public sealed class Handovers
 
     private bool IsReady(Resource successor) =>
         _observed.Find(ResourceKinds.ObjectOf(successor.Key)) is { IsTerminating: false } live
-        && live.IsConditionTrue("Ready")
+        && (live.IsConditionTrue("Ready") || IsOnlyObserved(successor, live))
         && ReportedBlock.Of(live)?.Reason.Code != OrderingBlocks.HandoverPending
         && !ReconcileProgress.IsReconciling(live);
+
+    /// <summary>
+    /// Returns whether the successor has been compared with a server in the mode Observe. If its object does not exist,
+    /// it never becomes Ready, and there is nothing to adopt.
+    /// </summary>
+    private static bool IsOnlyObserved(Resource successor, KubeObject live) =>
+        successor.TryParentKey() is { } parent
+        && ReconcileProgress.FindTrueCondition(live, "Stalled")?.GetProperty("reason").GetString() is { } reason
+        && ResourceKinds.Get(parent.Kind).ReadOnlyReasons.Contains(reason);
 
     private static string NameOf(Resource resource) => Print.Value(ResourceKinds.Of(resource).GuardedNameOf(resource)!);
 

@@ -35,6 +35,7 @@ internal static class RestOracle
             .. live.Keys.SelectMany(key => StatusClaims.Check(step, live, key)),
             .. CheckProblems(step, live),
             .. CheckLostMachines(step, live),
+            .. CheckHandovers(live),
             .. CheckPlan(step),
             .. CheckWrites(step),
         ];
@@ -124,6 +125,19 @@ internal static class RestOracle
                 yield return new Failure("rest: the drain of a lost broker waits", $"{pod}; {Quote(step)}");
         }
     }
+
+    /// <summary>
+    /// A handover may wait only for a successor that has a problem. In the mode Observe, a missing object is a report and
+    /// no obstacle.
+    /// </summary>
+    private static IEnumerable<Failure> CheckHandovers(ResourceSet live) =>
+        from old in live.Keys
+        where live[old].Condition("Blocked").Text("reason") == "HandoverPending"
+        from successor in live.ObjectsOf(old).SelectMany(live.Declaring)
+        where live[successor].Condition("Blocked").Text("reason") is null or "DriftReportOnly"
+        let isCompared = live.IsOnlyObserved(successor) && live[successor].HasCondition("Stalled")
+        where live[successor].HasCondition("Ready") || isCompared
+        select new Failure($"rest: the handover of a {old.Kind} does not complete", $"{old} waits for {successor}");
 
     private static IEnumerable<Failure> CheckPlan(StepRecord step)
     {
