@@ -63,6 +63,8 @@ internal sealed class CommitOrigins
         if (isApplied && MetadataKeys.LastChangeOf(live!) is { } sha)
         {
             // A resource that was created again after drift records the commit that was active, whoever wrote it.
+            if (IsKnownToBeUnrelated(sha, change))
+                return FindLastEdit(change.Desired!, first.History);
             var recorded = first.History.Where(past => past.Commit.Sha == sha);
             return FindLastEdit(change.Desired!, recorded) ?? first.Commit.WithOnlySha(sha);
         }
@@ -74,6 +76,14 @@ internal sealed class CommitOrigins
         // A reported block shows that the change is older than this process, and maybe than its first commit.
         return live is not null && ReportedBlock.Of(live) is not null ? null : first.Commit;
     }
+
+    /// <summary>
+    /// Returns whether this process has read the commit, and has seen no change of a resource that the change refers
+    /// to. The caller has ruled out a change of the resource itself.
+    /// </summary>
+    private bool IsKnownToBeUnrelated(string sha, Change change) =>
+        NewerThan(_first!.Commit.Sha, _active!).Any(past => past.Commit.Sha == sha)
+        && !ReferencesOf(change).Any(target => _changed.GetValueOrDefault(target)?.Sha == sha);
 
     private void Record(ResourceKey key, Commit? edit, Revision revision) =>
         _changed[key] = (edit ?? revision.Commit) with { Sequence = revision.Commit.Sequence };
@@ -87,13 +97,17 @@ internal sealed class CommitOrigins
         var followsInput = OpenChange.WritesObjects(change) || change.Cause is Cause.FromCommit { FollowsParent: true };
         if (change.IsInProgress || change.Failure is not null || !followsInput)
             return null;
-        return ResourceKinds
-            .Get(change.Key.Kind)
-            .References.Select(reference => reference.TargetOf(change.Key.Namespace, change.Manifest))
-            .Where(target => target?.Namespace == change.Key.Namespace)
-            .Select(target => _changed.GetValueOrDefault(target!))
+        return ReferencesOf(change)
+            .Where(target => target.Namespace == change.Key.Namespace)
+            .Select(target => _changed.GetValueOrDefault(target))
             .MaxBy(commit => commit?.Sequence);
     }
+
+    private static IEnumerable<ResourceKey> ReferencesOf(Change change) =>
+        ResourceKinds
+            .Get(change.Key.Kind)
+            .References.Select(reference => reference.TargetOf(change.Key.Namespace, change.Manifest))
+            .OfType<ResourceKey>();
 
     private static IEnumerable<PastCommit> NewerThan(string? sha, Revision revision) =>
         revision.History.TakeWhile(past => past.Commit.Sha != sha);

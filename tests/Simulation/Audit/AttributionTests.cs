@@ -95,6 +95,25 @@ public sealed class AttributionTests : AuditScenario
             AssertTeamsSeeOnlyTheirCommits();
         });
 
+    [Fact]
+    public void Recreating_a_resource_does_not_replace_the_commit_of_a_later_retry() =>
+        Platform.Run(async () =>
+        {
+            var alice = await CommitAsAsync("alice", "topic.yaml", TopicYaml(Topic));
+            Platform.KillReconciler();
+            await Platform.WaitAsync(minutes: 1);
+            await CommitAsBobAsync(0);
+            await Platform.Environment.Kubernetes.DeleteAsync(ResourceKinds.ObjectOf(Topic), null, default);
+            await Platform.WaitAsync(minutes: 3);
+            await CommitAsBobAsync(1);
+
+            await PatchAsync(Topic, """{"spec": {"deletionProtection": true}}""");
+            await Platform.WaitAsync(minutes: 6);
+
+            Assert.Equal(["commit", "drift", "commit"], ChangesOf(Topic).Select(change => change.Cause!.Kind));
+            Assert.Equal(alice, ChangesOf(Topic)[^1].Cause!.Commit.Sha);
+        });
+
     private Task<string> CommitAsBobAsync(int number) =>
         CommitAsAsync("bob", "bank.yaml", Service(BankConnect) + ConnectorYaml(Ledger, $"ledger{number}"));
 
