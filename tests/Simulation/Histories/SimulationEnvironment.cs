@@ -17,10 +17,15 @@ namespace GitOpsKafka.Tests.Simulation.Histories;
 internal sealed class SimulationEnvironment
 {
     /// <param name="partitionBytes">The size of the smallest partitions, on which the time of a move depends.</param>
-    public SimulationEnvironment(Random random, NodeTiming? timing = null, long partitionBytes = 64L << 20)
+    public SimulationEnvironment(
+        Random random,
+        NodeTiming? timing = null,
+        long partitionBytes = 64L << 20,
+        SimulatedKubernetesOptions? kubernetesOptions = null
+    )
     {
         Trace = new Trace(Clock);
-        Kubernetes = new SimulatedKubernetes(Clock, ForkRandom(random));
+        Kubernetes = new SimulatedKubernetes(Clock, ForkRandom(random), kubernetesOptions);
         Nodes = new SimulatedNodes(Kubernetes, Clock, ForkRandom(random), timing);
         Kafka = new SimulatedKafka(Kubernetes, Clock, trace: Trace, partitionBytes: partitionBytes);
         Connects = new SimulatedConnects(Kubernetes);

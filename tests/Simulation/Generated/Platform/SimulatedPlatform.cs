@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Nodes;
 using GitOpsKafka.Simulation.Time;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
@@ -60,7 +61,9 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
         Environment = new SimulationEnvironment(
             SimulationEnvironment.ForkRandom(random),
             Timing,
-            partitionBytes: 1 << 20
+            partitionBytes: 1 << 20,
+            // Without bookmarks, the product would consider an idle cache stale after 15 minutes.
+            new SimulatedKubernetesOptions { BookmarkInterval = TimeSpan.FromMinutes(5) }
         );
         Environment.Bus.ChecksRequests = false;
         _servers = new SimulatedServers(Environment);
