@@ -60,6 +60,13 @@ internal static class LegitimateDifferences
                     message?.StartsWith("the schema is version ", StringComparison.Ordinal) == true
                 ),
         },
+        new("topic|principal|subject|connector", ".*", "Earlier commits changed or deleted an adopted object.")
+        {
+            When = (difference, step) =>
+                IsExternal(difference)
+                && !step.Active.Declaring(difference.Name).Any()
+                && step.History.Any(earlier => earlier.Active.Declaring(difference.Name).Any()),
+        },
         new("PersistentVolumeClaim", "", "The volumes of removed nodes are retained by default.")
         {
             When = (difference, _) => difference.Left is null,

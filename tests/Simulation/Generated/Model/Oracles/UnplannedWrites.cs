@@ -43,6 +43,9 @@ internal static class UnplannedWrites
             )
         )
             return "The worker applies a resource before it queries the server, so that the status can show the block.";
+
+        if (name.Resource is { } key && PlannedWork.IsDenied(step.Preview!, key) && IsRefusedByServer(step, write))
+            return "The resource is applied, and its server then rejects the change as the plan predicted.";
         if (name.Resource is not null)
             return
                 write.Verb == "update"
@@ -62,6 +65,9 @@ internal static class UnplannedWrites
 
     private static bool RefersToNewResource(StepRecord step, ResourceKey key) =>
         step.Active.ReferencesOf(key).Any(other => !step.Before.Get(ObjectName.Of(other)).Exists());
+
+    private static bool IsRefusedByServer(StepRecord step, PlatformWrite write) =>
+        step.After.Get(write.Target).Condition("Stalled").Text("reason") is "RefusedByRegistry" or "RefusedByKafka";
 
     /// <summary>Returns whether no ready resource connected the plan to a server.</summary>
     private static bool IsServerUnknown(StepRecord step, ObjectName name)
