@@ -76,6 +76,8 @@ internal sealed partial class VolatileValues
             var field = $"{sort} {path}";
             if (HistoryField().IsMatch(field))
                 leaves.Remove(path);
+            else if (field.StartsWith("ConfigMap data.formed-", StringComparison.Ordinal) && leaves.Remove(path))
+                leaves[MaskText(path)] = value;
             else if (field == "Pod metadata.labels.controller-revision-hash")
                 leaves[path] = value == NewestRevisionOf(json) ? "<current>" : "<outdated>";
             else if (HashesToken(json) && path.EndsWith("/config-hash", StringComparison.Ordinal))

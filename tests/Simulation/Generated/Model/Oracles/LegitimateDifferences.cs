@@ -67,6 +67,13 @@ internal static class LegitimateDifferences
                 && !step.Active.Declaring(difference.Name).Any()
                 && step.History.Any(earlier => earlier.Active.Declaring(difference.Name).Any()),
         },
+        new(@"\w+", @"metadata\.annotations\.gitopskafka\.io/(suspend|rebalance)", "An administrator has set it.")
+        {
+            When = (difference, step) =>
+                step
+                    .AllIncidents.OfType<Incident.ResourceAnnotated>()
+                    .Any(annotated => ObjectName.Of(annotated.Resource) == difference.Name),
+        },
         new("PersistentVolumeClaim", "", "The volumes of removed nodes are retained by default.")
         {
             When = (difference, _) => difference.Left is null,

@@ -67,6 +67,7 @@ internal static class RestOracle
             || ready.Text("reason") is "DeadlineExceeded" or "Invalid";
         if (
             isWaiting
+            && !IsWaitingForWindow(resource)
             && !WaitsForUser.Contains(ready.Text("reason"))
             && !live.ReferencesOf(key).Any(other => !live[other].HasCondition("Ready"))
         )
@@ -184,6 +185,11 @@ internal static class RestOracle
                 condition.Text("type")!.EndsWith("Healthy", StringComparison.Ordinal)
                 && condition.Text("status") != "True"
             );
+
+    private static bool IsWaitingForWindow(JsonElement resource) =>
+        resource.Items("spec", "rolling", "windows").Count > 0
+        && resource.Condition("Ready").Text("message")?.Contains("waiting for a window", StringComparison.Ordinal)
+            == true;
 
     private static bool IsSuspended(JsonElement resource) =>
         resource.Text("metadata", "annotations", "gitopskafka.io/suspend") is not (null or "false")

@@ -46,6 +46,12 @@ internal static class UnplannedWrites
 
         if (name.Resource is { } key && PlannedWork.IsDenied(step.Preview!, key) && IsRefusedByServer(step, write))
             return "The resource is applied, and its server then rejects the change as the plan predicted.";
+        if (
+            write.Verb == "update"
+            && step.Preview!.Plan.ResolvedBlocks.Any(block => block.Key == name.Resource)
+            && write.Detail.EndsWith("deletion-delay", StringComparison.Ordinal)
+        )
+            return "A manifest that is restored during its deletion delay only cancels the deadline.";
         if (name.Resource is not null)
             return
                 write.Verb == "update"
