@@ -19,6 +19,9 @@ internal sealed class RestartInvariants(SimulatedKubernetes api, SimulatedKafka 
 {
     private readonly Dictionary<ObjectKey, string> _restarting = [];
 
+    /// <summary>Forgets the deleted pods, because an etcd restore brings them back with their old UIDs.</summary>
+    public void Reset() => _restarting.Clear();
+
     /// <summary>Checks that the restart is needed and that no other node of the cluster is still restarting.</summary>
     /// <param name="uid">The UID of the pod that the caller intends to delete.</param>
     public void CheckRestart(ObjectKey key, string? uid)

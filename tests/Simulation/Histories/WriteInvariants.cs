@@ -15,6 +15,9 @@ internal sealed class WriteInvariants(SimulatedKubernetes api, SimulatedKafka ka
     private readonly TeardownInvariants _teardowns = new(api, recorder);
     private readonly Dictionary<ObjectKey, long> _newestPush = [];
 
+    /// <inheritdoc cref="RestartInvariants.Reset"/>
+    public void ResetRestarts() => _restarts.Reset();
+
     public void CheckApply(string process, KubeObject desired)
     {
         recorder.Increment("objects applied");
