@@ -112,7 +112,12 @@ internal sealed class RunWaiter(
     )
     {
         var liveParent = parent is null ? null : await cache.GetParentAsync(parent, stoppingToken);
-        var isParentMissing = parent is not null && liveParent is null;
+        // A reference to the parent is immutable, so creating the new parent would not lift the denial.
+        var isDeniedMove =
+            failure is AdmissionDeniedException
+            && run.Resource.Live is { } live
+            && ResourceKinds.ParentOf(live) != parent;
+        var isParentMissing = parent is not null && liveParent is null && !isDeniedMove;
         var health = isParentMissing ? MissingParent.Waiting(parent!) : HealthOf(wait);
         if (IsReportDue(health) && await TryReportAsync(health, stoppingToken) is { } rejected)
             return rejected;

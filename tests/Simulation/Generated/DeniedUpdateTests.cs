@@ -9,12 +9,13 @@ public sealed class DeniedUpdateTests
 {
     [Theory]
     [InlineData("external-connect", "KafkaConnector", "connectorName")]
-    [InlineData("mirror", "KafkaMirror", "sourceAlias")]
-    public void Running_connectors_do_not_hide_a_denial_until_it_is_reverted(string baseline, string kind, string field)
+    [InlineData("mirror", "KafkaMirror", "connectRef.name")]
+    public void Denial_of_an_update_is_reported_until_it_is_reverted(string baseline, string kind, string path)
     {
         var manifests = Baselines.Get(baseline).Manifests;
         var manifest = manifests.Get(manifests.Keys.First(key => key.Kind == kind));
-        manifest["spec"]![field] = "renamed";
+        var fields = path.Split('.');
+        fields[..^1].Aggregate(manifest["spec"]!, (parent, field) => parent[field]!)[fields[^1]] = "renamed";
         HistoryStep[] steps =
         [
             new("Install", manifests.ToFiles()),
