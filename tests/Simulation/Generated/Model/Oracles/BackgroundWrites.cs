@@ -20,9 +20,7 @@ internal static class BackgroundWrites
             _ when write.Detail == "release" && WasDeletedByAdministrator(step, name) =>
                 "Removing a finalizer only completes the deletion that an administrator requested.",
             ("PodDisruptionBudget", "update") => "The eviction guard follows the health of the partitions.",
-            ("topic", _)
-                when name.Name.Contains("gitopskafka", StringComparison.Ordinal)
-                    && name.Name.Contains("canary", StringComparison.Ordinal) => "The canary manages its own topic.",
+            ("topic", _) when IsCanaryTopic(write.Target) => "The canary manages its own topic.",
             ("connector", _) when WriteMatching.OperationOf(write) == "restart-connector" =>
                 "Failed tasks are restarted automatically.",
             _ => null,
@@ -34,4 +32,7 @@ internal static class BackgroundWrites
             (incident is Incident.ResourceDeleted resource && resource.Resource == name.Resource)
             || (incident is Incident.NamespaceDeleted deleted && deleted.Namespace == name.Scope)
         );
+
+    public static bool IsCanaryTopic(string objectName) =>
+        ObjectName.Parse(objectName) is { Sort: "topic", Name: "__gitopskafka_canary" };
 }

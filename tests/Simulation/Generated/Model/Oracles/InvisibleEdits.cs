@@ -59,6 +59,10 @@ internal static class InvisibleEdits
             @"authentication\.(validityDays|renewalDays|rotation\.gracePeriod)",
             "It acts in the next renewal or rotation."
         ),
+        new("ExternalKafkaCluster", @"monitoring\.canary\.enabled", "An external cluster keeps the canary's topic.")
+        {
+            When = (step, _) => step.Before.Objects.Keys.Any(BackgroundWrites.IsCanaryTopic),
+        },
         new("KafkaConnector", "autoRestart", "It acts when a task fails."),
         new("KafkaConnector", "preservedConfig", "It keeps the values that Kafka Connect has."),
     ];

@@ -29,7 +29,7 @@ internal static class LegitimateDifferences
             "A registry numbers versions and IDs in the order of registration."
         ),
         new("connector", "offsets.*", "The offsets belong to the records that the connector has copied."),
-        new("ConfigMap", ".*", "The baseline for undeclared changes and the canary's results record the past.")
+        new("ConfigMap", ".*", "Baselines, ledgers and the canary's results record the past.")
         {
             When = (difference, _) =>
                 ReportingWrites.IsReport(difference.Name)
@@ -73,6 +73,17 @@ internal static class LegitimateDifferences
                 step
                     .AllIncidents.OfType<Incident.ResourceAnnotated>()
                     .Any(annotated => ObjectName.Of(annotated.Resource) == difference.Name),
+        },
+        new(
+            "KafkaTopic|KafkaUser|Schema|KafkaConnector",
+            @"status\.(conditions\[\w+\]\.(reason|message)|userName)",
+            "In the mode Observe, the status still records that a resource was managed before."
+        )
+        {
+            When = (difference, step) =>
+                ObjectName.Parse(difference.Name).Resource is { } key
+                && step.Active.IsOnlyObserved(key)
+                && step.History.Any(earlier => earlier.Active.Contains(key) && !earlier.Active.IsOnlyObserved(key)),
         },
         new("PersistentVolumeClaim", "", "The volumes of removed nodes are retained by default.")
         {

@@ -11,11 +11,11 @@ internal static partial class ReportingWrites
     public static bool IsReport(string name) => Report().IsMatch(name);
 
     /// <summary>
-    /// Matches Kubernetes events, Leases, the status of the reconciler's own source, the history of the canary, and the
-    /// baseline for undeclared changes.
+    /// Matches Kubernetes events, Leases, the status of the reconciler's own source, the history of the canary, the
+    /// baseline for undeclared changes, and the ledger of a mirror.
     /// </summary>
     [GeneratedRegex(
-        @"^kubernetes/(Event/|Lease/|ConfigMap/[^/]+/(gitopskafka-repository|.*\.sla-history|.*-baseline)$)"
+        @"^kubernetes/(Event/|Lease/|ConfigMap/[^/]+/(gitopskafka-repository|.*\.sla-history|.*-baseline|.*\.mirror-ledger)$)"
     )]
     private static partial Regex Report();
 }

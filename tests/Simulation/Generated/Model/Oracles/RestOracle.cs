@@ -21,6 +21,7 @@ internal static class RestOracle
         "CertificateNotFound",
         "PasswordNotFound",
         "SecretNotFound",
+        "ConnectionNotReady",
     ];
 
     public static IEnumerable<Failure> Check(StepRecord step)

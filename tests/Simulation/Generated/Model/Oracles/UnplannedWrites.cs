@@ -30,6 +30,11 @@ internal static class UnplannedWrites
         var changes = PlannedWork.Possible(step.Preview!).Where(change => owners.Contains(change.Key)).ToList();
         if (BackgroundWrites.Explain(step, write) is { } reason)
             return reason;
+        if (
+            WriteMatching.OperationOf(write) == "configure-connector"
+            && owners.Any(owner => HasNewMirrorSecret(step, owner))
+        )
+            return "A plan reads no Secrets, and the connectors of a mirror refer to the revision of its Secret.";
         if (write.Verb != "delete" && step.Preview!.Plan.Outstanding.Any(work => owners.Contains(work.Key)))
             return "The plan shows that an earlier change is outstanding.";
         if (!name.IsKubernetes)
@@ -83,4 +88,10 @@ internal static class UnplannedWrites
             .Active.Keys.Where(key => step.Active.ServerOf(key) == $"{name.System}/{name.Scope}")
             .All(key => live.ServerOf(key) == step.Active.ServerOf(key) && live[key].HasCondition("Ready"));
     }
+
+    private static bool HasNewMirrorSecret(StepRecord step, ResourceKey key) =>
+        key.Kind == "KafkaMirror"
+        && step.Writes.Any(write =>
+            write.HadEffect && write.Target == $"kubernetes/Secret/{key.Namespace}/{key.Name}-mirror"
+        );
 }
