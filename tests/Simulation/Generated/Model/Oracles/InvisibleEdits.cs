@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
 
@@ -63,6 +64,23 @@ internal static class InvisibleEdits
         {
             When = (step, _) => step.Before.Objects.Keys.Any(BackgroundWrites.IsCanaryTopic),
         },
+        new(@"\w+", @"\w+", "The manifest spells out or omits a default, so the stored spec stays the same.")
+        {
+            When = (step, edit) =>
+                IsOnlyManifestNew(
+                    step.Before.Get(ObjectName.Of(edit.Resource)),
+                    step.After.Get(ObjectName.Of(edit.Resource))
+                ),
+        },
+        new(
+            "KafkaCluster",
+            @"listeners\[\]\.external\.addressType",
+            "A simulated machine has no DNS name, so the preference falls back to its internal address."
+        )
+        {
+            When = (_, edit) =>
+                new[] { edit.Before, edit.After }.Any(type => type?.Contains("DNS", StringComparison.Ordinal) == true),
+        },
         new("KafkaConnector", "autoRestart", "It acts when a task fails."),
         new("KafkaConnector", "preservedConfig", "It keeps the values that Kafka Connect has."),
     ];
@@ -72,6 +90,13 @@ internal static class InvisibleEdits
         step.Active.IsOnlyObserved(edit.Resource)
             ? "The mode Observe writes nothing."
             : Array.Find(Entries, entry => entry.Matches(step, edit))?.Reason;
+
+    private static bool IsOnlyManifestNew(JsonElement before, JsonElement after) =>
+        before.Exists()
+        && after.Exists()
+        && JsonElement.DeepEquals(before.Field("spec"), after.Field("spec"))
+        && before.Text("metadata", "annotations", "gitopskafka.io/desired-hash")
+            != after.Text("metadata", "annotations", "gitopskafka.io/desired-hash");
 
     /// <param name="Kinds">A pattern for the kind.</param>
     /// <param name="Fields">A pattern for the path below <c>spec</c>. It includes the fields inside a match.</param>

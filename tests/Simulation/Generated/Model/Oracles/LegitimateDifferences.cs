@@ -8,7 +8,7 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 /// What may distinguish a platform with a history from a fresh installation of the same manifests, each with the
 /// reason. The left value of a difference is that of the fresh installation.
 /// </summary>
-internal static class LegitimateDifferences
+internal static partial class LegitimateDifferences
 {
     private static readonly Entry[] Entries =
     [
@@ -85,6 +85,14 @@ internal static class LegitimateDifferences
                 && step.Active.IsOnlyObserved(key)
                 && step.History.Any(earlier => earlier.Active.Contains(key) && !earlier.Active.IsOnlyObserved(key)),
         },
+        new(
+            "Service|KafkaCluster|Pod",
+            @"spec\.ports\[.*\]\.nodePort|status\.listeners\[.*\]\.bootstrapServers|metadata\.annotations\.gitopskafka\.io/advertised",
+            "Kubernetes assigns a node port that no manifest sets, and keeps it afterward."
+        )
+        {
+            When = DiffersInAssignedPort,
+        },
         new("PersistentVolumeClaim", "", "The volumes of removed nodes are retained by default.")
         {
             When = (difference, _) => difference.Left is null,
@@ -119,6 +127,17 @@ internal static class LegitimateDifferences
         return (difference.Left is null || difference.Right is null)
             && (difference.Left ?? difference.Right) == desired;
     }
+
+    /// <summary>Returns whether only node ports differ, and no manifest contains the expected ones.</summary>
+    private static bool DiffersInAssignedPort(SnapshotDifference difference, StepRecord step) =>
+        difference is { Left: { } expected, Right: { } actual }
+        && NodePort().Replace(expected, "") == NodePort().Replace(actual, "")
+        && !NodePort()
+            .Matches(expected)
+            .Any(port => step.Files.Values.Any(file => file.Contains(port.Value, StringComparison.Ordinal)));
+
+    [GeneratedRegex(@"\b3[0-2]\d{3}\b")]
+    private static partial Regex NodePort();
 
     private static bool IsExternal(SnapshotDifference difference) =>
         ObjectName.Parse(difference.Name).Scope.EndsWith(".test", StringComparison.Ordinal);
