@@ -8,9 +8,12 @@
 #   all          all of these (default)
 #   soak         all tiers, plus the long variants (GITOPSKAFKA_SOAK=1) and the Soak category, which otherwise
 #                runs only with --filter
+#   chaos        random commits and faults on real pods under load (requires root on Debian 12)
 #
 #   --filter X   run only tests whose full name contains X
 #   --shard I/N  with soak: run only part I of N
+#   --seed N     with chaos: the seed of the schedule (default: random)
+#   --minutes M  with chaos: for how long commits and faults occur (default: 20)
 #   --no-format  skip the formatting check
 #
 # The integration and end-to-end tests run the programs as the Dockerfile publishes them, or those in the folder
@@ -29,16 +32,17 @@ integration=(tests/Integration)
 e2e=(tests/EndToEnd)
 
 usage() { sed -n '2,/^set /s/^# \{0,1\}//p' "$0"; }
-tier='' filter='' shard='' format=1
+tier='' filter='' shard='' seed='' minutes='' format=1
 while (($#)); do
   case $1 in
-    unit | integration | e2e | soak | all)
+    unit | integration | e2e | soak | chaos | all)
       if [ -n "$tier" ]; then usage >&2; exit 2; fi
       tier=$1 ;;
     --filter) filter=${2:?--filter needs a name}; shift ;;
-    --filter=*) filter=${1#*=} ;;
     --shard) shard=${2:?--shard needs a part, such as 2/12}; shift ;;
-    --shard=*) shard=${1#*=} ;;
+    --seed) seed=${2:?--seed needs a number}; shift ;;
+    --minutes) minutes=${2:?--minutes needs a number}; shift ;;
+    --filter=* | --shard=* | --seed=* | --minutes=*) set -- "${1%%=*}" "${1#*=}" "${@:2}"; continue ;;
     --no-format) format='' ;;
     --help | -h) usage; exit 0 ;;
     *) usage >&2; exit 2 ;;
@@ -50,6 +54,15 @@ reject() { echo "test.sh: $1" >&2; exit 2; }
 if [ -n "$shard" ]; then
   if [ "$tier" != soak ] || [ -n "$filter" ]; then reject "--shard needs the tier soak, and excludes --filter"; fi
   tests/runner/shards select "$shard" <<< GitOpsKafka.Tests.Unit.Any.Test > /dev/null # Validates the option.
+fi
+if [ "$tier" = chaos ]; then
+  if [ -n "$filter" ]; then reject "the tier chaos excludes --filter"; fi
+  export GITOPSKAFKA_SEED=${seed:-$RANDOM} GITOPSKAFKA_CHAOS_MINUTES=${minutes:-20}
+  if [[ ! $GITOPSKAFKA_SEED =~ ^[0-9]{1,9}$ ]]; then reject "--seed needs a number of up to 9 digits"; fi
+  if [[ ! $GITOPSKAFKA_CHAOS_MINUTES =~ ^[1-9][0-9]{0,3}$ ]]; then reject "--minutes needs a number from 1 to 9999"; fi
+  echo "./test.sh chaos --seed $GITOPSKAFKA_SEED --minutes $GITOPSKAFKA_CHAOS_MINUTES"
+elif [ -n "$seed$minutes" ]; then
+  reject "--seed and --minutes need the tier chaos"
 fi
 
 passed=0 failed=0 skipped=0
@@ -68,7 +81,7 @@ trap closing EXIT
 case $tier in
   unit) folders=("${unit[@]}" "$simulation") ;;
   integration) folders=("${integration[@]}") format='' ;;
-  e2e) folders=("${e2e[@]}") format='' ;;
+  e2e | chaos) folders=("${e2e[@]}") format='' ;;
   all) folders=("${unit[@]}" "${integration[@]}" "${e2e[@]}" "$simulation") ;;
   soak) folders=("${unit[@]}" "${integration[@]}" "${e2e[@]}" "$simulation"); export GITOPSKAFKA_SOAK=1 ;;
 esac
@@ -157,6 +170,8 @@ esac
 selection() { # selection PROJECT: prints the filter for dotnet test
   if [ -n "$shard" ]; then
     sed -nE "s/^$1(\..*)?\$/FullyQualifiedName~GitOpsKafka.Tests.&./p" <<< "$groups" | paste -sd'|'
+  elif [ "$tier" = chaos ]; then
+    echo "FullyQualifiedName~.ChaosTests."
   elif [ -n "$filter" ] || [ "$tier" = soak ]; then
     echo "FullyQualifiedName~${filter:-GitOpsKafka}"
   else
@@ -216,6 +231,7 @@ if ((skipped)); then
     code=1
   fi
 fi
+if [ "$tier" = chaos ] && ((passed + failed == 0)); then broken="the chaos run did not start"; fi
 if ((failed)); then echo "failed:"; report failed "${reports[@]}"; code=1; fi
 if [ -n "$broken" ]; then echo "test.sh: $broken" >&2; code=1; fi
 if ((passed + failed + skipped == 0)); then echo "test.sh: no test ran" >&2; code=1; fi
