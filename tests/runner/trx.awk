@@ -4,7 +4,7 @@
 #   skipped    each skipped test with its reason
 #   failed     each failed test with its message
 #   output     each passed test that wrote output, with that output
-#   durations  one line "CLASS SECONDS" for each test
+#   durations  the seconds and the name of each test
 #
 # TRX is XML without line breaks inside tags, so awk can split it at "<". No XML tool is available on every machine.
 function decode(s) {
@@ -22,14 +22,13 @@ function text(s) { return decode(substr(s, index(s, ">") + 1)) }
 # The end of a long message usually has the cause.
 function shortened(s) { return length(s) <= 2000 ? s : substr(s, 1, 500) "\n…\n" substr(s, length(s) - 1499) }
 function indented(s) { sub(/[ \n]+$/, "", s); gsub(/\n/, "\n    ", s); return "    " s }
-function class_of(test) { sub(/\(.*/, "", test); sub(/\.[^.]*$/, "", test); return test }
 function seconds(duration,   part) { split(duration, part, ":"); return part[1] * 3600 + part[2] * 60 + part[3] }
 
 BEGIN { RS = "<" }
 /^UnitTestResult / {
   name = attribute($0, "testName"); outcome = attribute($0, "outcome"); output = ""; message = ""
   count[outcome]++
-  if (mode == "durations") print class_of(name), seconds(attribute($0, "duration"))
+  if (mode == "durations") { sub(/\n.*/, "", name); print seconds(attribute($0, "duration")), name }
 }
 /^StdOut>/ { output = text($0) }
 /^Message>/ { message = text($0) }

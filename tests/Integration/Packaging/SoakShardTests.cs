@@ -13,6 +13,8 @@ public sealed class SoakShardTests : IDisposable
             GitOpsKafka.Tests.Integration.ScalingTests.Broker_is_added(version: "4.3.1")
             GitOpsKafka.Tests.Integration.ScalingTests.Broker_is_removed
             GitOpsKafka.Tests.Integration.Backups.NewTests.Is_not_measured_yet
+            GitOpsKafka.Tests.Simulation.ChainTests.Chains_pass(part: "1/2")
+            GitOpsKafka.Tests.Simulation.ChainTests.Chains_pass(part: "2/2")
             GitOpsKafka.Tests.EndToEnd.UpgradeTests.Cluster_is_upgraded
 
         """;
@@ -22,7 +24,7 @@ public sealed class SoakShardTests : IDisposable
     public SoakShardTests()
     {
         File.WriteAllText(_folder.File("listing"), Listing);
-        File.WriteAllText(_folder.File("durations"), "EndToEnd.UpgradeTests 900\nIntegration.Removed 5000\nUnit 700\n");
+        File.WriteAllText(_folder.File("durations"), "EndToEnd.UpgradeTests 1500\nIntegration.Removed 5000\nUnit 700\n");
     }
 
     public void Dispose() => _folder.Dispose();
@@ -38,7 +40,14 @@ public sealed class SoakShardTests : IDisposable
             groups.AddRange(await SelectAsync($"{index}/{count}"));
 
         Assert.Equal(
-            ["EndToEnd.UpgradeTests", "Integration.Backups.NewTests", "Integration.ScalingTests", "Unit"],
+            [
+                "EndToEnd.UpgradeTests",
+                "Integration.Backups.NewTests",
+                "Integration.ScalingTests",
+                "Simulation.ChainTests@1/2",
+                "Simulation.ChainTests@2/2",
+                "Unit",
+            ],
             groups
         );
     }
@@ -76,7 +85,7 @@ public sealed class SoakShardTests : IDisposable
         (await RunAsync("""tests/runner/shards record "$1/report" """)).EnsureSuccess();
 
         Assert.Equal(
-            ["EndToEnd.UpgradeTests 900", "Integration.A 80", "Integration.Removed 40", "Unit 700"],
+            ["EndToEnd.UpgradeTests 1500", "Integration.A 80", "Integration.Removed 40", "Unit 700"],
             (await File.ReadAllLinesAsync(_folder.File("durations"))).Skip(1)
         );
     }
