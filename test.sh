@@ -169,7 +169,7 @@ esac
 
 selection() { # selection PROJECT: prints the filter for dotnet test
   if [ -n "$shard" ]; then
-    sed -nE "s/^$1(\..*)?\$/FullyQualifiedName~GitOpsKafka.Tests.&./p" <<< "$groups" | paste -sd'|'
+    tests/runner/shards filter "$1" <<< "$groups"
   elif [ "$tier" = chaos ]; then
     echo "FullyQualifiedName~.ChaosTests."
   elif [ -n "$filter" ] || [ "$tier" = soak ]; then
@@ -183,6 +183,8 @@ parallelism=()
 if (($(getconf _NPROCESSORS_ONLN) < 3)); then parallelism=(-- xUnit.MaxParallelThreads=3); fi
 run() { # run FOLDER [PREFIX...]: runs the tests in FOLDER under a command prefix, and writes NAME.trx.
   local name=${1##*/}
+  # The JIT compiler optimizes nothing while new methods keep being called, which in a simulation never ends.
+  case $name in Unit | Simulation) set -- "$@" env DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=100 ;; esac
   "${@:2}" "$dotnet" test "$1" --no-build -c Release -nologo --filter "$(selection "$name")" --results-directory "$results" \
     --logger "trx;LogFileName=$name.trx" --logger "console;verbosity=minimal" "${parallelism[@]}"
 }
