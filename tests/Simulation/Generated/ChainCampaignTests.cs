@@ -5,7 +5,9 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;
 
-/// <summary>Runs seeded chains of commits and incidents on the simulator, and judges each step with all oracles.</summary>
+/// <summary>
+/// Runs seeded chains of commits and incidents on the simulator, and judges each step with all oracles.
+/// </summary>
 public sealed class ChainCampaignTests(ITestOutputHelper output)
 {
     private const int FullCount = 2000;
@@ -16,7 +18,9 @@ public sealed class ChainCampaignTests(ITestOutputHelper output)
     /// <summary>Minimizing runs a chain about ten more times, so a run does it only for its first causes.</summary>
     private const int MaxMinimizedCauses = 3;
 
-    /// <summary>A short chain on a replicated cluster, and one that reaches many rare states on external servers.</summary>
+    /// <summary>
+    /// A short chain on a replicated cluster, and one that reaches many rare states on external servers.
+    /// </summary>
     private static readonly int[] Sample = [24, 29];
 
     private readonly ConcurrentBag<string[]> _reached = [];

@@ -13,7 +13,9 @@ internal sealed record Chain(ChainScope Scope, WorkTree Draft)
     /// <summary>The manifests of each step, without its <see cref="Typo"/>.</summary>
     public ImmutableList<WorkTree> Commits { get; private init; } = [];
 
-    /// <summary>The second halves of moves, such as the repair of an invalid commit, in the order of their moves.</summary>
+    /// <summary>
+    /// The second halves of moves, such as the repair of an invalid commit, in the order of their moves.
+    /// </summary>
     public ImmutableList<FollowUp> FollowUps { get; private init; } = [];
 
     /// <summary>The ID of the manifest that the latest move was about.</summary>
@@ -34,7 +36,9 @@ internal sealed record Chain(ChainScope Scope, WorkTree Draft)
             .Where(manifest => Commits[^1].Find(manifest.Key) is null)
             .DistinctBy(manifest => manifest.Key);
 
-    /// <summary>Picks a manifest, preferably the previous target or a relative, because faults hide in combinations.</summary>
+    /// <summary>
+    /// Picks a manifest, preferably the previous target or a relative, because faults hide in combinations.
+    /// </summary>
     public Manifest? Pick(Dice dice, Func<Manifest, bool> filter)
     {
         var candidates = Draft.Manifests.FindAll(manifest => filter(manifest));

@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Model.Chains;
 
-/// <summary>Composes histories from the general moves in <see cref="Move.All"/>. A seed always gives the same result.</summary>
+/// <summary>
+/// Composes histories from the general moves in <see cref="Move.All"/>. A seed always gives the same result.
+/// </summary>
 internal static class ChainGenerator
 {
     private const int MaxAttempts = 200;

@@ -57,7 +57,9 @@ internal static class ChainPlatforms
             _ => Combine(dice.OneOf("connect", "registry", "mirror"), dice.OneOf("single-node", "backup", "proxy")),
         };
 
-    /// <summary>Returns the resources of all baselines. If several have one key, the first baseline's is used.</summary>
+    /// <summary>
+    /// Returns the resources of all baselines. If several have one key, the first baseline's is used.
+    /// </summary>
     private static WorkTree Combine(params string[] baselines) =>
         new([
             .. baselines

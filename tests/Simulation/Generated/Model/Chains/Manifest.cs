@@ -74,7 +74,9 @@ internal sealed record Manifest(string Id, string File, JsonElement Json)
             ? this
             : EditSpec(spec => spec[NameField] = NameInServer);
 
-    /// <summary>Removes the fields that tie the manifest to an existing object, so that its name declares a new one.</summary>
+    /// <summary>
+    /// Removes the fields that tie the manifest to an existing object, so that its name declares a new one.
+    /// </summary>
     public Manifest WithObjectOfItsOwn() =>
         EditSpec(spec =>
         {

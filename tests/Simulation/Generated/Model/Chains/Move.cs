@@ -44,7 +44,9 @@ internal sealed record Move(string Name, int Weight, Func<Chain, Dice, Chain?> A
     /// <summary>Whether the move is kept if the webhook will deny a part of it.</summary>
     public bool MayBeDenied { get; private init; }
 
-    /// <summary>Whether each kind of target deserves its own history in <see cref="ChainGenerator.ForEachMove"/>.</summary>
+    /// <summary>
+    /// Whether each kind of target deserves its own history in <see cref="ChainGenerator.ForEachMove"/>.
+    /// </summary>
     public bool DependsOnKind { get; private init; } = true;
 
     /// <summary>Whether the move applies only after another commit.</summary>

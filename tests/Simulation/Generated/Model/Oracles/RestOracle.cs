@@ -129,8 +129,8 @@ internal static class RestOracle
     }
 
     /// <summary>
-    /// A handover may wait only for a successor that has a problem. In the mode Observe, a missing object is a report and
-    /// no obstacle.
+    /// A handover may wait only for a successor that has a problem. In the mode Observe, a missing object is a report
+    /// and no obstacle.
     /// </summary>
     private static IEnumerable<Failure> CheckHandovers(ResourceSet live) =>
         from old in live.Keys

@@ -36,7 +36,9 @@ internal static class EditMoves
     public static Chain? EditDeletionFields(Chain chain, Dice dice) =>
         Edit(chain, chain.Pick(dice, _ => true)!, dice, "spec.deletion");
 
-    /// <summary>Switches between Observe and Manage, often with an edit of a child, and later often switches back.</summary>
+    /// <summary>
+    /// Switches between Observe and Manage, often with an edit of a child, and later often switches back.
+    /// </summary>
     public static Chain? SwitchMode(Chain chain, Dice dice)
     {
         if (chain.Pick(dice, manifest => manifest.Host is not null) is not { } server)

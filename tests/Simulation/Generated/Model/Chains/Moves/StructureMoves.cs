@@ -140,8 +140,8 @@ internal static class StructureMoves
     }
 
     /// <summary>
-    /// A KafkaCluster with another key is a new cluster. That is slow to simulate, and it would end the repair of a lost
-    /// machine, so most such moves are skipped.
+    /// A KafkaCluster with another key is a new cluster. That is slow to simulate, and it would end the repair of a
+    /// lost machine, so most such moves are skipped.
     /// </summary>
     private static bool IsSpared(Chain chain, Manifest manifest, Dice dice) =>
         manifest.Key.Kind == "KafkaCluster" && (chain.IsOpen(NodeMoves.LostMachine) || dice.Chance(0.7));
