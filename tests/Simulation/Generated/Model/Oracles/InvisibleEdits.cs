@@ -38,6 +38,11 @@ internal static class InvisibleEdits
         {
             When = (step, edit) => step.Before.Get(ObjectName.Of(edit.Resource)).Text("status", "phase") == "Completed",
         },
+        new("KafkaBackup|KafkaRestore", @"\w+\.volume", "The access mode only limits the number of shards.")
+        {
+            When = (_, edit) =>
+                $"{edit.Path} {edit.Before} {edit.After}".Contains("accessMode", StringComparison.Ordinal),
+        },
         new("RestProxy", "formats", "It acts in the validation of a commit."),
         new("RestProxy|SchemaRegistry", "metrics", "It is ignored, and rule RP-134 warns about that."),
         new("RestProxy", @"authentication\.users", "It is ignored, and rule RP-134 warns about that."),

@@ -192,9 +192,10 @@ internal static class RestOracle
         && resource.Condition("Ready").Text("message")?.Contains("waiting for a window", StringComparison.Ordinal)
             == true;
 
+    /// <summary>A suspended KafkaBackup only has no pods, and its changes are still applied.</summary>
     private static bool IsSuspended(JsonElement resource) =>
         resource.Text("metadata", "annotations", "gitopskafka.io/suspend") is not (null or "false")
-        || resource.Text("spec", "suspend") == "true";
+        || (resource.Text("kind") == "GitSource" && resource.Text("spec", "suspend") == "true");
 
     private static string Quote(StepRecord step) =>
         step.Problems.IsEmpty ? "status -A reports nothing" : $"status -A reports: {string.Join(" | ", step.Problems)}";

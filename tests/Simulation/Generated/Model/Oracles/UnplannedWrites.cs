@@ -67,12 +67,17 @@ internal static class UnplannedWrites
                 : null;
         if (changes.Exists(change => change.Operation == ChangeOperation.Delete))
             return "The generated objects are deleted with their resource.";
+        if (write.Verb == "delete" && owners.Any(owner => HasCompleted(step, owner)))
+            return "The generated objects of a restore are deleted when it completes.";
         if (write.Verb != "delete" && changes.Exists(change => RefersToNewResource(step, change.Key)))
             return "The generated objects cannot be rendered before the resources that they depend on exist.";
         if (name.Sort == "Secret" && changes.Exists(change => change.Key.Kind is "KafkaUser" or "KafkaMirror"))
             return "A plan reads no Secrets, so it names only the change of the user or the mirror.";
         return null;
     }
+
+    private static bool HasCompleted(StepRecord step, ResourceKey key) =>
+        key.Kind == "KafkaRestore" && step.After.Get(ObjectName.Of(key)).Text("status", "phase") == "Completed";
 
     private static bool RefersToNewResource(StepRecord step, ResourceKey key) =>
         step.Active.ReferencesOf(key).Any(other => !step.Before.Get(ObjectName.Of(other)).Exists());

@@ -64,7 +64,14 @@ internal static class WriteMatching
     {
         var name = ObjectName.Parse(target);
         if (name.IsKubernetes)
-            return [.. OwnersInKubernetes(step.Before, target), .. OwnersInKubernetes(step.After, target)];
+        {
+            // The objects of a restore that completes within one step are in neither snapshot.
+            var restores = step.Active.Keys.Where(key =>
+                key.Kind == "KafkaRestore" && key.Namespace == name.Scope && name.Name == $"{key.Name}-restore"
+            );
+            return [.. OwnersInKubernetes(step.Before, target), .. OwnersInKubernetes(step.After, target), .. restores];
+        }
+
         ResourceSet[] sets = [step.Active, step.PreviousActive, ResourceSet.Of(step.Before)];
         // A change of a topic's replication factor throttles the brokers.
         var throttling = step.Active.Keys.Where(key =>
