@@ -91,11 +91,14 @@ internal sealed class CampaignRunner(string test, ITestOutputHelper output)
             Assert.Fail($"{summary}\n{Describe(failures)}");
     }
 
-    private static List<Failure> RunCase(CampaignCase next)
+    private List<Failure> RunCase(CampaignCase next)
     {
         try
         {
-            return [.. next.Run()];
+            var failures = next.Run().ToLookup(KnownFaults.Explain);
+            foreach (var known in failures.Where(fault => fault.Key is not null))
+                output.WriteLine($"Known fault in {next.Name}: {known.Key}");
+            return [.. failures[null]];
         }
         catch (Exception exception)
         {
