@@ -86,7 +86,16 @@ internal static partial class EditOracle
                 !PlannedWork.IsRefused(step, edit.Resource) && InvisibleEdits.Explain(step, edit) is null
             )
             .ToList();
-        if (edits.Count == 0 || step.IsImpaired || SnapshotComparison.Changes(step.Before, step.After).Any(IsEffect))
+        // Kafka does not reveal a password, so only the journal shows that it changed.
+        var setsPassword = step.Writes.Any(write =>
+            write.HadEffect && WriteMatching.OperationOf(write) == "set-password"
+        );
+        if (
+            edits.Count == 0
+            || step.IsImpaired
+            || setsPassword
+            || SnapshotComparison.Changes(step.Before, step.After).Any(IsEffect)
+        )
             return [];
         return edits.Select(edit => new Failure(
             $"edit: {edit.Resource.Kind} {edit.Path} has no visible effect",

@@ -86,6 +86,19 @@ internal static class InvisibleEdits
             When = (_, edit) =>
                 new[] { edit.Before, edit.After }.Any(type => type?.Contains("DNS", StringComparison.Ordinal) == true),
         },
+        new(
+            "KafkaCluster",
+            @"listeners\[\]\.external\.certificateAndKey\.(certificate|key)",
+            "The generated Secrets have the same certificate under each of their keys."
+        ),
+        new("KafkaUser", @"authentication\.password", "A user keeps its password until it is rotated.")
+        {
+            When = (_, edit) => edit.After is null,
+        },
+        new("KafkaUser", @"authentication\.rotation", "Its only field acts in the next rotation.")
+        {
+            When = (_, edit) => edit is { Before: not null, After: not null },
+        },
         new("KafkaConnector", "autoRestart", "It acts when a task fails."),
         new("KafkaConnector", "preservedConfig", "It keeps the values that Kafka Connect has."),
     ];

@@ -93,6 +93,25 @@ internal static partial class LegitimateDifferences
         {
             When = DiffersInAssignedPort,
         },
+        new("Secret", @"data\.(password|\w+\.properties)", "A user keeps a provided password until it is rotated.")
+        {
+            When = (difference, step) =>
+                difference.Left?.Contains("<volatile>", StringComparison.Ordinal) == true
+                && WriteMatching
+                    .OwnersInKubernetes(step.After, difference.Name)
+                    .Any(user =>
+                        step.History.Any(earlier =>
+                            earlier.Active[user].Field("spec", "authentication", "password").Exists()
+                        )
+                    ),
+        },
+        new("Secret", "", "The certificates of the nodes stay until their cluster is deleted, even without TLS.")
+        {
+            When = (difference, step) =>
+                difference.Left is null
+                && difference.Name.EndsWith("-certs", StringComparison.Ordinal)
+                && WriteMatching.OwnersInKubernetes(step.After, difference.Name).Any(step.Active.Contains),
+        },
         new("PersistentVolumeClaim", "", "The volumes of removed nodes are retained by default.")
         {
             When = (difference, _) => difference.Left is null,

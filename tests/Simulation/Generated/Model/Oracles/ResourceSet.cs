@@ -123,7 +123,7 @@ internal sealed class ResourceSet(IReadOnlyDictionary<ResourceKey, JsonElement> 
     /// <summary>Returns the resources that declare an object of a server.</summary>
     public IEnumerable<ResourceKey> Declaring(string name) =>
         Keys.Where(key =>
-            ObjectsOf(key).Any(declared => name == declared || (HasTwoNames(key) && name[..^1] == declared + "-"))
+            ObjectsOf(key).Any(declared => name == declared || (HasTwoNames(key) && name == declared + "_alt"))
         );
 
     /// <summary>Returns whether the server of a resource is in the mode Observe.</summary>

@@ -35,6 +35,11 @@ internal static class UnplannedWrites
             && owners.Any(owner => HasNewMirrorSecret(step, owner))
         )
             return "A plan reads no Secrets, and the connectors of a mirror refer to the revision of its Secret.";
+        if (
+            WriteMatching.OperationOf(write) == "set-password"
+            && changes.Exists(change => change.Key.Kind == "KafkaUser")
+        )
+            return "Every change of a user sets its password, which a plan cannot compare.";
         if (write.Verb != "delete" && step.Preview!.Plan.Outstanding.Any(work => owners.Contains(work.Key)))
             return "The plan shows that an earlier change is outstanding.";
         if (!name.IsKubernetes)
