@@ -24,7 +24,7 @@ public sealed class CrashSweepTests(ITestOutputHelper output)
 
     private static readonly Lazy<List<Workload>> Workloads = new(FindWorkloads);
 
-    public static TheoryData<string> Parts => CampaignRunner.Parts(4);
+    public static TheoryData<string> Parts => CampaignRunner.Parts(8);
 
     [Theory]
     [MemberData(nameof(Parts))]
@@ -42,16 +42,17 @@ public sealed class CrashSweepTests(ITestOutputHelper output)
         var classes = faults.SelectMany(entry => entry.Faults).CountBy(fault => fault.GetType().Name);
         output.WriteLine($"{sweeps.Count} workloads: {string.Join(", ", classes.Select(c => $"{c.Value} {c.Key}"))}");
 
-        Assert.DoesNotContain(sweeps, sweep =>
-            sweep.Writes.All(recorded => recorded.Write.Process != ControlledProcess.Worker)
-        );
-
         var cases = faults
             .SelectMany(entry => entry.Faults.Select((fault, index) => CaseOf(entry.Sweep, fault, index)))
             .ToArray();
         // A run that ends at a time limit has then sampled all workloads.
         new Random(1).Shuffle(cases);
         new CampaignRunner(nameof(CrashSweepTests), output).Run("1/1", cases);
+
+        // A commit that a new rule rejects would pass with any fault.
+        Assert.Empty(
+            sweeps.Where(sweep => WorkloadSelection.SequenceOf(sweep.Writes) == "").Select(s => s.Name).ToList()
+        );
     }
 
     private static CampaignCase CaseOf(WorkloadSweep sweep, Fault fault, int index) =>

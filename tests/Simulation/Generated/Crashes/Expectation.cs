@@ -23,6 +23,12 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
             ]
         );
 
+    /// <summary>Whether the next commit interrupts the operation.</summary>
+    private bool IsInterrupted => References.Length > 1;
+
+    /// <summary>A commit that reverts a rolling restart also restarts the nodes that the first had restarted.</summary>
+    private int RestartFactor => IsInterrupted ? 2 : 1;
+
     public Expectation Or(RunOutcome alternative) => this with { References = References.Add(alternative) };
 
     public List<Failure> Judge(RunOutcome outcome) =>
@@ -51,7 +57,7 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
         }
 
         return differences
-            .Where(difference => !LegitimateDifferences.Contains(difference))
+            .Where(difference => !TimingDifferences.Contains(difference, References[0].Snapshot, IsInterrupted))
             .Select(difference => new Failure($"the final state differs in {difference.Category}", $"{difference}"));
     }
 
@@ -62,10 +68,12 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
         {
             var expected = References.Select(reference => reference.Counts.GetValueOrDefault(lifecycle)).ToList();
             var count = outcome.Counts.GetValueOrDefault(lifecycle);
-            if (count >= expected.Min() && count <= expected.Max())
+            var sort = ObjectName.Parse(lifecycle.Name).Sort;
+            var limit = expected.Max() * (sort == "Pod" ? RestartFactor : 1);
+            if (count >= expected.Min() && count <= limit)
                 continue;
             yield return new Failure(
-                $"{(count > expected.Max() ? "more" : "fewer")} of {lifecycle.Verb} {ObjectName.Parse(lifecycle.Name).Sort}",
+                $"{(count > limit ? "more" : "fewer")} of {lifecycle.Verb} {sort}",
                 $"{lifecycle.Name}: {count} instead of {string.Join(" or ", expected.Distinct())}"
             );
         }
@@ -74,7 +82,7 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
     private IEnumerable<Failure> CompareAvailability(RunOutcome outcome)
     {
         var expected = References.Max(reference => reference.UnavailableWrites);
-        if (outcome.UnavailableWrites > expected)
+        if (outcome.UnavailableWrites > expected * RestartFactor)
             yield return new Failure(
                 "a partition fell below min.insync.replicas",
                 $"{outcome.UnavailableWrites} times instead of {expected}"

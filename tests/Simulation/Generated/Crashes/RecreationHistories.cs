@@ -5,8 +5,8 @@ using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 
 /// <summary>
-/// Removes the resources of each baseline from Git and adds them again under the same names: each subject alone, and
-/// all resources together.
+/// Removes the resources of each baseline from Git, adds them again under the same names, and removes them once more:
+/// each subject alone, and all resources together.
 /// </summary>
 internal static class RecreationHistories
 {
@@ -33,6 +33,7 @@ internal static class RecreationHistories
             new("install", full.ToFiles()),
             new("remove", reduced.ToFiles()),
             new("add again", full.ToFiles()),
+            new("remove again", reduced.ToFiles()),
         ];
         return new GeneratedHistory(name, Prerequisites.For(steps), [.. steps]);
     }

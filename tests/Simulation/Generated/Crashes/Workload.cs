@@ -19,13 +19,13 @@ internal sealed record Workload(
     HistoryStep? Next
 )
 {
-    /// <summary>How long the operation continues after the platform is first at rest, as a delayed deletion does.</summary>
+    /// <summary>How long a timer continues the operation after the platform is first at rest.</summary>
     public TimeSpan Duration { get; init; }
 
     /// <summary>Puts a bug into the ports of each process, to prove that the sweep detects it.</summary>
     public Func<string, ProcessPorts, ProcessPorts>? Bug { get; init; }
 
-    /// <summary>Whether the next commit can be pushed during the operation. Incidents need a platform at rest.</summary>
+    /// <summary>Whether the next commit can be pushed during the operation. An incident cannot.</summary>
     public bool CanOverlap => Next is { Incidents.IsEmpty: true } && Step.Incidents.IsEmpty && !Setup.IsEmpty;
 
     /// <summary>Returns one step of a history as a workload.</summary>

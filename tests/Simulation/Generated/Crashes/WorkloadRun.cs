@@ -48,8 +48,12 @@ internal sealed class WorkloadRun
             await SettleAsync();
         await PushAsync(step);
         await SettleAsync();
-        if (duration == TimeSpan.Zero)
-            return;
+        if (duration > TimeSpan.Zero)
+            await RestAsync(duration);
+    }
+
+    public async Task RestAsync(TimeSpan duration)
+    {
         await WaitAsync(duration);
         await SettleAsync();
     }

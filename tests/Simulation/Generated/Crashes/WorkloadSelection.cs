@@ -1,29 +1,30 @@
+using System.Collections.Concurrent;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 
 /// <summary>
-/// Chooses one step of the generated histories for each distinct sequence of write kinds. A new operation writes in a
-/// new order or with a new request, so it is swept as soon as a generator can cause it.
+/// Chooses steps of the generated histories by their sequences of write kinds. A new operation writes in a new order or
+/// with a new request, so it is swept as soon as a generator can cause it.
 /// </summary>
 internal static class WorkloadSelection
 {
     /// <param name="isCandidate">Selects the steps by the names of their workloads.</param>
-    public static List<Workload> From(IEnumerable<GeneratedHistory> histories, Func<string, bool> isCandidate) =>
-        [
-            .. histories
-                .AsParallel()
-                .AsOrdered()
-                .SelectMany(history => RunSteps(history, isCandidate))
-                .AsSequential()
-                .Where(candidate => candidate.Sequence.Length > 0)
-                .GroupBy(candidate => candidate.Sequence)
-                .Select(equal => equal.MinBy(candidate => candidate.Cost)!)
-                .AsParallel()
-                .AsOrdered()
-                .Select(Shorten),
-        ];
+    public static List<Workload> From(IEnumerable<GeneratedHistory> histories, Func<string, bool> isCandidate)
+    {
+        var distinct = Partitioner
+            .Create(histories.ToList(), loadBalance: true)
+            .AsParallel()
+            .AsOrdered()
+            .SelectMany(history => RunSteps(history, isCandidate))
+            .ToList()
+            .Where(candidate => candidate.Sequence.Length > 0)
+            .GroupBy(candidate => candidate.Sequence)
+            .Select(equal => equal.MinBy(candidate => candidate.Cost)!)
+            .OrderBy(candidate => candidate.Cost);
+        return [.. WithNewTransitions(distinct).ToList().AsParallel().AsOrdered().Select(Shorten)];
+    }
 
     /// <summary>
     /// Returns the kinds of the writes in the order of their first occurrence, so that the number of nodes or topics
@@ -40,6 +41,23 @@ internal static class WorkloadSelection
                 .Select(write => write.Kind)
                 .Distinct()
         );
+
+    /// <summary>
+    /// A fault falls between two writes, so a sequence is kept if it has two consecutive kinds, or a first or last kind,
+    /// that no cheaper sequence has. The other sequences only combine operations that are already swept.
+    /// </summary>
+    private static IEnumerable<Candidate> WithNewTransitions(IEnumerable<Candidate> candidates)
+    {
+        HashSet<(string, string)> covered = [];
+        foreach (var candidate in candidates)
+        {
+            var kinds = candidate.Sequence.Split(", ");
+            var count = covered.Count;
+            covered.UnionWith(kinds.Prepend("").Zip(kinds.Append("")));
+            if (covered.Count > count)
+                yield return candidate;
+        }
+    }
 
     private static List<Candidate> RunSteps(GeneratedHistory history, Func<string, bool> isCandidate)
     {

@@ -1,112 +1,126 @@
+using System.Collections.Concurrent;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 
-/// <summary>
-/// Runs a workload without faults when it is constructed, and then once for each fault that it is given. Thread-safe.
-/// </summary>
+/// <summary>Runs a workload with one fault at a time, and judges it by runs without faults. Thread-safe.</summary>
 internal sealed class WorkloadSweep
 {
     public const int Seed = 1;
     private const int OtherSeed = 2;
 
-    /// <summary>Covers the longest backoff of a retry and the reconciler's check for changes without progress.</summary>
-    private static readonly TimeSpan RecoveryTime = TimeSpan.FromMinutes(20);
+    /// <summary>Covers the longest backoff of a retry, and the check for changes without progress.</summary>
+    private static readonly TimeSpan RecoveryTime = TimeSpan.FromMinutes(15);
 
     /// <summary>How long a fault lasts before the next commit is pushed.</summary>
     private static readonly TimeSpan CommitInterval = TimeSpan.FromSeconds(30);
 
     private readonly Workload _workload;
-    private readonly Reference _reference;
-    private readonly Lazy<Expectation> _afterStep;
-    private readonly Lazy<Expectation> _afterNext;
-    private readonly Lazy<Expectation> _afterOverlap;
+    private readonly ConcurrentDictionary<ReferenceRun, Lazy<Reference>> _references = [];
 
     public WorkloadSweep(Workload workload)
     {
         _workload = workload;
-        _reference = RunWithoutFaults(Seed);
-        var otherSeed = new Lazy<Reference>(() => RunWithoutFaults(OtherSeed));
-        _afterStep = new(() => Expectation.Learn(_reference.AfterStep, otherSeed.Value.AfterStep));
-        _afterNext = new(() => Expectation.Learn(_reference.AfterNext, otherSeed.Value.AfterNext));
-        _afterOverlap = new(() => _afterNext.Value.Or(RunOnlyNextCommit()));
+        Writes = ReferenceOf(new ReferenceRun(Seed, HasStep: true, HasNext: false, IsLate: false)).Writes;
     }
 
     public string Name => _workload.Name;
 
     /// <summary>The writes of the operation in the run without faults.</summary>
-    public IReadOnlyList<RecordedWrite> Writes => _reference.Writes;
+    public IReadOnlyList<RecordedWrite> Writes { get; }
 
     public List<Fault> PlanFaults() => FaultPoints.Plan(_workload, Writes);
 
+    /// <summary>
+    /// Runs the workload with a fault. If the result differs when the platform is first at rest, a retry may be due
+    /// later. The run then continues, and is judged by references that have continued for as long.
+    /// </summary>
     public (List<Failure> Failures, IReadOnlyList<string> Trace) Run(Fault fault)
     {
-        var expectation = fault.NextCommit switch
-        {
-            NextCommit.Omitted => _afterStep.Value,
-            NextCommit.AtRest => _afterNext.Value,
-            _ => _afterOverlap.Value,
-        };
-        return WorkloadRun.AfterSetup(_workload, Seed, async run =>
-            (await RunAsync(run, fault, expectation), run.Trace)
+        var expectation = ExpectationOf(fault, isLate: false);
+        var (failure, late, trace) = WorkloadRun.AfterSetup<(Failure?, RunOutcome?, IReadOnlyList<string>)>(
+            _workload,
+            Seed,
+            async run =>
+            {
+                if (!await TryApplyAsync(run, fault))
+                    return (new Failure("the write of the fault did not occur", $"{fault.Write}"), null, run.Trace);
+                if (fault.HasFired(run.Faults) && expectation.Judge(await run.ReadOutcomeAsync()).Count == 0)
+                    return (null, null, []);
+                await run.RestAsync(RecoveryTime);
+                return fault.HasFired(run.Faults)
+                    ? (null, await run.ReadOutcomeAsync(), run.Trace)
+                    : (new Failure($"{fault.GetType().Name} did not fire", "no process was affected"), null, run.Trace);
+            }
         );
+        if (failure is not null)
+            return ([failure], trace);
+        return (late is null ? [] : ExpectationOf(fault, isLate: true).Judge(late), trace);
     }
 
-    private async Task<List<Failure>> RunAsync(WorkloadRun run, Fault fault, Expectation expectation)
+    /// <returns>False if the write of the fault did not occur.</returns>
+    private async Task<bool> TryApplyAsync(WorkloadRun run, Fault fault)
     {
         run.Faults.Arm(fault);
         if (fault.NextCommit == NextCommit.DuringFault)
-            await StartStepAsync(run, fault);
+        {
+            await run.PushAsync(_workload.Step);
+            var faultTime = Writes.First(recorded => recorded.Write == fault.Write).Time;
+            await run.WaitAsync(faultTime + CommitInterval - run.Faults.Now);
+        }
         else
+        {
             await run.ApplyAsync(_workload.Step, _workload.Duration);
-        if (run.Faults.VersionAtTrigger is null)
-            return [new Failure("the write of the fault did not occur", "the run is not deterministic")];
+        }
 
+        if (run.Faults.VersionAtTrigger is null)
+            return false;
         if (fault.NextCommit != NextCommit.Omitted && _workload.Next is { } next)
         {
             fault.BeforeNextCommit(run.Faults);
             await run.ApplyAsync(next, _workload.Duration);
         }
 
-        fault.AtRest(run.Faults);
-        await run.SettleAsync();
-        var failures = expectation.Judge(await run.ReadOutcomeAsync());
-        if (failures.Count == 0 && fault.HasFired(run.Faults))
-            return failures;
-
-        await run.WaitAsync(RecoveryTime);
-        await run.SettleAsync();
-        return fault.HasFired(run.Faults)
-            ? expectation.Judge(await run.ReadOutcomeAsync())
-            : [new Failure($"{fault.GetType().Name} did not fire", "no process was affected")];
+        if (fault.StartAtRest(run.Faults))
+            await run.SettleAsync();
+        return true;
     }
 
-    /// <summary>Pushes the commit of the operation, and returns while the fault holds it up.</summary>
-    private async Task StartStepAsync(WorkloadRun run, Fault fault)
+    private Expectation ExpectationOf(Fault fault, bool isLate)
     {
-        await run.PushAsync(_workload.Step);
-        var faultTime = Writes.First(recorded => recorded.Write == fault.Write).Time;
-        await run.WaitAsync(faultTime + CommitInterval - run.Faults.Now);
+        var hasNext = fault.NextCommit != NextCommit.Omitted && _workload.Next is not null;
+        var reference = new ReferenceRun(Seed, HasStep: true, hasNext, isLate);
+        var expectation = Expectation.Learn(
+            ReferenceOf(reference).Outcome,
+            ReferenceOf(reference with { Seed = OtherSeed }).Outcome
+        );
+        return fault.NextCommit == NextCommit.DuringFault
+            ? expectation.Or(ReferenceOf(reference with { HasStep = false }).Outcome)
+            : expectation;
     }
 
-    private Reference RunWithoutFaults(int seed) => WorkloadRun.AfterSetup(_workload, seed, async run =>
-        {
-            run.Faults.Arm(fault: null);
-            await run.ApplyAsync(_workload.Step, _workload.Duration);
-            List<RecordedWrite> writes = [.. run.Faults.Writes];
-            var afterStep = await run.ReadOutcomeAsync();
-            if (_workload.Next is null)
-                return new Reference(writes, afterStep, afterStep);
-            await run.ApplyAsync(_workload.Next, _workload.Duration);
-            return new Reference(writes, afterStep, await run.ReadOutcomeAsync());
-        });
+    private Reference ReferenceOf(ReferenceRun reference) =>
+        _references.GetOrAdd(reference, new Lazy<Reference>(() => RunWithoutFaults(reference))).Value;
 
-    private RunOutcome RunOnlyNextCommit() => WorkloadRun.AfterSetup(_workload, Seed, async run =>
-        {
-            await run.ApplyAsync(_workload.Next!, _workload.Duration);
-            return await run.ReadOutcomeAsync();
-        });
+    private Reference RunWithoutFaults(ReferenceRun reference) =>
+        WorkloadRun.AfterSetup(
+            _workload,
+            reference.Seed,
+            async run =>
+            {
+                run.Faults.Arm(fault: null);
+                if (reference.HasStep)
+                    await run.ApplyAsync(_workload.Step, _workload.Duration);
+                if (reference.HasNext)
+                    await run.ApplyAsync(_workload.Next!, _workload.Duration);
+                if (reference.IsLate)
+                    await run.RestAsync(RecoveryTime);
+                return new Reference([.. run.Faults.Writes], await run.ReadOutcomeAsync());
+            }
+        );
 
-    private sealed record Reference(List<RecordedWrite> Writes, RunOutcome AfterStep, RunOutcome AfterNext);
+    private sealed record ReferenceRun(int Seed, bool HasStep, bool HasNext, bool IsLate);
+
+    private sealed record Reference(List<RecordedWrite> Writes, RunOutcome Outcome);
 }

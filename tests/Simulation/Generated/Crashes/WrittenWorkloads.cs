@@ -33,13 +33,17 @@ internal static class WrittenWorkloads
         yield return Create("delayed-deletion", minutes: 5, delayed, delayed.Without(Topic), delayed);
 
         var brokers = Baselines.Get("three-brokers").Manifests;
-        var drained = Annotate(brokers, Cluster, MetadataKeys.Rebalance, "drain=2");
-        yield return Create("drain", minutes: 0, brokers, drained);
+        var drain = Create("drain", minutes: 0, brokers, brokers);
+        var request = new Incident.ResourceAnnotated(Cluster, MetadataKeys.Rebalance, "drain=2");
+        yield return drain with
+        {
+            Step = drain.Step with { Incidents = [request] },
+        };
 
         foreach (var ca in new[] { "cluster", "clients" })
         {
             var rotated = Annotate(Secured, Cluster, MetadataKeys.RotateCa, ca);
-            yield return Create($"{ca}-ca-rotation", minutes: 10, Secured, rotated);
+            yield return Create($"{ca}-ca-rotation", minutes: 15, Secured, rotated);
         }
 
         foreach (var type in new[] { "scram-sha-512", "mtls" })

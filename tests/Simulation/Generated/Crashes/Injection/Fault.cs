@@ -17,7 +17,8 @@ internal abstract record Fault(ProcessWrite Write)
     public virtual void BeforeNextCommit(TargetedFaults faults) { }
 
     /// <summary>Runs when the platform has applied all commits of the run.</summary>
-    public virtual void AtRest(TargetedFaults faults) { }
+    /// <returns>Whether the fault starts only now.</returns>
+    public virtual bool StartAtRest(TargetedFaults faults) => false;
 
     /// <summary>Returns whether the fault has affected a process, given that its write occurred.</summary>
     public virtual bool HasFired(TargetedFaults faults) => true;
@@ -62,10 +63,11 @@ internal abstract record Fault(ProcessWrite Write)
 
         protected override string Name => $"old-caches-of-{Process ?? "both"}";
 
-        public override void AtRest(TargetedFaults faults)
+        public override bool StartAtRest(TargetedFaults faults)
         {
             foreach (var process in ProcessesOf(faults))
                 faults.RestartWithOldCaches(process);
+            return true;
         }
 
         public override bool HasFired(TargetedFaults faults) =>
@@ -110,11 +112,12 @@ internal abstract record Fault(ProcessWrite Write)
 
         public override Task BeforeWriteAsync(TargetedFaults faults) => faults.Broker.FallBehindAsync();
 
-        public override void AtRest(TargetedFaults faults)
+        public override bool StartAtRest(TargetedFaults faults)
         {
             faults.Broker.Serve();
             faults.Worker.Crash();
             faults.Reconciler.Crash();
+            return true;
         }
 
         public override bool HasFired(TargetedFaults faults) => faults.Broker.Until is not null;

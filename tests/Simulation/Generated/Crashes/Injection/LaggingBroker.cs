@@ -7,8 +7,9 @@ using GitOpsKafka.Simulation.Time;
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 
 /// <summary>
-/// A broker that has fallen behind the metadata log. It reports the topics, users, quotas and features of an earlier
-/// moment, while writes reach the controller. The product sends these reads to any broker.
+/// A broker that has fallen behind the metadata log. It reports the topics, users and quotas of an earlier moment, while
+/// writes reach the controller. The product sends these reads to any one broker. It reads features from all brokers and
+/// uses the newest, so they stay current.
 /// </summary>
 internal sealed class LaggingBroker(VirtualClock clock)
 {
@@ -27,7 +28,7 @@ internal sealed class LaggingBroker(VirtualClock clock)
         write.Channel == WriteChannel.Kafka
         && write.Operation
             is not (
-                "alter-settings"
+                "alter-settings" or "raise-features"
                 or "reload"
                 or "elect-leaders"
                 or "add-voter"
@@ -45,8 +46,7 @@ internal sealed class LaggingBroker(VirtualClock clock)
             cluster,
             await admin.ListTopicsAsync(CancellationToken.None),
             await admin.ListUsersAsync(null, CancellationToken.None),
-            await admin.DescribeQuotasAsync(CancellationToken.None),
-            await admin.DescribeFeaturesAsync(CancellationToken.None)
+            await admin.DescribeQuotasAsync(CancellationToken.None)
         );
     }
 
@@ -62,8 +62,7 @@ internal sealed class LaggingBroker(VirtualClock clock)
         ResourceKey Cluster,
         TopicListing Topics,
         UserListing Users,
-        ImmutableDictionary<QuotaEntity, QuotaLimits> Quotas,
-        FeaturesView Features
+        ImmutableDictionary<QuotaEntity, QuotaLimits> Quotas
     );
 
     private sealed class Admin(IKafkaAdmin current, Metadata old, Action onResponse) : DelegatingKafkaAdmin
@@ -97,9 +96,6 @@ internal sealed class LaggingBroker(VirtualClock clock)
         public override Task<ImmutableDictionary<QuotaEntity, QuotaLimits>> DescribeQuotasAsync(
             CancellationToken cancellationToken
         ) => RespondAsync(old.Quotas);
-
-        public override Task<FeaturesView> DescribeFeaturesAsync(CancellationToken cancellationToken) =>
-            RespondAsync(old.Features);
 
         protected override Task<T> CallAsync<T>(
             KafkaCall call,
