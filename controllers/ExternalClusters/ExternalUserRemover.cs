@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Users;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
@@ -39,8 +40,7 @@ internal sealed class ExternalUserRemover(
         var view = listing.ViewOf(name);
         if (user.Status.Secret is not null)
             await admin.RemovePasswordAsync(name, cancellationToken);
-        if (!view.Acls.IsEmpty)
-            await admin.RemoveAclsAsync(name, view.Acls, cancellationToken);
+        await UserWriter.RemoveAclsAsync(admin, name, view, user, cancellationToken);
         if (user.Spec.Quotas is { } declared && Without(view.Quotas, declared) is var kept && kept != view.Quotas)
             await admin.SetQuotaAsync(new QuotaEntity { User = new QuotaName(name) }, kept, cancellationToken);
     }

@@ -11,6 +11,9 @@ namespace GitOpsKafka.Controllers.Users;
 /// </summary>
 internal sealed class UserWriter(IKafkaAdminProvider kafka)
 {
+    /// <summary>Kafka's error code <c>SECURITY_DISABLED</c>.</summary>
+    private const int SecurityDisabledError = 54;
+
     /// <returns>False if this writer does not handle the effect.</returns>
     public async Task<bool> WriteAsync(ResourceKey cluster, Effect effect, CancellationToken cancellationToken)
     {
@@ -35,24 +38,62 @@ internal sealed class UserWriter(IKafkaAdminProvider kafka)
         }
     }
 
-    /// <summary>Removes the password, ACLs and quotas of a user. It succeeds if they are already removed.</summary>
+    /// <summary>
+    /// Removes the password, ACLs and quotas of a user. It succeeds if they are already removed. The broker that
+    /// describes the user may be behind the metadata log, and nothing checks the user again after its resource is gone.
+    /// What the resource declares is therefore removed even if that broker does not report it.
+    /// </summary>
+    /// <param name="declared">The resource whose credential has this name; null if there is none.</param>
     /// <param name="keepsPassword">Whether the password belongs to someone else.</param>
     public async Task RemoveAsync(
         ResourceKey cluster,
         string user,
+        KafkaUser? declared,
         bool keepsPassword,
         CancellationToken cancellationToken
     )
     {
         var admin = kafka.For(cluster);
-        if (!(await admin.DescribeUsersAsync(user, cancellationToken)).TryGetValue(user, out var view))
-            return;
-        if (view.Iterations is not null && !keepsPassword)
-            await admin.RemovePasswordAsync(user, cancellationToken);
-        if (!view.Acls.IsEmpty)
-            await admin.RemoveAclsAsync(user, view.Acls, cancellationToken);
-        if (view.Quotas != QuotaLimits.None)
-            await admin.SetQuotaAsync(EntityOf(user), QuotaLimits.None, cancellationToken);
+        var view = (await admin.DescribeUsersAsync(user, cancellationToken)).GetValueOrDefault(user, UserView.None);
+        var declaresPassword = declared?.Spec.Authentication?.Type == ListenerAuthenticationType.ScramSha512;
+        if ((view.Iterations is not null || declaresPassword) && !keepsPassword)
+            await SendRemovalAsync(view.Iterations is not null, () =>
+                admin.RemovePasswordAsync(user, cancellationToken)
+            );
+        await RemoveAclsAsync(admin, user, view, declared, cancellationToken);
+        var hasQuotas = view.Quotas != QuotaLimits.None;
+        if (hasQuotas || declared?.Spec.Quotas is not null)
+            await SendRemovalAsync(hasQuotas, () =>
+                admin.SetQuotaAsync(EntityOf(user), QuotaLimits.None, cancellationToken)
+            );
+    }
+
+    /// <summary>Removes the ACLs that a broker reports for a user, and those that its resource declares.</summary>
+    public static async Task RemoveAclsAsync(
+        IKafkaAdmin admin,
+        string user,
+        UserView reported,
+        KafkaUser? declared,
+        CancellationToken cancellationToken
+    )
+    {
+        var acls = reported.Acls.Union(declared is null ? [] : AclBinding.Of(declared));
+        if (!acls.IsEmpty)
+            await SendRemovalAsync(!reported.Acls.IsEmpty, () => admin.RemoveAclsAsync(user, acls, cancellationToken));
+    }
+
+    /// <param name="isReported">Whether the broker has reported what the request removes.</param>
+    private static async Task SendRemovalAsync(bool isReported, Func<Task> send)
+    {
+        try
+        {
+            await send();
+        }
+        catch (KafkaAdminException failure)
+            when (!isReported && (failure.IsRejection || failure.Code == SecurityDisabledError))
+        {
+            // A cluster that does not support the request, such as one without an authorizer, has nothing to remove.
+        }
     }
 
     private static QuotaEntity EntityOf(string user) => new() { User = new QuotaName(user) };
