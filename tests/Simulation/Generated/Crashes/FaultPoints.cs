@@ -7,8 +7,14 @@ internal static class FaultPoints
 {
     private static readonly string[] Processes = [ControlledProcess.Worker, ControlledProcess.Reconciler];
 
-    public static List<Fault> Plan(Workload workload, IReadOnlyList<RecordedWrite> writes)
+    /// <summary>A platform at rest repeats its reads within this time.</summary>
+    private static readonly TimeSpan PollTime = TimeSpan.FromMinutes(1);
+
+    /// <param name="step">The reference run that ends after the operation.</param>
+    /// <param name="whole">Returns the reference run that includes the next commit.</param>
+    public static List<Fault> Plan(Workload workload, ReferenceRecord step, Func<ReferenceRecord> whole)
     {
+        var writes = step.Writes;
         // An outdated view needs a change that it can miss. The first write of each kind stands for its kind.
         var changes = writes
             .Where(recorded => recorded.HadEffect && recorded.Write.Channel != WriteChannel.EventTopic)
@@ -19,7 +25,8 @@ internal static class FaultPoints
         return
         [
             .. Crashes(writes),
-            .. OutdatedViews(workload, start, changes),
+            .. OldCaches(workload, start, changes),
+            .. changes.Where(LaggingBroker.CanMiss).SelectMany(write => OldMetadata(write, step, whole())),
             .. HiddenEvents(workload, start, changes),
         ];
     }
@@ -28,7 +35,7 @@ internal static class FaultPoints
     /// Plans a crash before and after each write. A crash discards everything in a process, so its result depends only
     /// on what the process has written and on the time. Two points that agree in both are therefore the same point.
     /// </summary>
-    public static IEnumerable<Fault> Crashes(IReadOnlyList<RecordedWrite> writes)
+    private static IEnumerable<Fault> Crashes(IReadOnlyList<RecordedWrite> writes)
     {
         foreach (var ofProcess in writes.GroupBy(recorded => recorded.Write.Process))
         {
@@ -44,7 +51,7 @@ internal static class FaultPoints
         }
     }
 
-    private static IEnumerable<Fault> OutdatedViews(Workload workload, ProcessWrite start, List<ProcessWrite> changes)
+    private static IEnumerable<Fault> OldCaches(Workload workload, ProcessWrite start, List<ProcessWrite> changes)
     {
         if (!workload.Setup.IsEmpty)
         {
@@ -59,14 +66,17 @@ internal static class FaultPoints
             if (write.IsDeletion)
                 yield return new Fault.CachesGoBack(write, Process: null);
         }
+    }
 
-        foreach (var write in changes.Where(LaggingBroker.CanMiss))
-        {
+    /// <summary>Old metadata can affect a process only while it reads the metadata of that cluster.</summary>
+    private static IEnumerable<Fault> OldMetadata(ProcessWrite write, ReferenceRecord step, ReferenceRecord whole)
+    {
+        if (step.ReadsClusterOf(write, after: step.Writes.First(recorded => recorded.Write == write).Time))
             yield return new Fault.KafkaLags(write);
+        if (whole.ReadsClusterOf(write, after: step.EndTime))
+            yield return new Fault.KafkaLagsAtNextCommit(write);
+        if (whole.ReadsClusterOf(write, after: whole.EndTime - PollTime))
             yield return new Fault.KafkaGoesBack(write);
-            if (workload.Next is not null)
-                yield return new Fault.KafkaLagsAtNextCommit(write);
-        }
     }
 
     private static IEnumerable<Fault> HiddenEvents(Workload workload, ProcessWrite start, List<ProcessWrite> changes)

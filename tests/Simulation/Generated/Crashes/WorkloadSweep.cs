@@ -16,21 +16,25 @@ internal sealed class WorkloadSweep
     /// <summary>How long a fault lasts before the next commit is pushed.</summary>
     private static readonly TimeSpan CommitInterval = TimeSpan.FromSeconds(30);
 
+    private static readonly ReferenceRun StepOnly = new(Seed, HasStep: true, HasNext: false, IsLate: false);
+
     private readonly Workload _workload;
-    private readonly ConcurrentDictionary<ReferenceRun, Lazy<Reference>> _references = [];
+    private readonly ReferenceRecord _step;
+    private readonly ConcurrentDictionary<ReferenceRun, Lazy<ReferenceRecord>> _references = [];
 
     public WorkloadSweep(Workload workload)
     {
         _workload = workload;
-        Writes = ReferenceOf(new ReferenceRun(Seed, HasStep: true, HasNext: false, IsLate: false)).Writes;
+        _step = ReferenceOf(StepOnly);
     }
 
     public string Name => _workload.Name;
 
     /// <summary>The writes of the operation in the run without faults.</summary>
-    public IReadOnlyList<RecordedWrite> Writes { get; }
+    public IReadOnlyList<RecordedWrite> Writes => _step.Writes;
 
-    public List<Fault> PlanFaults() => FaultPoints.Plan(_workload, Writes);
+    public List<Fault> PlanFaults() =>
+        FaultPoints.Plan(_workload, _step, () => ReferenceOf(StepOnly with { HasNext = _workload.Next is not null }));
 
     /// <summary>
     /// Runs the workload with a fault. If the result differs when the platform is first at rest, a retry may be due
@@ -100,27 +104,26 @@ internal sealed class WorkloadSweep
             : expectation;
     }
 
-    private Reference ReferenceOf(ReferenceRun reference) =>
-        _references.GetOrAdd(reference, new Lazy<Reference>(() => RunWithoutFaults(reference))).Value;
+    private ReferenceRecord ReferenceOf(ReferenceRun reference) =>
+        _references.GetOrAdd(reference, new Lazy<ReferenceRecord>(() => RunWithoutFaults(reference))).Value;
 
-    private Reference RunWithoutFaults(ReferenceRun reference) =>
-        WorkloadRun.AfterSetup(
-            _workload,
-            reference.Seed,
-            async run =>
-            {
-                run.Faults.Arm(fault: null);
-                if (reference.HasStep)
-                    await run.ApplyAsync(_workload.Step, _workload.Duration);
-                if (reference.HasNext)
-                    await run.ApplyAsync(_workload.Next!, _workload.Duration);
-                if (reference.IsLate)
-                    await run.RestAsync(RecoveryTime);
-                return new Reference([.. run.Faults.Writes], await run.ReadOutcomeAsync());
-            }
-        );
+    private ReferenceRecord RunWithoutFaults(ReferenceRun reference) =>
+        WorkloadRun.AfterSetup(_workload, reference.Seed, async run =>
+        {
+            run.Faults.Arm(fault: null);
+            if (reference.HasStep)
+                await run.ApplyAsync(_workload.Step, _workload.Duration);
+            if (reference.HasNext)
+                await run.ApplyAsync(_workload.Next!, _workload.Duration);
+            if (reference.IsLate)
+                await run.RestAsync(RecoveryTime);
+            return new ReferenceRecord(
+                [.. run.Faults.Writes],
+                new Dictionary<string, TimeSpan>(run.Faults.Broker.LastMetadataReads),
+                run.Faults.Now,
+                await run.ReadOutcomeAsync()
+            );
+        });
 
     private sealed record ReferenceRun(int Seed, bool HasStep, bool HasNext, bool IsLate);
-
-    private sealed record Reference(List<RecordedWrite> Writes, RunOutcome Outcome);
 }

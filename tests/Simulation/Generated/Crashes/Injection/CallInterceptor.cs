@@ -23,13 +23,19 @@ internal sealed class CallInterceptor(TargetedFaults faults, ControlledProcess p
         await process.WaitWhileFrozenAsync(CancellationToken.None);
         incarnation.ThrowIfCrashed();
         var versionBefore = faults.StoreVersion;
+        var isAccepted = false;
         try
         {
-            return await send();
+            var response = await send();
+            isAccepted = true;
+            return response;
         }
         finally
         {
-            faults.AfterWrite(write, channel != WriteChannel.Kubernetes || faults.StoreVersion != versionBefore);
+            faults.AfterWrite(
+                write,
+                channel == WriteChannel.Kubernetes ? faults.StoreVersion != versionBefore : isAccepted
+            );
             // A process that has crashed receives neither the response nor the rejection.
             incarnation.ThrowIfCrashed();
         }

@@ -29,7 +29,7 @@ internal sealed class InterceptedKafka(IKafkaAdminProvider inner, CallIntercepto
             }
 
             await calls.BeforeReadAsync(cancellationToken);
-            return await invoke(broker.Route(cluster, inner));
+            return await invoke(broker.Route(cluster, call, inner));
         }
     }
 }

@@ -40,7 +40,7 @@ internal sealed class InterceptedKubernetes(IKubernetesApi inner, CallIntercepto
             var version = long.Parse(change.ResourceVersion, CultureInfo.InvariantCulture);
             if (replay is not null)
                 await process.WaitUntilAsync(replay.DeliveryTimeOf(version), cancellationToken);
-            if (process.Pause is { } pause && pause.Hides(type.Kind, calls.Now))
+            if (change.Object is not null && process.Pause is { } pause && pause.Hides(type.Kind, calls.Now))
             {
                 await process.WaitUntilAsync(pause.Until, cancellationToken);
                 throw ApiErrors.Expired(version - 1, version);

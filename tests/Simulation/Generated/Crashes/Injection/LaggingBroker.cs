@@ -23,12 +23,15 @@ internal sealed class LaggingBroker(VirtualClock clock)
     /// <summary>The end of the outdated responses; null before the first one.</summary>
     public TimeSpan? Until { get; private set; }
 
+    public Dictionary<string, TimeSpan> LastMetadataReads { get; } = [];
+
     /// <summary>Returns whether a write changes the metadata that this broker reports.</summary>
     public static bool CanMiss(ProcessWrite write) =>
         write.Channel == WriteChannel.Kafka
         && write.Operation
             is not (
-                "alter-settings" or "raise-features"
+                "alter-settings"
+                or "raise-features"
                 or "reload"
                 or "elect-leaders"
                 or "add-voter"
@@ -53,10 +56,17 @@ internal sealed class LaggingBroker(VirtualClock clock)
     /// <summary>Sends the next reads of both processes to this broker.</summary>
     public void Serve() => _isServing = true;
 
-    public IKafkaAdmin Route(ResourceKey cluster, IKafkaAdmin current) =>
-        _isServing && _metadata?.Cluster == cluster && (Until is null || clock.Elapsed < Until)
-            ? new Admin(current, _metadata, () => Until ??= clock.Elapsed + Duration)
-            : current;
+    /// <summary>Returns the broker that responds to a read.</summary>
+    public IKafkaAdmin Route(ResourceKey cluster, KafkaCall read, IKafkaAdmin current)
+    {
+        if (read.Operation is not ("describe-topics" or "describe-users" or "describe-quotas"))
+            return current;
+        LastMetadataReads[cluster.ToString()] = clock.Elapsed;
+        if (!_isServing || _metadata?.Cluster != cluster || clock.Elapsed >= Until)
+            return current;
+        Until ??= clock.Elapsed + Duration;
+        return new Admin(current, _metadata);
+    }
 
     private sealed record Metadata(
         ResourceKey Cluster,
@@ -65,7 +75,7 @@ internal sealed class LaggingBroker(VirtualClock clock)
         ImmutableDictionary<QuotaEntity, QuotaLimits> Quotas
     );
 
-    private sealed class Admin(IKafkaAdmin current, Metadata old, Action onResponse) : DelegatingKafkaAdmin
+    private sealed class Admin(IKafkaAdmin current, Metadata old) : DelegatingKafkaAdmin
     {
         public override async Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
             IReadOnlyCollection<string>? names,
@@ -73,29 +83,27 @@ internal sealed class LaggingBroker(VirtualClock clock)
         )
         {
             if (names is null)
-                return await RespondAsync(old.Topics.Topics);
+                return old.Topics.Topics;
             // The list of all topics omits the internal ones, so their metadata stays current.
             var listed = (await current.ListTopicsAsync(cancellationToken)).Topics;
             var internalTopics = (await current.DescribeTopicsAsync(names, cancellationToken)).RemoveRange(listed.Keys);
-            return await RespondAsync(
-                internalTopics.SetItems(old.Topics.Topics.Where(topic => names.Contains(topic.Key)))
-            );
+            return internalTopics.SetItems(old.Topics.Topics.Where(topic => names.Contains(topic.Key)));
         }
 
         public override Task<TopicListing> ListTopicsAsync(CancellationToken cancellationToken) =>
-            RespondAsync(old.Topics);
+            Task.FromResult(old.Topics);
 
         public override Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
             string? name,
             CancellationToken cancellationToken
-        ) => RespondAsync(UsersNamed(name));
+        ) => Task.FromResult(UsersNamed(name));
 
         public override Task<UserListing> ListUsersAsync(string? name, CancellationToken cancellationToken) =>
-            RespondAsync(old.Users with { Users = UsersNamed(name) });
+            Task.FromResult(old.Users with { Users = UsersNamed(name) });
 
         public override Task<ImmutableDictionary<QuotaEntity, QuotaLimits>> DescribeQuotasAsync(
             CancellationToken cancellationToken
-        ) => RespondAsync(old.Quotas);
+        ) => Task.FromResult(old.Quotas);
 
         protected override Task<T> CallAsync<T>(
             KafkaCall call,
@@ -105,11 +113,5 @@ internal sealed class LaggingBroker(VirtualClock clock)
 
         private ImmutableSortedDictionary<string, UserView> UsersNamed(string? name) =>
             old.Users.Users.RemoveRange(old.Users.Users.Keys.Where(user => name is not null && user != name));
-
-        private Task<T> RespondAsync<T>(T response)
-        {
-            onResponse();
-            return Task.FromResult(response);
-        }
     }
 }
