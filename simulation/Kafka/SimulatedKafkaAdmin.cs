@@ -219,6 +219,8 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
             () =>
             {
                 cluster.Features.Upgrade(levels, validateOnly, cluster.Brokers.Live);
+                if (cluster.Features.HasEligibleLeaders)
+                    cluster.Settings.PinMinimumInSync();
                 return true;
             },
             cancellationToken

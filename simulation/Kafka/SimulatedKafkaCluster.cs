@@ -226,6 +226,8 @@ public sealed class SimulatedKafkaCluster
             {
                 Settings.Start(node.Id);
                 Features.OnBrokerStarted(node);
+                if (Features.HasEligibleLeaders)
+                    Settings.PinMinimumInSync();
             }
         }
     }

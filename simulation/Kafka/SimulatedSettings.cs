@@ -54,6 +54,18 @@ internal sealed class SimulatedSettings
     /// <summary>Starts a broker with the current static configuration.</summary>
     public void Start(int broker) => _staticByBroker[broker] = _desiredStatic;
 
+    /// <summary>
+    /// Does what the controller does when eligible leader replicas are enabled: it copies its static
+    /// <c>min.insync.replicas</c> to the cluster-wide default, which from then on hides the static value. Source:
+    /// ConfigurationControlManager.maybeGenerateElrSafetyRecords.
+    /// </summary>
+    public void PinMinimumInSync()
+    {
+        const string Name = MoveThrottle.MinInSyncReplicas;
+        if (!_clusterDefaults.ContainsKey(Name))
+            _clusterDefaults = _clusterDefaults.Add(Name, _desiredStatic.GetValueOrDefault(Name, "1"));
+    }
+
     public ImmutableSortedDictionary<string, BrokerSetting> ForBroker(int broker)
     {
         var (perBroker, staticConfig) = (
