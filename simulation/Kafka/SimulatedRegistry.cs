@@ -94,9 +94,7 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
     public Task<StoredSchema?> ReadSchemaAsync(int id, string subject, CancellationToken cancellationToken) =>
         RespondAsync(
             () =>
-                _ids.ElementAtOrDefault(id - 1) is { } text
-                    ? new StoredSchema(SchemaFingerprint.Of(text, []), _ids.Count)
-                    : null,
+                _ids.ElementAtOrDefault(id - 1) is { } text ? new StoredSchema(FingerprintOf(text), _ids.Count) : null,
             cancellationToken
         );
 
@@ -214,6 +212,13 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
             },
             cancellationToken
         );
+
+    /// <summary>A registry returns the text and the references of a schema as they were registered.</summary>
+    private string FingerprintOf(string identity)
+    {
+        var registered = _subjects.Values.SelectMany(versions => versions).First(version => version.Text == identity);
+        return SchemaFingerprint.Of(registered.Spec.Schema ?? "", registered.References);
+    }
 
     private void ReplaceData(List<KeyValuePair<string, List<RegisteredSchema>>> subjects, List<string> ids)
     {
