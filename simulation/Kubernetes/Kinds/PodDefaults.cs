@@ -47,9 +47,17 @@ internal static class PodDefaults
         foreach (var port in container.ObjectsIn("ports"))
             port.SetDefault("protocol", "TCP");
         foreach (var variable in container.ObjectsIn("env"))
-            (variable["valueFrom"]?["fieldRef"] as JsonObject)?.SetDefault("apiVersion", "v1");
+            SetVariableDefaults(variable);
         foreach (var probe in Probes.Select(name => container[name]).OfType<JsonObject>())
             SetProbeDefaults(probe);
+    }
+
+    /// <summary>The API server omits an empty value when it encodes a variable.</summary>
+    private static void SetVariableDefaults(JsonObject variable)
+    {
+        (variable["valueFrom"]?["fieldRef"] as JsonObject)?.SetDefault("apiVersion", "v1");
+        if (variable.Text("value") is "")
+            variable.Remove("value");
     }
 
     private static void SetProbeDefaults(JsonObject probe)
