@@ -23,6 +23,7 @@ public sealed class ControlPlane : IAsyncDisposable
 
     private readonly TestDependencies dependencies;
     private readonly bool hasNodes;
+    private readonly string? auditPolicy;
     private readonly TempFolder folder = new("control-plane");
     private readonly LoopbackPort etcdPort = LoopbackPort.Reserve();
     private readonly LoopbackPort etcdPeerPort = LoopbackPort.Reserve();
@@ -35,9 +36,10 @@ public sealed class ControlPlane : IAsyncDisposable
     private VolumeResizer? resizer;
     private ChildProcess? controllers;
 
-    private ControlPlane(TestDependencies dependencies, bool hasNodes)
+    private ControlPlane(TestDependencies dependencies, bool hasNodes, string? auditPolicy)
     {
         this.dependencies = dependencies;
+        this.auditPolicy = auditPolicy ?? (hasNodes ? ApiServerAuditLog.Policy : null);
         this.hasNodes = hasNodes;
         Server = new Uri($"https://{apiPort.Address}");
         KubeconfigPath = Kubeconfig.Write(folder.File("kubeconfig"), Server, Ca.CaBundle, token);
@@ -69,7 +71,10 @@ public sealed class ControlPlane : IAsyncDisposable
     public string Folder => folder.Path;
 
     /// <summary>The requests of the product's service accounts. Null unless the control plane has nodes.</summary>
-    public ApiServerAuditLog? AuditLog => hasNodes ? new ApiServerAuditLog(folder.File("audit.log")) : null;
+    public ApiServerAuditLog? AuditLog => hasNodes ? new ApiServerAuditLog(AuditLogFile) : null;
+
+    /// <summary>The audit log of the API server. It exists if the control plane has nodes or an audit policy.</summary>
+    public string AuditLogFile => folder.File("audit.log");
 
     /// <summary>The client address of etcd.</summary>
     public Uri EtcdServer => new($"http://{etcdPort.Address}");
@@ -87,6 +92,7 @@ public sealed class ControlPlane : IAsyncDisposable
     /// Starts a control plane, which takes about 5 s on two cores. With <paramref name="hasNodes"/>, it also monitors
     /// nodes and is reachable from pods.
     /// </summary>
+    /// <param name="auditPolicy">A policy that selects the requests in <see cref="AuditLogFile"/>.</param>
     /// <exception cref="InvalidOperationException">
     /// A dependency is missing; see <see cref="TestDependencies.ControlPlaneSkipReason"/>.
     /// </exception>
@@ -96,7 +102,8 @@ public sealed class ControlPlane : IAsyncDisposable
     public static async Task<ControlPlane> StartAsync(
         CancellationToken cancellationToken,
         TestDependencies? dependencies = null,
-        bool hasNodes = false
+        bool hasNodes = false,
+        string? auditPolicy = null
     )
     {
         dependencies ??= TestDependencies.Current;
@@ -105,7 +112,7 @@ public sealed class ControlPlane : IAsyncDisposable
             throw new InvalidOperationException(reason);
         }
 
-        var controlPlane = new ControlPlane(dependencies, hasNodes);
+        var controlPlane = new ControlPlane(dependencies, hasNodes, auditPolicy);
         try
         {
             controlPlane.WriteCredentials();
@@ -136,7 +143,7 @@ public sealed class ControlPlane : IAsyncDisposable
             return;
         }
 
-        var arguments = ControlPlaneArguments.ApiServer(folder, etcdPort, apiPort, hasNodes);
+        var arguments = ControlPlaneArguments.ApiServer(folder, etcdPort, apiPort, hasNodes, auditPolicy is not null);
         apiServer = ChildProcess.Start(
             "kube-apiserver",
             dependencies.KubeApiServer!,
@@ -306,7 +313,7 @@ public sealed class ControlPlane : IAsyncDisposable
     {
         File.WriteAllText(folder.File("tokens.csv"), $"{token},admin,admin,\"system:masters\"\n");
         File.WriteAllText(folder.File("ca.crt"), Ca.CertificatePem);
-        File.WriteAllText(folder.File("audit-policy.yaml"), ApiServerAuditLog.Policy);
+        File.WriteAllText(folder.File("audit-policy.yaml"), auditPolicy);
         Ca.WriteServerCertificate(
             folder.File("apiserver.crt"),
             folder.File("apiserver.key"),

@@ -59,11 +59,18 @@ internal static class ControlPlaneArguments
             .. supportsNoFsync ? [NoFsync] : Array.Empty<string>(),
         ];
 
-    public static string[] ApiServer(TempFolder folder, LoopbackPort etcdPort, LoopbackPort apiPort, bool hasNodes) =>
+    public static string[] ApiServer(
+        TempFolder folder,
+        LoopbackPort etcdPort,
+        LoopbackPort apiPort,
+        bool hasNodes,
+        bool isAudited
+    ) =>
         [
             $"--etcd-servers=http://{etcdPort.Address}",
             $"--secure-port={apiPort}",
-            .. hasNodes ? [.. PodReachableFlags, .. AuditFlags(folder)] : LoopbackOnlyFlags,
+            .. hasNodes ? PodReachableFlags : LoopbackOnlyFlags,
+            .. isAudited ? AuditFlags(folder) : [],
             $"--cert-dir={folder.File("pki")}",
             $"--tls-cert-file={folder.File("apiserver.crt")}",
             $"--tls-private-key-file={folder.File("apiserver.key")}",
@@ -78,9 +85,13 @@ internal static class ControlPlaneArguments
             "--service-cluster-ip-range=10.96.0.0/16",
         ];
 
-    /// <summary>Returns the flags that enable the audit log, for a cluster in which the product runs as pods.</summary>
+    /// <summary>Returns the flags that enable the audit log. Its readers do not follow a rotation at 100 MB.</summary>
     private static string[] AuditFlags(TempFolder folder) =>
-        [$"--audit-policy-file={folder.File("audit-policy.yaml")}", $"--audit-log-path={folder.File("audit.log")}"];
+        [
+            $"--audit-policy-file={folder.File("audit-policy.yaml")}",
+            $"--audit-log-path={folder.File("audit.log")}",
+            "--audit-log-maxsize=10000",
+        ];
 
     /// <summary>Returns the arguments of kube-controller-manager.</summary>
     /// <param name="help">The output of <c>--help</c>, because the supported flags differ between versions.</param>

@@ -12,7 +12,7 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Tests.Integration.ExternalServices;
 
 /// <summary>
-/// An HTTPS server on loopback that serves a REST API below a path, as an ingress does, and records the requests.
+/// A server on loopback that serves a REST API below a path, as an ingress does, and records the requests.
 /// Thread-safe.
 /// </summary>
 internal sealed class ApiGateway : IAsyncDisposable
@@ -22,27 +22,30 @@ internal sealed class ApiGateway : IAsyncDisposable
     private readonly LoopbackPort _port = LoopbackPort.Reserve();
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
     private readonly ConcurrentQueue<Request> _requests = new();
-    private readonly X509Certificate2 _certificate;
+    private readonly X509Certificate2? _certificate;
     private readonly WebApplication _server;
 
-    private ApiGateway(CertificateAuthority ca)
+    private ApiGateway(CertificateAuthority? ca)
     {
-        _certificate = ca.IssueServerCertificate();
+        _certificate = ca?.IssueServerCertificate();
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         builder.WebHost.UseKestrelHttpsConfiguration();
-        builder.WebHost.ConfigureKestrel(kestrel =>
-            kestrel.Listen(IPAddress.Loopback, _port.Number, listener => listener.UseHttps(_certificate, https =>
+        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, _port.Number, listener =>
+            {
+                if (_certificate is null)
+                    return;
+                listener.UseHttps(_certificate, https =>
                 {
                     https.ClientCertificateMode = ClientCertificateMode.AllowCertificate;
                     https.ClientCertificateValidation = (client, _, _) => client.Issuer == _certificate.Issuer;
-                }))
-        );
+                });
+            }));
         _server = builder.Build();
         _server.Run(ServeAsync);
     }
 
-    public Uri Url => new($"https://{_port.Address}{Prefix}");
+    public Uri Url => new($"{(_certificate is null ? "http" : "https")}://{_port.Address}{Prefix}");
 
     /// <summary>The server that receives the requests. Without one, the response is an empty list.</summary>
     public Uri? Backend { get; set; }
@@ -50,9 +53,13 @@ internal sealed class ApiGateway : IAsyncDisposable
     /// <summary>Returns the response that replaces that of the backend, or null.</summary>
     public Func<Request, IResult?> Intercept { get; set; } = _ => null;
 
+    /// <summary>Receives each request that the backend has responded to with a success, and the response.</summary>
+    public Action<Request, byte[]> Succeeded { get; set; } = (_, _) => { };
+
     public IReadOnlyCollection<Request> Requests => _requests;
 
-    public static async Task<ApiGateway> StartAsync(CertificateAuthority ca)
+    /// <param name="ca">The CA that issues the certificate of the server; null to serve plain HTTP.</param>
+    public static async Task<ApiGateway> StartAsync(CertificateAuthority? ca)
     {
         var gateway = new ApiGateway(ca);
         await gateway._server.StartAsync();
@@ -63,7 +70,7 @@ internal sealed class ApiGateway : IAsyncDisposable
     {
         await _server.DisposeAsync();
         _http.Dispose();
-        _certificate.Dispose();
+        _certificate?.Dispose();
         _port.Dispose();
     }
 
@@ -108,7 +115,10 @@ internal sealed class ApiGateway : IAsyncDisposable
         using var response = await _http.SendAsync(forwarded);
         context.Response.StatusCode = (int)response.StatusCode;
         context.Response.ContentType = response.Content.Headers.ContentType?.ToString();
-        if (await response.Content.ReadAsByteArrayAsync() is [_, ..] body)
+        var body = await response.Content.ReadAsByteArrayAsync();
+        if (response.IsSuccessStatusCode)
+            Succeeded(request, body);
+        if (body.Length > 0)
             await context.Response.Body.WriteAsync(body);
     }
 

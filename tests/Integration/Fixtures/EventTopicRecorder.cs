@@ -33,10 +33,18 @@ internal sealed class EventTopicRecorder : IAsyncDisposable
     }
 
     /// <summary>Waits until the event topic exists, then starts consuming.</summary>
-    public static async Task<EventTopicRecorder> StartAsync(string bootstrapServers)
+    public static async Task<EventTopicRecorder> StartAsync(
+        string bootstrapServers,
+        string topic = "gitopskafka.changes"
+    )
     {
         var reader = new AuditLogReader(
-            new BusOptions { BootstrapServers = bootstrapServers, SpoolDirectory = "unused" },
+            new BusOptions
+            {
+                BootstrapServers = bootstrapServers,
+                Topic = topic,
+                SpoolDirectory = "unused",
+            },
             NullLogger<AuditLogReader>.Instance
         );
         await Eventually.TrueAsync(

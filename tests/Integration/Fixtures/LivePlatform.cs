@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.TestCluster;
@@ -22,7 +21,6 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
     private static readonly CancellationToken None = CancellationToken.None;
 
     private readonly TempFolder _folder = new("live-platform");
-    private readonly HttpClient _http = new() { Timeout = TimeSpan.FromSeconds(30) };
     private readonly byte[] _hookSecret = Encoding.ASCII.GetBytes(RandomNumberGenerator.GetHexString(32));
     private ControlPlane? _controlPlane;
     private ModernApiServer? _modernServer;
@@ -108,7 +106,6 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
 
         Api?.Dispose();
         Admin?.Dispose();
-        _http.Dispose();
         _folder.Dispose();
     }
 
@@ -140,16 +137,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
             ]
         );
 
-    internal async Task SendHookAsync(ProductProcess reconciler)
-    {
-        using var content = new ByteArrayContent(JsonSerializer.SerializeToUtf8Bytes(new { @ref = "refs/heads/main" }));
-        content.Headers.Add(
-            "X-Signature",
-            $"sha256={Convert.ToHexStringLower(HMACSHA256.HashData(_hookSecret, await content.ReadAsByteArrayAsync()))}"
-        );
-        using var response = await _http.PostAsync(new Uri(reconciler.Url, "hooks/generic"), content);
-        response.EnsureSuccessStatusCode();
-    }
+    internal Task SendHookAsync(ProductProcess reconciler) => reconciler.SendHookAsync(_hookSecret);
 
     private async Task StartKubernetesAsync()
     {

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
@@ -9,7 +10,7 @@ internal sealed class ProductProcess : IAsyncDisposable
     /// Shortens the DNS timeout from its default of 5 s. Most test clusters have no brokers to resolve, and some DNS
     /// servers drop queries that arrive in bursts. Source: resolv.conf(5).
     /// </summary>
-    private static readonly Dictionary<string, string?> ResolverEnvironment = new() { ["RES_OPTIONS"] = "timeout:1" };
+    private const string ShortDnsTimeout = "timeout:1";
 
     private readonly string _dll;
     private readonly string[] _arguments;
@@ -45,14 +46,18 @@ internal sealed class ProductProcess : IAsyncDisposable
     /// <summary>The URL of an OTLP collector; null to leave tracing off.</summary>
     public string? CollectorUrl { get; init; }
 
+    /// <summary>If false, the process sends no DNS query, so only the names in /etc/hosts resolve.</summary>
+    public bool UsesDns { get; init; } = true;
+
     public void Start() =>
         _process = ChildProcess.Start(
             Name,
             "dotnet",
             ["exec", .. HostOptions, _dll, .. _arguments, "--urls", Url.ToString()],
             _logFile,
-            new Dictionary<string, string?>(ResolverEnvironment)
+            new Dictionary<string, string?>
             {
+                ["RES_OPTIONS"] = UsesDns ? ShortDnsTimeout : "attempts:0",
                 ["OTEL_EXPORTER_OTLP_ENDPOINT"] = CollectorUrl,
                 ["OTEL_BSP_SCHEDULE_DELAY"] = "200",
             }
@@ -93,6 +98,17 @@ internal sealed class ProductProcess : IAsyncDisposable
     {
         using var response = await _http.GetAsync(new Uri(Url, path));
         return ((int)response.StatusCode, await response.Content.ReadAsStringAsync());
+    }
+
+    /// <summary>Notifies a reconciler of a push to <c>main</c>, as a Git server's webhook does.</summary>
+    public async Task SendHookAsync(byte[] secret)
+    {
+        var body = """{"ref":"refs/heads/main"}"""u8.ToArray();
+        using var content = new ByteArrayContent(body);
+        content.Headers.Add("X-Signature", $"sha256={Convert.ToHexStringLower(HMACSHA256.HashData(secret, body))}");
+        using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(30) };
+        using var response = await http.PostAsync(new Uri(Url, "hooks/generic"), content);
+        response.EnsureSuccessStatusCode();
     }
 
     public async ValueTask DisposeAsync()
