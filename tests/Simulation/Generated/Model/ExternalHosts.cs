@@ -11,6 +11,9 @@ internal static class ExternalHosts
     public const string Connect = "connect.test";
     public const string Registry = "registry.test";
 
+    /// <summary>The number of brokers of each Kafka cluster.</summary>
+    public const int Brokers = 3;
+
     public const string KafkaClusterId = "kafka-test-cluster-idA";
     public const string OtherKafkaClusterId = "other-test-cluster-idA";
 }

@@ -54,7 +54,7 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     private readonly CancellationToken _stopping;
     private int _commits;
 
-    private SimulatedPlatform(int seed, CancellationToken stopping)
+    private SimulatedPlatform(int seed, int externalBrokers, CancellationToken stopping)
     {
         var random = new Random(seed);
         _stopping = stopping;
@@ -66,7 +66,7 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
             new SimulatedKubernetesOptions { BookmarkInterval = TimeSpan.FromMinutes(5) }
         );
         Environment.Bus.ChecksRequests = false;
-        _servers = new SimulatedServers(Environment);
+        _servers = new SimulatedServers(Environment, externalBrokers);
         _journal = new WriteJournal(Environment.Clock, Environment.Trace);
         _infrastructure = new SimulatedInfrastructure(Environment.Kubernetes);
         _incidents = new SimulatedIncidents(Environment, _infrastructure, _servers);
@@ -103,10 +103,14 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     public IReadOnlyList<string> Violations => Environment.Recorder.Violations;
 
     /// <summary>Runs a scenario on a new platform, on the calling thread.</summary>
-    public static T Run<T>(int seed, Func<SimulatedPlatform, Task<T>> scenario)
+    public static T Run<T>(
+        int seed,
+        Func<SimulatedPlatform, Task<T>> scenario,
+        int externalBrokers = ExternalHosts.Brokers
+    )
     {
         using var shutdown = new CancellationTokenSource();
-        var platform = new SimulatedPlatform(seed, shutdown.Token);
+        var platform = new SimulatedPlatform(seed, externalBrokers, shutdown.Token);
         return new SimulationLoop(platform.Environment.Clock, Limits).Run(async () =>
         {
             await platform._servers.FillAsync();

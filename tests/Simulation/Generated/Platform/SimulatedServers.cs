@@ -18,19 +18,17 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Platform;
 /// </summary>
 internal sealed class SimulatedServers
 {
-    private const int ExternalBrokers = 3;
-
     private readonly SimulationEnvironment _environment;
     private readonly Dictionary<string, SimulatedKafkaCluster> _externalClusters = new(StringComparer.Ordinal);
 
     /// <summary>The Kafka cluster in which each Connect cluster and registry of the product stores its state.</summary>
     private readonly Dictionary<ResourceKey, ResourceKey> _storedIn = [];
 
-    public SimulatedServers(SimulationEnvironment environment)
+    public SimulatedServers(SimulationEnvironment environment, int externalBrokers)
     {
         _environment = environment;
-        StartKafka(ExternalHosts.Kafka, ExternalHosts.KafkaClusterId);
-        StartKafka(ExternalHosts.OtherKafka, ExternalHosts.OtherKafkaClusterId);
+        StartKafka(ExternalHosts.Kafka, ExternalHosts.KafkaClusterId, externalBrokers);
+        StartKafka(ExternalHosts.OtherKafka, ExternalHosts.OtherKafkaClusterId, externalBrokers);
         ExternalConnect = environment.Connects.Group(KeyOf("ExternalKafkaConnect", ExternalHosts.Connect));
         ExternalRegistry = environment.Kafka.RegistryOf(KeyOf("ExternalSchemaRegistry", ExternalHosts.Registry));
         environment.Kubernetes.Store.Subscribe(OnChanged);
@@ -136,10 +134,10 @@ internal sealed class SimulatedServers
     private static AclBinding AllowRead(AclResourceType type, string name) =>
         new(new AclResource { Type = type, Name = name }, AclOperation.Read, AclPermission.Allow, AclBinding.Wildcard);
 
-    private void StartKafka(string host, string id)
+    private void StartKafka(string host, string id, int brokers)
     {
         _externalClusters[host] = _environment.Kafka.Cluster(KeyOf("ExternalKafkaCluster", host));
-        _externalClusters[host].StartExternally(id, host, ExternalBrokers);
+        _externalClusters[host].StartExternally(id, host, brokers);
     }
 
     private IEnumerable<(string Name, T Server)> Managed<T>(string kind, Func<ResourceKey, T> serverOf) =>

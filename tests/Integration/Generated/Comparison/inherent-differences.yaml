@@ -1,0 +1,51 @@
+# How the real servers may differ from the simulator. A pattern is a regular expression that matches the start of a
+# difference as ReplayTests prints it: "OBJECT PATH: SIMULATED → REAL", "only simulated: FACT" or "only real: FACT".
+# Add an entry only if the simulator cannot have the real value. Otherwise, fix the simulator or the product.
+# ObservedPlatform also omits the number of records of a topic that is compacted or limited by size.
+
+- reason: The product's processes do not run in pods here, so the worker has no StatefulSet.
+  patterns: ['kubernetes/StatefulSet/gitopskafka/gitopskafka-worker: exists → absent']
+
+- reason: An external server has a loopback address, which is not translated back in a hash or in compressed text.
+  patterns:
+    - 'kubernetes/External\w+/\S+ metadata\.annotations\.gitopskafka\.io/desired-hash: \w+ → \w+'
+    - 'kubernetes/ConfigMap/\S+-baseline data\.baseline\.v1\.server: http\S+ → http://127\.0\.0\.1:'
+
+- reason: The registry is shared by the histories, and never reuses the ID of a deleted schema.
+  patterns: ['kubernetes/Schema/\S+ status\.(ids\[\d+\]\.)?id: \d+ → \d+']
+
+- reason: Kafka places the first replica of a new topic on a random broker.
+  patterns: ['kafka/\S+/topic/\S+ (replicas|isr)\[\d+\]\[\d+\]: \d → \d']
+
+- reason: A task runs on the worker that the test has started.
+  patterns: ['kubernetes/KafkaConnector/\S+ status\.tasks\[\d+\]\.worker: \S+ → 127\.0\.0\.1:']
+
+- reason: The pods are not scheduled, and a stand-in for the kubelet reports their status.
+  patterns:
+    - 'kubernetes/Pod/\S+ (spec\.nodeName|status\.(?!phase|conditions\[Ready\]\.status))'
+    - 'kubernetes/KafkaCluster/\S+ status\.nodes\[.*\]\.node: \S+ → absent'
+
+- reason: The brokers share the disk of this machine, so the worker runs with another threshold.
+  patterns: ['kubernetes/KafkaCluster/\S+ status\.conditions\[DiskHealthy\]\.message: .*below 80 %.* → .*below 100 %']
+
+- reason: The simulator stands for a current Kubernetes, from which version 1.20 differs in these fields.
+  patterns:
+    - 'kubernetes/Service/\S+ spec\.(internalTrafficPolicy|ipFamilies\[0\]|ipFamilyPolicy): \S+ → absent'
+    - 'kubernetes/StatefulSet/\S+ (spec\.persistentVolumeClaimRetentionPolicy\.\w+|status\.availableReplicas): \S+ → absent'
+    - 'kubernetes/Pod/\S+ metadata\.labels\.apps\.kubernetes\.io/pod-index: \d+ → absent'
+    - 'kubernetes/PodDisruptionBudget/\S+ apiVersion: policy/v1 → policy/v1beta1'
+    - 'kubernetes/Pod/\S+ metadata\.annotations\.seccomp\.security\.alpha\.kubernetes\.io/pod: absent → runtime/default'
+
+# The remaining entries are not inherent. They are parts of Kubernetes that are not simulated.
+
+- reason: Admission plugins and controllers add these fields, and the product reads none of them.
+  patterns:
+    - 'kubernetes/Pod/\S+ spec\.(preemptionPolicy|priority|tolerations\[\d+\]\.\w+): absent → (PreemptLowerPriority|0|NoExecute|Exists|300|node\.kubernetes\.io/(not-ready|unreachable))$'
+    - 'kubernetes/PersistentVolumeClaim/\S+ (metadata\.annotations\.(pv|volume)\.\S+|spec\.volumeName): absent → '
+    - 'kubernetes/PersistentVolumeClaim/\S+ metadata\.finalizers\[0\]: absent → kubernetes\.io/pvc-protection'
+    - 'kubernetes/PodDisruptionBudget/\S+ status\.\S+: absent → '
+    - 'kubernetes/ServiceAccount/\S+ secrets\[\S+\]\.name: absent → '
+
+- reason: The simulator calls only the validating webhook, so a default is not stored in the resource.
+  patterns:
+    - 'kubernetes/KafkaCluster/\S+ spec\.(rebalance\.(onScaleOut|throttleBytesPerSecond)|rolling\.deadlinePerNode|upgrade\.finalize): absent → (Auto|50Mi|10m)$'
