@@ -41,6 +41,10 @@ internal static class ConvergenceOracle
     private static bool IsComparable(StepRecord step) =>
         step is { Commit: not null, IsSettled: true, IsRejected: false, IsImpaired: false }
         && step.PlanAtRest.Rejections.IsEmpty
+        // A suspension also stops the retries of earlier changes.
+        && !step.After.Objects.Values.Any(json =>
+            json.Field("metadata", "annotations", "gitopskafka.io/suspend").Exists()
+        )
         && !step.PlanAtRest.Plan.Changes.Any(PlannedWork.IsBlocked);
 
     private static IEnumerable<Failure> Compare(string reference, PlatformSnapshot expected, StepRecord step) =>

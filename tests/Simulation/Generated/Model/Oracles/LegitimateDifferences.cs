@@ -67,7 +67,7 @@ internal static partial class LegitimateDifferences
                 && !step.Active.Declaring(difference.Name).Any()
                 && step.History.Any(earlier => earlier.Active.Declaring(difference.Name).Any()),
         },
-        new(@"\w+", @"metadata\.annotations\.gitopskafka\.io/(suspend|rebalance)", "An administrator has set it.")
+        new(@"\w+", @"metadata\.annotations\.gitopskafka\.io/rebalance", "An administrator has set it.")
         {
             When = (difference, step) =>
                 step
