@@ -128,7 +128,7 @@ internal sealed partial class VolatileValues
             |(KafkaCluster|ExternalKafkaCluster)\ status\.sla\..*
             )$
             """,
-        RegexOptions.IgnorePatternWhitespace
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture
     )]
     private static partial Regex HistoryField();
 
@@ -144,7 +144,7 @@ internal sealed partial class VolatileValues
             |(topic|cluster)\ id
             )$
             """,
-        RegexOptions.IgnorePatternWhitespace
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture
     )]
     private static partial Regex AssignedField();
 
@@ -160,7 +160,7 @@ internal sealed partial class VolatileValues
             |\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b
             |(?<=[Cc]ommit\ |"(head|appliedCommit|commit)":")[0-9a-f]{7,40}\b
             """,
-        RegexOptions.IgnorePatternWhitespace
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture
     )]
     private static partial Regex GeneratedText();
 }

@@ -30,7 +30,7 @@ internal static class AuditOracle
     }
 
     /// <summary>Returns the earlier requests that a worker may still be applying when a step begins.</summary>
-    private static IEnumerable<PlatformEvent> OpenRequests(StepRecord step)
+    private static List<PlatformEvent> OpenRequests(StepRecord step)
     {
         var open = new Dictionary<string, PlatformEvent>();
         foreach (var found in step.History.Skip(1).Reverse().SelectMany(earlier => earlier.Events))
@@ -41,7 +41,7 @@ internal static class AuditOracle
                 open.Remove(id);
         }
 
-        return open.Values;
+        return [.. open.Values];
     }
 
     private static string? FinishedChangeOf(PlatformEvent found) =>

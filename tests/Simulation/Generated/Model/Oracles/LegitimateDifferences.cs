@@ -105,11 +105,11 @@ internal static partial class LegitimateDifferences
                         )
                     ),
         },
-        new("Secret", "", "The certificates of the nodes stay until their cluster is deleted, even without TLS.")
+        new("Secret", "", "The CAs and certificates stay until their cluster is deleted, even without TLS.")
         {
             When = (difference, step) =>
                 difference.Left is null
-                && difference.Name.EndsWith("-certs", StringComparison.Ordinal)
+                && difference.Name.Split('-') is [.., "certs" or "ca"] or [.., "ca", "key"]
                 && WriteMatching.OwnersInKubernetes(step.After, difference.Name).Any(step.Active.Contains),
         },
         new("PersistentVolumeClaim", "", "The volumes of removed nodes are retained by default.")
