@@ -52,6 +52,7 @@ public sealed class ConfigurationTests(RealPlatform platform, ITestOutputHelper 
     /// frozen, which must.
     /// </summary>
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Static_setting_restarts_each_broker_once_pauses_for_a_frozen_broker_and_loses_no_records()
     {
         var before = await WaitForReadyPodsAsync();

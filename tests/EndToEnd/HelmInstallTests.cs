@@ -10,6 +10,7 @@ namespace GitOpsKafka.Tests.EndToEnd;
 
 /// <summary>Tests the Helm chart with its default values, on a cluster that has no Kafka.</summary>
 [Collection(EmptyClusterCollection.Name)]
+[Trait("Category", "Soak")]
 public sealed class HelmInstallTests(ITestOutputHelper output)
 {
     private const string Namespace = "streaming";

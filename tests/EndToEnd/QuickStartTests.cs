@@ -5,7 +5,6 @@ namespace GitOpsKafka.Tests.EndToEnd;
 
 /// <summary>Tests <c>docs/quick-start.md</c> on a cluster that has no Kafka.</summary>
 [Collection(EmptyClusterCollection.Name)]
-[Trait("Category", "Soak")]
 public sealed class QuickStartTests(ITestOutputHelper output)
 {
     [SkippableFact]
