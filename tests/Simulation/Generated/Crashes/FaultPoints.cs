@@ -8,7 +8,7 @@ internal static class FaultPoints
     private static readonly string[] Processes = [ControlledProcess.Worker, ControlledProcess.Reconciler];
 
     /// <summary>A platform at rest repeats its reads within this time.</summary>
-    private static readonly TimeSpan PollTime = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan PollTime = TimeSpan.FromSeconds(65);
 
     /// <param name="step">The reference run that ends after the operation.</param>
     /// <param name="whole">Returns the reference run that includes the next commit.</param>

@@ -16,5 +16,5 @@ internal sealed record RunOutcome(
 
 /// <summary>The creation or the deletion of an object. Immutable.</summary>
 /// <param name="Name">The name of the object, as in <see cref="PlatformSnapshot.Objects"/>.</param>
-/// <param name="Verb"><c>create</c> or <c>delete</c>, or the request that grants or revokes a principal's access.</param>
+/// <param name="Verb"><c>create</c> or <c>delete</c>, or a request that adds or removes access or a voter.</param>
 internal sealed record Lifecycle(string Name, string Verb);

@@ -43,8 +43,8 @@ internal static class WorkloadSelection
         );
 
     /// <summary>
-    /// A fault falls between two writes, so a sequence is kept if it has two consecutive kinds, or a first or last kind,
-    /// that no cheaper sequence has. The other sequences only combine operations that are already swept.
+    /// A fault falls between two writes, so a sequence is kept if it has two consecutive kinds, or a first or last
+    /// kind, that no cheaper sequence has. The other sequences only combine operations that are already swept.
     /// </summary>
     private static IEnumerable<Candidate> WithNewTransitions(IEnumerable<Candidate> candidates)
     {

@@ -3,7 +3,7 @@ using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 
-/// <summary>Intercepts the events of one incarnation. A batch is one write, which is named after its first event.</summary>
+/// <summary>Intercepts the events of one incarnation. A batch is one write, named after its first event.</summary>
 internal sealed class InterceptedPublisher(IEventPublisher inner, CallInterceptor calls) : IEventPublisher
 {
     public Task PublishAsync(IReadOnlyList<PlatformEvent> events, CancellationToken cancellationToken) =>

@@ -7,9 +7,9 @@ using GitOpsKafka.Simulation.Time;
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 
 /// <summary>
-/// A broker that has fallen behind the metadata log. It reports the topics, users and quotas of an earlier moment, while
-/// writes reach the controller. The product sends these reads to any one broker. It reads features from all brokers and
-/// uses the newest, so they stay current.
+/// A broker that has fallen behind the metadata log. It reports the topics, users and quotas of an earlier moment,
+/// while writes reach the controller. The product sends these reads to any one broker. It reads features from all
+/// brokers and uses the newest, so they stay current.
 /// </summary>
 internal sealed class LaggingBroker(VirtualClock clock)
 {
