@@ -13,7 +13,7 @@ internal sealed class BackupTokens(IKubernetesApi kubernetes)
 {
     /// <summary>Returns the token of a resource, and creates its Secret if that is missing.</summary>
     /// <exception cref="KubernetesApiException">
-    /// A request failed, or a Secret of that name belongs to something else.
+    /// A request failed, the resource has been deleted, or a Secret of that name belongs to something else.
     /// </exception>
     public async Task<Password> EnsureAsync(KubeObject live, CancellationToken cancellationToken)
     {
@@ -31,6 +31,11 @@ internal sealed class BackupTokens(IKubernetesApi kubernetes)
         var token = BackupToken.Read(secret);
         if (token is not null && secret!.IsOwnedBy(live.Uid))
             return token;
+
+        // The caller's cache may be outdated. A Secret whose owner is gone is garbage collected, even if a new resource
+        // of the same name uses it.
+        if ((await kubernetes.GetAsync(live.Key, cancellationToken))?.Uid != live.Uid)
+            throw new KubernetesApiException(HttpStatusCode.Conflict, "Conflict", $"{resource} has been deleted");
 
         // The precondition keeps a concurrent caller from replacing a token that a pod has already mounted.
         token ??= Password.Create();
