@@ -41,6 +41,7 @@ internal static class ConvergenceOracle
     private static bool IsComparable(StepRecord step) =>
         step is { Commit: not null, IsSettled: true, IsRejected: false, IsImpaired: false }
         && step.PlanAtRest.Rejections.IsEmpty
+        && !step.After.Objects.Values.Any(RestOracle.IsWaitingForWindow)
         // A suspension also stops the retries of earlier changes.
         && !step.After.Objects.Values.Any(json =>
             json.Field("metadata", "annotations", "gitopskafka.io/suspend").Exists()

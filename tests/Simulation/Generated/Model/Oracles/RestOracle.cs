@@ -187,7 +187,7 @@ internal static class RestOracle
                 && condition.Text("status") != "True"
             );
 
-    private static bool IsWaitingForWindow(JsonElement resource) =>
+    public static bool IsWaitingForWindow(JsonElement resource) =>
         resource.Items("spec", "rolling", "windows").Count > 0
         && resource.Condition("Ready").Text("message")?.Contains("waiting for a window", StringComparison.Ordinal)
             == true;
