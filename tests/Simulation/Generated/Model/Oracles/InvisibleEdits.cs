@@ -99,6 +99,14 @@ internal static class InvisibleEdits
         {
             When = (_, edit) => edit is { Before: not null, After: not null },
         },
+        new(
+            "KafkaUser",
+            @"authentication\.iterations",
+            "A snapshot has no iteration counts, so only the write shows it."
+        )
+        {
+            When = (step, _) => step.Writes.Any(write => WriteMatching.OperationOf(write) == "set-password"),
+        },
         new("KafkaConnector", "autoRestart", "It acts when a task fails."),
         new("KafkaConnector", "preservedConfig", "It keeps the values that Kafka Connect has."),
     ];
