@@ -8,6 +8,9 @@ namespace GitOpsKafka.Simulation.Kafka;
 /// </param>
 internal sealed record KafkaNode(int Id, string Role, string Host, string? Version, bool IsInitialVoter = true)
 {
+    /// <summary>Whether the node is a ZooKeeper server, whose ID may equal that of a broker.</summary>
+    public bool IsZooKeeper => Role == "zookeeper";
+
     /// <summary>The rack in the annotation of the pod; null if it has none.</summary>
     public string? Rack { get; init; }
 }

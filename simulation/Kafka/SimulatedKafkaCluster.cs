@@ -149,6 +149,8 @@ public sealed class SimulatedKafkaCluster
     /// <summary>Erases the disk of a node that is down, with the partitions that have no other replica.</summary>
     internal void LoseDisk(KafkaNode node)
     {
+        if (node.IsZooKeeper)
+            return;
         lock (_lock)
         {
             Quorum.LoseDisk(node.Id);
@@ -198,6 +200,8 @@ public sealed class SimulatedKafkaCluster
     /// </summary>
     internal void MakeUnresponsive(KafkaNode node)
     {
+        if (node.IsZooKeeper)
+            return;
         lock (_lock)
         {
             _replication.AdvanceTo(Now);
@@ -208,6 +212,8 @@ public sealed class SimulatedKafkaCluster
 
     internal void OnNodeChanged(KafkaNode node, bool isReady)
     {
+        if (node.IsZooKeeper)
+            return;
         lock (_lock)
         {
             _replication.AdvanceTo(Now);
@@ -216,7 +222,7 @@ public sealed class SimulatedKafkaCluster
                 return;
             Brokers.Unresponsive.Remove(node.Id);
             Quorum.OnNodeChanged(node, isReady, Now);
-            if (node.Role is "controller" or "zookeeper")
+            if (node.Role is "controller")
                 return;
             if (!isReady)
             {
