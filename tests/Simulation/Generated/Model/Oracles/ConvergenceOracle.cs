@@ -24,12 +24,23 @@ internal static class ConvergenceOracle
     /// <param name="fresh">The record of a new platform whose only commit has the files of the step.</param>
     public static IEnumerable<Failure> CheckFreshInstallation(StepRecord step, StepRecord fresh) =>
         // A manifest can be valid only as an update, for example if it refers to an earlier version of a schema.
-        IsComparable(fresh) ? Compare("fresh installation", fresh.After, step) : [];
+        IsComparable(fresh) && !IsIncomplete(fresh)
+            ? Compare("fresh installation", fresh.After, step)
+            : [];
 
     /// <summary>A fresh installation cannot create the connectors or subjects of a parent that has no pods.</summary>
     private static bool HasStoppedParent(StepRecord step) =>
         step.Active.Keys.Any(key =>
             step.Active.ParentOf(key) is { } parent && step.Active[parent].Number("spec", "replicas") == 0
+        );
+
+    /// <summary>
+    /// Returns whether an installation reports that it cannot create a subject or a mirrored topic. A platform with a
+    /// history still has those from an earlier commit.
+    /// </summary>
+    private static bool IsIncomplete(StepRecord fresh) =>
+        fresh.After.Objects.Values.Any(json =>
+            RestOracle.LacksReferencedSchema(json) || json.Condition("CaughtUp").Text("reason") == "TargetTopicMissing"
         );
 
     private static StepRecord? FindOriginal(StepRecord step) =>

@@ -57,7 +57,7 @@ internal static class RestOracle
         if (HasProblem(resource) && !step.IsReported(key) && !live.ReferencesOf(key).Any(step.IsReported))
             yield return new Failure($"rest: the problem of a {key.Kind} is not reported", $"{state}; {Quote(step)}");
         var isRefused = resource.HasCondition("Blocked") || PlannedWork.IsDenied(step.PlanAtRest, key);
-        if (step.IsImpaired || isRefused || IsSuspended(resource))
+        if (step.IsImpaired || isRefused || IsSuspended(resource) || LacksReferencedSchema(resource))
             yield break;
 
         if (resource.Number("status", "observedGeneration") != resource.Number("metadata", "generation"))
@@ -174,6 +174,11 @@ internal static class RestOracle
         where write.Verb != "status" || !step.After.Get(write.Target).Field("status", "sla").Exists()
         where !WriteMatching.OwnersOf(step, write.Target).Any(step.IsReported)
         select new Failure($"rest: {WriteMatching.CategoryOf(write)} is written at rest", $"{write}");
+
+    /// <summary>Returns whether a schema waits until a user registers the version that it references.</summary>
+    public static bool LacksReferencedSchema(JsonElement resource) =>
+        resource.Condition("Ready").Text("message")?.EndsWith("is not registered yet", StringComparison.Ordinal)
+        == true;
 
     private static bool HasProblem(JsonElement resource) =>
         !resource.HasCondition("Ready")

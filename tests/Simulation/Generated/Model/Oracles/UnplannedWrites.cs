@@ -88,7 +88,8 @@ internal static class UnplannedWrites
         step.Active.ReferencesOf(key).Any(other => !step.Before.Get(ObjectName.Of(other)).Exists());
 
     private static bool IsRefusedByServer(StepRecord step, PlatformWrite write) =>
-        step.After.Get(write.Target).Condition("Stalled").Text("reason") is "RefusedByRegistry" or "RefusedByKafka";
+        RestOracle.LacksReferencedSchema(step.After.Get(write.Target))
+        || step.After.Get(write.Target).Condition("Stalled").Text("reason") is "RefusedByRegistry" or "RefusedByKafka";
 
     /// <summary>Returns whether no ready resource connected the plan to a server.</summary>
     private static bool IsServerUnknown(StepRecord step, ObjectName name)
