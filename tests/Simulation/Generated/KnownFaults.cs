@@ -9,10 +9,6 @@ internal static class KnownFaults
     private static readonly (Regex Failure, string Description)[] All =
     [
         (
-            new Regex(@"^(plan: (delete Pod|a node restarted)|risk: a node restarted).*\.external\.brokerNodePort "),
-            "A new brokerNodePort restarts the brokers, but the plan shows no restart and the risk safe."
-        ),
-        (
             new Regex(@"^(revert|fresh installation): ConfigMap data\.start\.sh differs.*there is no JMX exporter"),
             "After the removal of jmxExporterJar, the pods download no exporter until their version or configuration changes."
         ),

@@ -22,6 +22,7 @@ internal static class NodeRestarts
     )
     {
         var settingsNeedingRestart = SettingPlanning.FindSettingsNeedingRestart(cluster, uid, observed);
+        var planned = WithPlannedNodePorts(children, observed);
         var pods = ImmutableArray.CreateBuilder<PodView>();
         var allReasons = new SortedSet<string>(StringComparer.Ordinal);
         var reasonsByPod = ImmutableDictionary.CreateBuilder<string, ImmutableArray<string>>();
@@ -36,7 +37,7 @@ internal static class NodeRestarts
             // drained.
             ImmutableArray<string> ReasonsOf(PodView pod) =>
                 [
-                    .. pod.FindRestartReasons(cluster, live, observed),
+                    .. pod.FindRestartReasons(cluster, live, planned),
                     .. role.IsBroker
                         ? settingsNeedingRestart[role.IdOffset + pod.Ordinal].Select(name => $"spec.config[{name}]")
                         : [],
@@ -61,6 +62,24 @@ internal static class NodeRestarts
                 ReasonsByPod = reasonsByPod.ToImmutable(),
             };
     }
+
+    /// <summary>
+    /// Returns the state in which the Services have the node ports that the change sets. A broker advertises the port
+    /// of its Service, so it must restart for a new one.
+    /// </summary>
+    private static ObservedState WithPlannedNodePorts(ImmutableArray<ChildDifference> children, ObservedState observed)
+    {
+        var changed = children
+            .Where(child => child.Desired.Key.Type == ResourceType.Services && child.Deltas.Any(SetsNodePort))
+            .ToDictionary(child => child.Desired.Key, child => child.Desired);
+        if (changed.Count == 0)
+            return observed;
+        var services = observed.OfType(ResourceType.Services).SetItems(changed);
+        return observed with { Objects = observed.Objects.SetItem(ResourceType.Services, services) };
+    }
+
+    private static bool SetsNodePort(FieldDelta delta) =>
+        delta.After is not null && delta.Path.EndsWith(".nodePort", StringComparison.Ordinal);
 
     /// <summary>
     /// Returns whether the pod has an outdated revision. The result is false until the StatefulSet controller has
