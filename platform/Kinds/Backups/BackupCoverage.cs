@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Kinds.Backups.Status;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.Topics;
@@ -154,8 +155,11 @@ public static class BackupCoverage
     {
         if (backup.Spec.Suspend)
             return "is suspended";
+        // After a rejected update, the pods keep taking checkpoints with the previous spec.
         var failing = backup.Status?.Conditions.FirstOrDefault(condition =>
-            condition is { Type: "Ready", Status: "False" } or { Reason: "CheckpointOverdue" }
+            condition
+                is { Type: "Ready", Status: "False", Reason: not PodHealth.UpdateRejected }
+                    or { Reason: "CheckpointOverdue" }
         );
         return failing is null ? null : $"reports {failing.Reason}";
     }

@@ -63,9 +63,10 @@ public sealed class PlanBackupTests : IDisposable
     }
 
     [Theory]
-    [InlineData("Ready", "StorageAccessDenied")]
-    [InlineData("RecoveryPointHealthy", "CheckpointOverdue")]
-    public async Task Backup_that_has_stopped_does_not_cover_a_topic(string condition, string reason)
+    [InlineData("Ready", "StorageAccessDenied", false)]
+    [InlineData("RecoveryPointHealthy", "CheckpointOverdue", false)]
+    [InlineData("Ready", "UpdateRejected", true)]
+    public async Task Backup_covers_a_topic_unless_it_has_stopped(string condition, string reason, bool isCovered)
     {
         _live
             .Has(World.Topic())
@@ -80,8 +81,9 @@ public sealed class PlanBackupTests : IDisposable
         var result = await PlanAsync([World.Cluster(), Backup()], "-o", "json");
 
         var coverage = ChangeOf(result, World.Topic()).GetProperty("backups")[0];
-        Assert.False(coverage.GetProperty("covered").GetBoolean());
-        Assert.Equal(SampleBackup.Start, coverage.GetProperty("recoverableUntil").GetDateTimeOffset());
+        Assert.Equal(isCovered, coverage.GetProperty("covered").GetBoolean());
+        if (!isCovered)
+            Assert.Equal(SampleBackup.Start, coverage.GetProperty("recoverableUntil").GetDateTimeOffset());
     }
 
     [Theory]
