@@ -41,10 +41,9 @@ internal sealed class UserRemover(
         var userName = UserNameOf(live);
         var names = RotationNames.Recorded(userName, CredentialsStatus.Read(live));
         var user = ResourceJson.TryRead<KafkaUser>(live.Json);
-        var activeName = user is null ? null : RotationNames.Active(user, CredentialsStatus.Read(live));
         var keepsPassword = PrincipalOf(live) is not null;
         foreach (var name in names.Union([userName], StringComparer.Ordinal))
-            await users.RemoveAsync(cluster, name, name == activeName ? user : null, keepsPassword, cancellationToken);
+            await users.RemoveAsync(cluster, name, user, keepsPassword, cancellationToken);
     }
 
     protected override async Task<bool> MustRemoveAsync(
