@@ -88,7 +88,9 @@ public sealed class UpgradeTests
         await platform.StartAsync(release.HasInstallation);
         await platform.WaitUntilReadyAsync(release);
 
-        Assert.Equal(Contents(recorded), Contents(platform.Objects));
+        // The first scan of an external server starts once it is ready, so its new baseline may already exist.
+        var objects = platform.Objects.Where(live => !IsBaseline(live) || recorded.Any(old => old.Key == live.Key));
+        Assert.Equal(Contents(recorded), Contents(objects));
         await platform.WaitAsync(() => Task.FromResult(string.Join('\n', FindLeasesNotRenewed(recorded, platform))));
     }
 
@@ -118,6 +120,9 @@ public sealed class UpgradeTests
         join live in platform.Objects on lease.Key equals live.Key
         where Hash(live, "spec") == Hash(lease, "spec")
         select $"{lease.Key} was not renewed";
+
+    private static bool IsBaseline(KubeObject live) =>
+        live.Key.Type == ResourceType.ConfigMaps && live.Key.Name.EndsWith("-baseline", StringComparison.Ordinal);
 
     private static bool IsSlaHistory(KubeObject live) => live.Label(SlaHistoryConfigMap.Label) is not null;
 
