@@ -24,7 +24,10 @@ public sealed class SoakShardTests : IDisposable
     public SoakShardTests()
     {
         File.WriteAllText(_folder.File("listing"), Listing);
-        File.WriteAllText(_folder.File("durations"), "EndToEnd.UpgradeTests 1500\nIntegration.Removed 5000\nUnit 700\n");
+        File.WriteAllText(
+            _folder.File("durations"),
+            "EndToEnd.UpgradeTests 1500\nIntegration.Removed 5000\nUnit 700\n"
+        );
     }
 
     public void Dispose() => _folder.Dispose();
