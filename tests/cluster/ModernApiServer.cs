@@ -11,6 +11,8 @@ namespace GitOpsKafka.TestCluster;
 /// </summary>
 public sealed class ModernApiServer : IAsyncDisposable
 {
+    private const int MaxStartAttempts = 3;
+
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan StopGracePeriod = TimeSpan.FromSeconds(10);
 
@@ -99,8 +101,27 @@ public sealed class ModernApiServer : IAsyncDisposable
             _port.Address,
             .. _coreKubeconfig is null ? [] : new[] { "--behind", _coreKubeconfig },
         ];
-        _process = ChildProcess.Start("crd-apiserver", _dependencies.CrdApiServer!, arguments, LogFile);
-        await _process.WaitUntilAsync(_ => Task.FromResult(File.Exists(readyFile)), StartTimeout, cancellationToken);
+        for (var attempt = 1; ; attempt++)
+        {
+            _process = ChildProcess.Start("crd-apiserver", _dependencies.CrdApiServer!, arguments, LogFile);
+            try
+            {
+                await _process.WaitUntilAsync(
+                    _ => Task.FromResult(File.Exists(readyFile)),
+                    StartTimeout,
+                    cancellationToken
+                );
+                return;
+            }
+            catch (ChildProcessException failure)
+                when (attempt < MaxStartAttempts
+                    && failure.Message.Contains("address already in use", StringComparison.Ordinal)
+                )
+            {
+                // The server also chooses ephemeral ports, which another connection can take before it binds them.
+                await _process.DisposeAsync();
+            }
+        }
     }
 
     /// <summary>
