@@ -97,8 +97,13 @@ internal sealed class ConnectPod : IAsyncDisposable
         _folder.Dispose();
     }
 
-    private string? ValueOf(JsonElement variable) =>
-        variable.TryGetProperty("value", out var value) ? Localize(value.GetString()!) : "shop-connect-0";
+    private string? ValueOf(JsonElement variable)
+    {
+        if (variable.TryGetProperty("valueFrom", out _))
+            return "shop-connect-0";
+        // The API server omits an empty value.
+        return variable.TryGetProperty("value", out var value) ? Localize(value.GetString()!) : "";
+    }
 
     private async Task<bool> IsReadyAsync(string path, CancellationToken cancellationToken)
     {

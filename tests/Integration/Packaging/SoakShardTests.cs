@@ -26,7 +26,7 @@ public sealed class SoakShardTests : IDisposable
         File.WriteAllText(_folder.File("listing"), Listing);
         File.WriteAllText(
             _folder.File("durations"),
-            "EndToEnd.UpgradeTests 1500\nIntegration.Removed 5000\nUnit 700\n"
+            "EndToEnd.UpgradeTests 1700\nIntegration.Removed 5000\nUnit 700\n"
         );
     }
 
@@ -88,7 +88,7 @@ public sealed class SoakShardTests : IDisposable
         (await RunAsync("""tests/runner/shards record "$1/report" """)).EnsureSuccess();
 
         Assert.Equal(
-            ["EndToEnd.UpgradeTests 1500", "Integration.A 80", "Integration.Removed 40", "Unit 700"],
+            ["EndToEnd.UpgradeTests 1700", "Integration.A 80", "Integration.Removed 40", "Unit 700"],
             (await File.ReadAllLinesAsync(_folder.File("durations"))).Skip(1)
         );
     }
