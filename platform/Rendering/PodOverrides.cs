@@ -71,14 +71,25 @@ internal static class PodOverrides
         Add(pod, "tolerations", podTemplate.Tolerations.Select(ToJson));
         Add(pod, "nodeSelector", podTemplate.NodeSelector);
         Add(pod, "imagePullSecrets", podTemplate.ImagePullSecrets.DistinctBy(secret => secret.Name).Select(ToJson));
-        if (podTemplate.ServiceAccountName is not null)
-            pod["serviceAccountName"] = podTemplate.ServiceAccountName;
+        if (podTemplate.ServiceAccountName is { } account)
+            SetServiceAccount(pod, account);
         if (podTemplate.TerminationGracePeriodSeconds is { } seconds)
             pod["terminationGracePeriodSeconds"] = seconds;
         if (podTemplate.PriorityClassName is not null)
             pod["priorityClassName"] = podTemplate.PriorityClassName;
         if (podTemplate.Affinity is not null)
             Merge(pod["affinity"]!.AsObject(), ToJson(podTemplate.Affinity)!.AsObject());
+    }
+
+    /// <summary>
+    /// The API server copies the name to the deprecated <c>serviceAccount</c>, and restores it from there if it is
+    /// removed. A pod without a default account must therefore own both fields, so that a later apply removes both.
+    /// </summary>
+    private static void SetServiceAccount(JsonObject pod, string account)
+    {
+        if (!pod.ContainsKey("serviceAccountName"))
+            pod["serviceAccount"] = account;
+        pod["serviceAccountName"] = account;
     }
 
     private static void OverrideSecurity(JsonObject pod, PodTemplate podTemplate)
