@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Simulation.Generated;
 
 /// <summary>
-/// Runs seeded chains of commits and incidents on the simulator, and judges each step with all oracles.
+/// Runs seeded chains of commits and incidents on the simulator, and checks each step with all oracles.
 /// </summary>
 public sealed class ChainCampaignTests(ITestOutputHelper output)
 {

@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;
 
-/// <summary>Sets, changes and removes every field of every kind, and judges each commit with the oracles.</summary>
+/// <summary>Sets, changes and removes every field of every kind, and checks each commit with the oracles.</summary>
 public sealed partial class FieldCampaignTests(ITestOutputHelper output)
 {
     /// <summary>The default run takes the first history of each of these kinds and baselines.</summary>
@@ -32,7 +32,9 @@ public sealed partial class FieldCampaignTests(ITestOutputHelper output)
         );
     }
 
-    /// <summary>Generating the histories of all kinds takes several seconds, which a sample or a replay avoids.</summary>
+    /// <summary>
+    /// Generating the histories of all kinds takes several seconds, which a sample or a replay avoids.
+    /// </summary>
     private static IReadOnlyList<GeneratedHistory> Generate()
     {
         if (CampaignSettings.Names is { } names)

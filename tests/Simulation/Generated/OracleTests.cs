@@ -27,7 +27,7 @@ public sealed class OracleTests
     private static StepRecord Revert => Steps.Value[2];
 
     [Fact]
-    public void Correct_history_satisfies_all_oracles() => Assert.Empty(Steps.Value.SelectMany(HistoryRunner.Judge));
+    public void Correct_history_satisfies_all_oracles() => Assert.Empty(Steps.Value.SelectMany(HistoryRunner.Check));
 
     [Fact]
     public void Edit_without_an_effect_is_reported()

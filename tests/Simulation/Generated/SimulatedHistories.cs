@@ -17,7 +17,7 @@ internal static class SimulatedHistories
     private static readonly ConcurrentDictionary<string, Lazy<StepRecord>> FreshInstallations = new();
 
     /// <summary>
-    /// Runs and judges a history. If it fails, its logs and writes are stored in <c>artifacts/generated-histories</c>.
+    /// Runs and checks a history. If it fails, its logs and writes are stored in <c>artifacts/generated-histories</c>.
     /// </summary>
     public static HistoryResult Run(GeneratedHistory history, int seed = 1)
     {

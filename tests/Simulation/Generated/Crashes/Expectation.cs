@@ -4,7 +4,7 @@ using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 
-/// <summary>Judges the outcome of a run with a fault by the outcomes of runs without faults. Immutable.</summary>
+/// <summary>Compares the outcome of a run with a fault with the outcomes of runs without faults. Immutable.</summary>
 /// <param name="References">
 /// The outcomes that are right. There are several if a fault may hide a whole commit: each value must then equal that
 /// of one reference, and each count must lie between theirs.
@@ -31,7 +31,7 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
 
     public Expectation Or(RunOutcome alternative) => this with { References = References.Add(alternative) };
 
-    public List<Failure> Judge(RunOutcome outcome) =>
+    public List<Failure> Check(RunOutcome outcome) =>
         [
             // A change that waits for good, for example for a lost machine, has no outcome in the reference either.
             .. outcome.Failures.ExceptBy(

@@ -4,7 +4,7 @@ using GitOpsKafka.Tests.Simulation.Generated.Model;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 
-/// <summary>Runs a workload with one fault at a time, and judges it by runs without faults. Thread-safe.</summary>
+/// <summary>Runs a workload with one fault at a time, and compares it with runs without faults. Thread-safe.</summary>
 internal sealed class WorkloadSweep
 {
     public const int Seed = 1;
@@ -38,7 +38,7 @@ internal sealed class WorkloadSweep
 
     /// <summary>
     /// Runs the workload with a fault. If the result differs when the platform is first at rest, a retry may be due
-    /// later. The run then continues, and is judged by references that have continued for as long.
+    /// later. The run then continues, and is compared with references that have continued for as long.
     /// </summary>
     public (List<Failure> Failures, IReadOnlyList<string> Trace) Run(Fault fault)
     {
@@ -50,7 +50,7 @@ internal sealed class WorkloadSweep
             {
                 if (!await TryApplyAsync(run, fault))
                     return (new Failure("the write of the fault did not occur", $"{fault.Write}"), null, run.Trace);
-                if (fault.HasFired(run.Faults) && expectation.Judge(await run.ReadOutcomeAsync()).Count == 0)
+                if (fault.HasFired(run.Faults) && expectation.Check(await run.ReadOutcomeAsync()).Count == 0)
                     return (null, null, []);
                 await run.RestAsync(RecoveryTime);
                 return fault.HasFired(run.Faults)
@@ -60,7 +60,7 @@ internal sealed class WorkloadSweep
         );
         if (failure is not null)
             return ([failure], trace);
-        return (late is null ? [] : ExpectationOf(fault, isLate: true).Judge(late), trace);
+        return (late is null ? [] : ExpectationOf(fault, isLate: true).Check(late), trace);
     }
 
     /// <returns>False if the write of the fault did not occur.</returns>

@@ -2,10 +2,12 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 
-/// <summary>Runs a generated history on any platform, and judges each step with the oracles.</summary>
+/// <summary>Runs a generated history on any platform, and checks each step with the oracles.</summary>
 internal static class HistoryRunner
 {
-    /// <summary>How long a platform at rest is watched. It is longer than the 30 seconds between drift checks.</summary>
+    /// <summary>
+    /// How long a platform at rest is watched. It is longer than the 30 seconds between drift checks.
+    /// </summary>
     private static readonly TimeSpan RestPeriod = TimeSpan.FromSeconds(35);
 
     /// <summary>
@@ -16,10 +18,10 @@ internal static class HistoryRunner
     {
         var records = await RecordAsync(history, platform);
         var violations = platform.Violations.Select(violation => new Failure("an unexpected exception", violation));
-        return new HistoryResult(records, [.. records.SelectMany(Judge), .. violations]);
+        return new HistoryResult(records, [.. records.SelectMany(Check), .. violations]);
     }
 
-    /// <summary>Runs the steps without judging them.</summary>
+    /// <summary>Runs the steps without checking them.</summary>
     public static async Task<ImmutableArray<StepRecord>> RecordAsync(
         GeneratedHistory history,
         IGeneratedPlatform platform
@@ -47,7 +49,7 @@ internal static class HistoryRunner
     }
 
     /// <summary>Returns what all oracles find in one record.</summary>
-    public static IEnumerable<Failure> Judge(StepRecord record) =>
+    public static IEnumerable<Failure> Check(StepRecord record) =>
         Locate(
             record,
             [

@@ -33,7 +33,7 @@ internal static class PlanOracle
             yield return new Failure("plan: a predicted rejection did not happen", preview.Rejections[0]);
     }
 
-    /// <summary>A change that fails or waits is incomplete, and the oracle for the state of rest judges it.</summary>
+    /// <summary>A change that fails or waits is incomplete, and the oracle for the state of rest checks it.</summary>
     private static IEnumerable<Failure> CheckPlannedEffects(StepRecord step, PlanPreview preview) =>
         from change in PlannedWork.Allowed(preview)
         where !IsIncomplete(step, change.Key)
@@ -121,7 +121,9 @@ internal static class PlanOracle
         }
     }
 
-    /// <summary>Checks that no Kafka node restarts more often than planned, whoever deleted its pod.</summary>
+    /// <summary>
+    /// Checks that no Kafka node restarts more often than planned, regardless of which process deleted its pod.
+    /// </summary>
     private static IEnumerable<Failure> CheckRestarts(StepRecord step, PlanPreview preview)
     {
         foreach (var (name, pod) in step.Before.Under("kubernetes/Pod/"))

@@ -104,7 +104,7 @@ internal static class RiskOracle
         if (after.Number("replicationFactor") < before.Number("replicationFactor"))
             yield return new Loss(RiskClass.Availability, "the replication factor was lowered");
 
-        // Kafka deletes records only later, so the settings are judged instead of their result.
+        // Kafka deletes records only later, so the settings are checked instead of their result.
         var (old, current) = (Retention.Of(step.Before, name), Retention.Of(step.After, name));
         if (current.Milliseconds < old.Milliseconds || current.Bytes < old.Bytes)
             yield return new Loss(RiskClass.DataLoss, "the retention was lowered", $"{old} → {current}");
@@ -172,7 +172,9 @@ internal static class RiskOracle
         }
     }
 
-    /// <summary>Returns whether an administrator deleted the resource itself, or the server that it belongs to.</summary>
+    /// <summary>
+    /// Returns whether an administrator deleted the resource itself, or the server that it belongs to.
+    /// </summary>
     private static bool WasDestroyedByIncident(StepRecord step, ResourceKey owner)
     {
         var affected = step
