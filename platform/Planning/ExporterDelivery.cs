@@ -9,9 +9,10 @@ namespace GitOpsKafka.Platform.Planning;
 /// Adds the download of the JMX exporter to the start scripts of a cluster or of Connect workers. Pure.
 /// </summary>
 /// <remarks>
-/// Pods from a release without the download keep their script until they restart for a new version or configuration,
-/// or until <c>jmxExporterDownload</c> is set. An upgrade of GitOpsKafka therefore changes no object, and does not make
-/// running pods contact a new host at their next start. The download is not part of the configuration hash.
+/// Pods from a release without the download keep their script until they restart for a new version, configuration or
+/// jar path, or until <c>jmxExporterDownload</c> is set. An upgrade of GitOpsKafka therefore changes no object, and
+/// does not make running pods contact a new host at their next start. The download is not part of the configuration
+/// hash.
 /// </remarks>
 internal static class ExporterDelivery
 {
@@ -45,7 +46,10 @@ internal static class ExporterDelivery
     private static bool WillRestart(KubeObject child, ObservedState observed) =>
         child.Key.Type == ResourceType.StatefulSets
         && observed.Find(child.Key) is { } live
-        && Array.Exists(RestartAnnotations, name => PodAnnotation(child, name) != PodAnnotation(live, name));
+        && (
+            Array.Exists(RestartAnnotations, name => PodAnnotation(child, name) != PodAnnotation(live, name))
+            || JmxExporter.JarOf(child) != JmxExporter.JarOf(live)
+        );
 
     private static string? PodAnnotation(KubeObject statefulSet, string name) =>
         statefulSet.At("spec", "template", "metadata", "annotations", name)?.GetString();

@@ -18,6 +18,8 @@ internal static class JmxExporter
     /// <summary>The name of the configuration file in the ConfigMap.</summary>
     public const string File = "jmx-exporter.yaml";
 
+    private const string JarVariable = "METRICS_JAR";
+
     private const string UrlVariable = "METRICS_JAR_URL";
 
     private const string Sha256Variable = "METRICS_JAR_SHA256";
@@ -74,12 +76,22 @@ internal static class JmxExporter
     {
         if (metrics is not { JmxExporter: true })
             yield break;
-        yield return new V1EnvVar { Name = "METRICS_JAR", Value = metrics.JmxExporterJar };
+        yield return new V1EnvVar { Name = JarVariable, Value = metrics.JmxExporterJar };
         if (metrics.JmxExporterDownload is not { } download)
             yield break;
         yield return new V1EnvVar { Name = UrlVariable, Value = download.Url };
         yield return new V1EnvVar { Name = Sha256Variable, Value = download.Sha256 };
     }
+
+    /// <summary>Returns where the pods of a StatefulSet look for the jar; null without an exporter.</summary>
+    public static string? JarOf(KubeObject statefulSet) =>
+        (
+            from container in statefulSet.At("spec", "template", "spec", "containers")?.EnumerateArray().ToList() ?? []
+            where container.TryGetProperty("env", out _)
+            from variable in container.GetProperty("env").EnumerateArray()
+            where variable.GetProperty("name").ValueEquals(JarVariable)
+            select variable.TryGetProperty("value", out var value) ? value.GetString() : null
+        ).FirstOrDefault();
 
     /// <summary>
     /// Returns the exporter configuration, which selects and names the metrics. A custom configuration is written as

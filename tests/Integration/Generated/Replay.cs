@@ -1,6 +1,5 @@
 using System.Text.Json;
 using GitOpsKafka.Tests.Integration.Generated.Comparison;
-using GitOpsKafka.Tests.Simulation.Generated;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 using GitOpsKafka.Tests.Simulation.Generated.Platform;
@@ -27,10 +26,9 @@ internal sealed class Replay(GeneratedHistory history, RequiredServers required,
         try
         {
             var result = await HistoryRunner.RunAsync(history, real);
-            var unexplained = result.Failures.Where(failure => KnownFaults.Explain(failure) is null);
             List<string> failures =
             [
-                .. unexplained.Select(failure => $"oracle: {failure}"),
+                .. result.Failures.Select(failure => $"oracle: {failure}"),
                 .. Compare(real.Observations).Select(found => $"in {found.Moment}: {found.Difference}"),
             ];
             if (_simulated.Count != real.Observations.Count)

@@ -91,14 +91,11 @@ internal sealed class CampaignRunner(string test, ITestOutputHelper output)
             Assert.Fail($"{summary}\n{Describe(failures)}");
     }
 
-    private List<Failure> RunCase(CampaignCase next)
+    private static List<Failure> RunCase(CampaignCase next)
     {
         try
         {
-            var failures = next.Run().ToLookup(KnownFaults.Explain);
-            foreach (var known in failures.Where(fault => fault.Key is not null))
-                output.WriteLine($"Known fault in {next.Name}: {known.Key}");
-            return [.. failures[null]];
+            return [.. next.Run()];
         }
         catch (Exception exception)
         {

@@ -121,6 +121,14 @@ public sealed class ExporterDownloadTests
     }
 
     [Fact]
+    public void Removing_a_custom_jar_path_resumes_the_download()
+    {
+        var change = Live(Cluster(metrics: ""","jmxExporterJar":"/opt/jmx/agent.jar" """)).PlanOf(Cluster());
+
+        Assert.Equal([true, true], Applied(change, ResourceType.ConfigMaps).Select(HasDownload));
+    }
+
+    [Fact]
     public void Custom_jar_path_turns_the_default_download_off()
     {
         var change = new World().PlanOf(Cluster(metrics: ""","jmxExporterJar":"/opt/jmx/agent.jar" """));
