@@ -143,6 +143,8 @@ internal sealed class ObjectWriter(ObjectStore store, ServerValues values, TimeP
         metadata["uid"] = live?.Object.Uid ?? values.NextUid();
         metadata["creationTimestamp"] = live?.Object.At("metadata", "creationTimestamp")?.GetString()
             ?? Timestamps.Format(clock.GetUtcNow());
+        if (old is not null && key.Type == ResourceType.Services)
+            ServiceDefaults.KeepNodePorts(old, json);
         traits.SetDefaults(json, values);
         if (traits.HasGeneration)
             metadata["generation"] =

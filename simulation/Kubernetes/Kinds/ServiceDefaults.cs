@@ -29,6 +29,20 @@ internal static class ServiceDefaults
         json.SetDefault("status", new JsonObject { ["loadBalancer"] = new JsonObject() });
     }
 
+    /// <summary>
+    /// Gives a port that omits its node port the one that it had, unless another port takes that. Kubernetes does so
+    /// since 1.22, in patchAllocatedValues of pkg/registry/core/service/storage/storage.go.
+    /// </summary>
+    public static void KeepNodePorts(JsonObject old, JsonObject json)
+    {
+        var ports = json.GetOrAddObject("spec").ObjectsIn("ports").ToList();
+        foreach (var before in old.GetOrAddObject("spec").ObjectsIn("ports"))
+        {
+            if (before.Number("nodePort") is > 0 and var kept && !ports.Exists(port => port.Number("nodePort") == kept))
+                ports.Find(port => port.Text("name") == before.Text("name"))?.SetDefault("nodePort", kept);
+        }
+    }
+
     private static void SetPortDefaults(JsonObject port, bool isExternal, ServerValues values)
     {
         port.SetDefault("protocol", "TCP");

@@ -48,6 +48,25 @@ public sealed class DefaultingTests
     }
 
     [Fact]
+    public async Task Service_keeps_a_node_port_that_an_update_omits()
+    {
+        await ApplyAsync(Service(""", "nodePort": 32100"""));
+
+        var updated = await ApplyAsync(Service(""));
+
+        Assert.Equal(32100, updated.At("spec", "ports")!.Value[0].GetProperty("nodePort").GetInt32());
+
+        static KubeObject Service(string nodePort) =>
+            Of(
+                ResourceType.Services,
+                $$"""
+                {"metadata": {"name": "orders", "namespace": "streaming"},
+                 "spec": {"type": "NodePort", "ports": [{"name": "kafka", "port": 9092 {{nodePort}} }]} }
+                """
+            );
+    }
+
+    [Fact]
     public async Task Custom_resource_gets_the_defaults_of_its_schema()
     {
         var live = await ApplyAsync(OrdersCluster("""{"version": "4.2.1", "brokers": {}, "rolling": {}}"""));
