@@ -45,7 +45,8 @@ internal sealed class ConnectionChecks(
             var version = cache.Version;
             var servers = cache.Snapshot.Values.Where(IsChecked).OrderBy(live => live.Key).ToList();
             await CollectAsync(checksByUid, servers);
-            foreach (var live in servers.Where(live => IsDue(live, checksByUid.GetValueOrDefault(live.Uid), interval)))
+            var due = servers.Where(live => IsDue(live, checksByUid.GetValueOrDefault(live.Uid), interval));
+            foreach (var live in due.Where(IsReadable))
                 checksByUid[live.Uid] = new Check(time.GetTimestamp(), live.ResourceVersion, check(live));
 
             if (cache.Snapshot.IsEmpty)
@@ -67,9 +68,10 @@ internal sealed class ConnectionChecks(
     }
 
     private bool IsChecked(KubeObject live) =>
-        !live.IsTerminating
-        && assignment.Owns(ResourceKinds.ResourceOf(live.Key))
-        && ResourceJson.TryRead(ResourceKinds.Get(live.Key.Type.Kind), live.Json, out _) is not null;
+        !live.IsTerminating && assignment.Owns(ResourceKinds.ResourceOf(live.Key));
+
+    private static bool IsReadable(KubeObject live) =>
+        ResourceJson.TryRead(ResourceKinds.Get(live.Key.Type.Kind), live.Json, out _) is not null;
 
     /// <summary>The resource version also changes if a write of the status lost against another write.</summary>
     private bool IsDue(KubeObject live, Check? last, TimeSpan interval) =>
