@@ -26,7 +26,7 @@ internal sealed class SimulatedInstallation(
     public void ReplaceServices(IServiceCollection services) =>
         services
             .AddSingleton<ITlsProbe>(_certificates)
-            .AddSingleton<ICanaryClientFactory>(environment.Kafka)
+            .AddSingleton<ICanaryClientFactory>(new SimulatedCanaries(environment, servers))
             .AddSingleton<IDesiredSource>(provider => new ValidatedSource(
                 environment.Repository,
                 provider.GetRequiredService<RevisionSequence>(),

@@ -55,6 +55,9 @@ internal sealed class SimulatedServers
     /// <summary>Returns the name of a server that the product runs.</summary>
     public static string NameOf(ResourceKey server) => $"{server.Namespace}.{server.Name}";
 
+    /// <summary>Returns the key under which the simulator keeps an external Kafka cluster.</summary>
+    public static ResourceKey KeyOfKafkaAt(string host) => KeyOf("ExternalKafkaCluster", host);
+
     /// <summary>Returns the host of the first bootstrap server that exists and responds; null if none does.</summary>
     public string? FindKafkaHost(string bootstrapServers) =>
         bootstrapServers
@@ -136,7 +139,7 @@ internal sealed class SimulatedServers
 
     private void StartKafka(string host, string id, int brokers)
     {
-        _externalClusters[host] = _environment.Kafka.Cluster(KeyOf("ExternalKafkaCluster", host));
+        _externalClusters[host] = _environment.Kafka.Cluster(KeyOfKafkaAt(host));
         _externalClusters[host].StartExternally(id, host, brokers);
     }
 
