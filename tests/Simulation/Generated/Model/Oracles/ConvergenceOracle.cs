@@ -53,6 +53,7 @@ internal static class ConvergenceOracle
         step is { Commit: not null, IsSettled: true, IsRejected: false, IsImpaired: false }
         && step.PlanAtRest.Rejections.IsEmpty
         && !step.After.Objects.Values.Any(RestOracle.IsWaitingForWindow)
+        && !step.After.Objects.Values.Any(json => json.Condition("Ready").Text("reason") == "ClusterIdMismatch")
         // A suspension also stops the retries of earlier changes.
         && !step.After.Objects.Values.Any(json =>
             json.Field("metadata", "annotations", "gitopskafka.io/suspend").Exists()

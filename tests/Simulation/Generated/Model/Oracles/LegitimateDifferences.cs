@@ -20,6 +20,14 @@ internal static partial class LegitimateDifferences
                 && !step.Active.Declaring(difference.Name).Any(),
         },
         new("connector", @"offsets\b.*", "The offsets record what a connector has copied, and outlive it."),
+        new("connector", @"config\..*", "A preserved value exists only in Kafka Connect, so no commit restores it.")
+        {
+            When = (difference, step) =>
+                step
+                    .Active.Declaring(difference.Name)
+                    .SelectMany(key => step.Active[key].Items("spec", "preservedConfig"))
+                    .Any(preserved => difference.Path == $"config.{preserved}"),
+        },
         new("group", ".*", "The positions belong to the applications, which began with the earlier topics."),
         new("topic", "records", "The applications wrote to the partitions that existed at that time."),
         new("subject", @"versions\[.*", "A registry keeps every version, and a revert registers no new one."),
@@ -28,7 +36,6 @@ internal static partial class LegitimateDifferences
             @"status\.(id|version|ids\b.*)",
             "A registry numbers versions and IDs in the order of registration."
         ),
-        new("connector", "offsets.*", "The offsets belong to the records that the connector has copied."),
         new("ConfigMap", ".*", "Baselines, ledgers and the canary's results record the past.")
         {
             When = (difference, _) =>

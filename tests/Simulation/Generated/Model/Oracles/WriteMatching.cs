@@ -67,7 +67,9 @@ internal static class WriteMatching
         {
             // The objects of a restore that completes within one step are in neither snapshot.
             var restores = step.Active.Keys.Where(key =>
-                key.Kind == "KafkaRestore" && key.Namespace == name.Scope && name.Name == $"{key.Name}-restore"
+                key.Kind == "KafkaRestore"
+                && key.Namespace == name.Scope
+                && (name.Name == $"{key.Name}-restore" || name.Name == $"{key.Name}-restore-kafka")
             );
             return [.. OwnersInKubernetes(step.Before, target), .. OwnersInKubernetes(step.After, target), .. restores];
         }
