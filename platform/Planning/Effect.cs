@@ -93,10 +93,13 @@ public abstract record Effect
         public override string Describe() => $"delete {Key}";
 
         /// <summary>
-        /// The risk that the kind declares. A generated object can be recreated when it is needed again.
+        /// The risk that the kind declares. A generated object other than a volume can be recreated when it is needed
+        /// again.
         /// </summary>
         public override RiskClass Risk =>
-            RetainsData ? RiskClass.Safe : ResourceKinds.Find(Key.Type.Kind)?.Deletion.Risk ?? RiskClass.Safe;
+            RetainsData ? RiskClass.Safe
+            : Key.Type == ResourceType.PersistentVolumeClaims ? RiskClass.DataLoss
+            : ResourceKinds.Find(Key.Type.Kind)?.Deletion.Risk ?? RiskClass.Safe;
     }
 
     /// <summary>
