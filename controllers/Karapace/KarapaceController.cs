@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Schemas;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Karapace;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Registries;
@@ -96,6 +97,9 @@ internal sealed class KarapaceController<T>(
 
         foreach (var effect in change?.Effects ?? [])
         {
+            // Kubernetes performs the restart.
+            if (effect is ClusterEffect.RestartNodes)
+                continue;
             if (!await subjects.WriteAsync(resource.Key, null, effect, cancellationToken))
                 await writer.WriteAsync(effect, cancellationToken);
             run.RecordOnce(effect);

@@ -43,7 +43,8 @@ public abstract class StatelessKindDefinition<TResource>(string plural)
 
     internal sealed override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context)
     {
-        var hazards = RateSpec((TResource)previous, (TResource)desired);
+        var hazards = RateSpec((TResource)previous, (TResource)desired)
+            .Concat(RateNewReferences(previous, desired, context));
         return PodsOf((TResource)desired).Replicas == 0 && PodsOf((TResource)previous).Replicas > 0
             ? hazards.Prepend(new Hazard(RiskClass.Availability, "the removal of all pods"))
             : hazards;
@@ -64,4 +65,11 @@ public abstract class StatelessKindDefinition<TResource>(string plural)
 
     /// <summary>Returns a copy of the resource with another <c>spec.replicas</c>.</summary>
     protected abstract TResource WithPodCount(TResource resource, int replicas);
+
+    /// <summary>Pods are rendered only once their references exist, so no effect has this restart.</summary>
+    private static IEnumerable<Hazard> RateNewReferences(Resource previous, Resource desired, RiskContext context) =>
+        from reference in ResourceReference.Of(desired).Except(ResourceReference.Of(previous))
+        let key = ResourceKey.TryOf(reference.Kind, reference.Namespace, reference.Name)
+        where key is not null && context.FindLive(key) is null
+        select new Hazard(RiskClass.Restart, $"the new reference to {key}");
 }

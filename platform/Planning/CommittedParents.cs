@@ -28,7 +28,8 @@ internal static class CommittedParents
         };
     }
 
-    private static ObservedState WithSpecOf(ObservedState observed, Change change)
+    /// <summary>Returns the state in which a live resource has the spec that a change gives it.</summary>
+    public static ObservedState WithSpecOf(ObservedState observed, Change change)
     {
         var key = ResourceKinds.ObjectOf(change.Key);
         var json = observed.Find(key)!.ToNode();

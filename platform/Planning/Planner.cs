@@ -94,6 +94,7 @@ public static class Planner
     public static Plan Preview(Revision revision, ObservedState observed, PlanPolicy policy)
     {
         var all = CommittedParents.Apply(PlanAgainst(observed), observed, PlanAgainst);
+        all = CommittedInputs.Apply(all, revision, observed, PlanAgainst);
         // A request that only refreshes a status changes nothing that a reviewer could judge.
         var visible = all.Changes.RemoveAll(change =>
             change is { IsInProgress: false, Blocked: null, Deltas.IsEmpty: true, Effects.IsEmpty: true }

@@ -18,7 +18,7 @@ internal static class ConnectPlanning
         if (!difference.MustApply && objects.IsEmpty && blocked is null && !difference.WasRejected)
             return null;
         return difference.ToChange(
-            [.. objects.Select(child => child.ToEffect()), .. RestartEffects(connect, objects)],
+            [.. objects.Select(child => child.ToEffect()), .. StatelessRestarts.Plan(objects)],
             difference.IsManifestApplied ? ExternalDifferences.Of(objects, observed) : ExternalDifferences.None,
             blocked
         );
@@ -44,28 +44,6 @@ internal static class ConnectPlanning
                     .Select(child => ChildDifference.Of(child, observed, connect.Spec.DriftDetection))
                     .Where(child => child.MustApply),
             ];
-
-    /// <summary>
-    /// Returns an effect that only describes the restart. Kubernetes itself restarts the workers, highest ordinal
-    /// first.
-    /// </summary>
-    private static IEnumerable<Effect> RestartEffects(KafkaConnect connect, ImmutableArray<ChildDifference> objects)
-    {
-        var workers = ConnectRenderer.StatefulSetKeyOf(connect.Key);
-        var currentReplicas = objects
-            .FirstOrDefault(child => child.Desired.Key == workers)
-            ?.Live?.At("spec", "replicas")
-            ?.GetInt32()
-            ?? 0;
-        if (
-            NodeRestarts.ChangedTemplateFields(objects, workers) is { IsEmpty: false } reasons
-            && Math.Min(currentReplicas, connect.Spec.Replicas) is > 0 and var count
-        )
-            yield return new ClusterEffect.RestartNodes(
-                [.. Enumerable.Range(0, count).Reverse().Select(ordinal => $"{workers.Name}-{ordinal}")],
-                reasons
-            );
-    }
 
     /// <summary>
     /// Blocks the change if the cluster has no usable listener, because the workers would never start.

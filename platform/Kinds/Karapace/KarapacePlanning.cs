@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas;
@@ -49,6 +50,7 @@ internal static class KarapacePlanning
         return difference.ToChange(
             [
                 .. objects.Outdated.Select(child => child.ToEffect()),
+                .. StatelessRestarts.Plan(objects.Outdated),
                 .. objects.Obsolete.Select(live => new Effect.DeleteObject(live.Key, live.Uid)),
                 .. level is null ? Array.Empty<Effect>() : [level],
             ],

@@ -97,6 +97,7 @@ public sealed class KarapacePlanningTests
             [
                 "create PodDisruptionBudget/streaming/shop-registry",
                 "update StatefulSet/streaming/shop-registry: spec.template.spec.containers[name=kafka].image",
+                "restart shop-registry-1, shop-registry-0 because of spec.containers[name=kafka].image",
             ],
             change.Effects.Select(effect => effect.Describe())
         );

@@ -1,0 +1,46 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
+
+public sealed class StatelessRestartTests
+{
+    [Fact]
+    public void Plan_shows_the_restart_of_a_proxy()
+    {
+        var steps = new WrittenHistory("proxy")
+            .Edit("RestProxy", proxy => proxy["spec"]!["template"] = new JsonObject { ["priorityClassName"] = "high" })
+            .Run();
+
+        Assert.Equal(RiskClass.Restart, Assert.Single(steps[1].Preview!.Plan.Changes).Risk);
+    }
+
+    [Fact]
+    public void Plan_shows_the_restart_of_a_registry_that_follows_a_listener()
+    {
+        var listener = new JsonObject { ["name"] = "inside", ["port"] = 9095 };
+
+        var steps = new WrittenHistory("registry")
+            .Edit("KafkaCluster", cluster => cluster["spec"]!["listeners"] = new JsonArray(listener))
+            .Run();
+
+        Assert.Contains(steps[1].Preview!.Plan.Changes, change =>
+            change is { Key.Kind: "SchemaRegistry", Risk: RiskClass.Restart }
+        );
+    }
+
+    [Fact]
+    public void Reference_to_a_registry_of_the_same_commit_is_rated_as_a_restart()
+    {
+        var history = new WrittenHistory("connect");
+        var registries = Baselines.Get("registry").Manifests;
+        var registry = registries.Keys.First(key => key.Kind == "SchemaRegistry");
+        var connect = history.Manifests.Get(history.Manifests.Keys.First(key => key.Kind == "KafkaConnect"));
+        connect["spec"]!["schemaRegistryRef"] = new JsonObject { ["name"] = registry.Name };
+
+        var steps = history.Commit(history.Manifests.With(registries.Get(registry)).With(connect)).Run();
+
+        Assert.Contains(steps[1].Preview!.Plan.Changes, change => change.Risk == RiskClass.Restart);
+    }
+}
