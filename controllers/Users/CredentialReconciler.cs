@@ -81,8 +81,7 @@ internal sealed class CredentialReconciler(
         if (!await predecessors.MayShareAsync(user, secret, cancellationToken))
             EnsureOwned(user, secret);
         var requestedRotation = live.Annotation(MetadataKeys.Rotate);
-        var previousSecret = secret
-            ?? await FindPreviousSecretAsync(user, cancellationToken)
+        var previousSecret = await FindCurrentSecretAsync(user, secret, cancellationToken)
             ?? await predecessors.FindSecretAsync(user, cancellationToken);
         var mustRotate =
             (requestedRotation is not null && requestedRotation != previousSecret?.Annotation(MetadataKeys.Rotate))
@@ -168,14 +167,23 @@ internal sealed class CredentialReconciler(
     }
 
     /// <summary>
-    /// Returns the Secret that held the credential before <c>spec.secret.name</c> changed, or null if there is none.
+    /// Returns the Secret with the credential that clients use, or null if there is none. After a change of
+    /// <c>spec.secret.name</c>, that is the previous Secret until the new one is written. A Secret with the new name
+    /// may remain from an earlier time, with a password that was rotated since.
     /// </summary>
-    public async Task<KubeObject?> FindPreviousSecretAsync(KafkaUser user, CancellationToken cancellationToken) =>
+    /// <param name="secret">The Secret with the desired name; null if it does not exist.</param>
+    public async Task<KubeObject?> FindCurrentSecretAsync(
+        KafkaUser user,
+        KubeObject? secret,
+        CancellationToken cancellationToken
+    ) =>
         user.Status?.Secret is { } name
-        && await kubernetes.GetAsync(UserSecrets.KeyOf(user, name), cancellationToken) is { } previousSecret
-        && UserSecrets.IsOwnedBy(user, previousSecret)
-            ? previousSecret
-            : null;
+        && name != secret?.Key.Name
+        && await kubernetes.GetAsync(UserSecrets.KeyOf(user, name), cancellationToken) is { } previous
+        && UserSecrets.IsOwnedBy(user, previous)
+        && (secret is null || IsWrittenAfter(previous, secret))
+            ? previous
+            : secret;
 
     /// <summary>
     /// Returns the user-provided password, or else the existing credential. It issues a credential if there is none or
@@ -219,6 +227,12 @@ internal sealed class CredentialReconciler(
             is { } issued
             ? new UserCredential.WithCertificate(issued)
             : null;
+
+    /// <summary>The resource versions of one type are increasing integers.</summary>
+    private static bool IsWrittenAfter(KubeObject secret, KubeObject other) =>
+        ulong.TryParse(secret.ResourceVersion, out var version)
+        && ulong.TryParse(other.ResourceVersion, out var otherVersion)
+        && version > otherVersion;
 
     private async Task<CredentialInfo> WriteSecretAsync(
         KubeObject live,

@@ -45,7 +45,7 @@ internal sealed class GracefulRotator(
         CredentialReconciler.EnsureOwned(user, liveSecret);
         var stored = RotationSecrets.Read(
             user,
-            liveSecret ?? await credentials.FindPreviousSecretAsync(user, cancellationToken)
+            await credentials.FindCurrentSecretAsync(user, liveSecret, cancellationToken)
         );
         var current = RotationNames.Rename(user, RotationStep.CurrentNameOf(user, stored));
         var (resolved, wait) = await credentials.ResolveCredentialAsync(
