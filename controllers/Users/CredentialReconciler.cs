@@ -1,5 +1,6 @@
 using System.Net;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Users;
@@ -20,6 +21,7 @@ internal sealed class CredentialReconciler(
     IKubernetesApi kubernetes,
     IKafkaAdminProvider kafka,
     PredecessorSecrets predecessors,
+    WriteRecorder recorder,
     CertificateTimes times,
     TimeProvider time
 )
@@ -132,15 +134,18 @@ internal sealed class CredentialReconciler(
         var credential = existing is UserCredential.WithCertificate certificate
             ? Renew(user, certificate, access)!
             : existing;
-        var result = await WriteSecretAsync(
-            live,
-            user,
-            secret,
-            credential,
-            access,
-            secret.Annotation(MetadataKeys.Rotate),
-            cancellationToken
+        var rotation = secret.Annotation(MetadataKeys.Rotate);
+        Task<CredentialInfo> WriteAsync() =>
+            WriteSecretAsync(live, user, secret, credential, access, rotation, cancellationToken);
+        var renewal = new ServerWrite(
+            user.Key,
+            ServerWrite.UpdateCertificates,
+            $"renew the certificate of user {user.UserName}"
         );
+        var result =
+            credential == existing
+                ? await WriteAsync()
+                : await recorder.RecordAsync(renewal, WriteAsync, cancellationToken);
         // Only the change that performs a rotation may report it as complete, because the writer of the Secret may have
         // crashed before it updated Kafka.
         return result with { Rotation = user.Status?.Rotation };

@@ -10,9 +10,9 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Controllers.Writes;
 
 /// <summary>
-/// Records in the audit log the writes to Kafka and Kafka Connect that belong to no change. The first event is durable
-/// before the write is sent, and the second has the result. A loop that repeats a failing write adds no events until
-/// the result differs. Thread-safe.
+/// Records in the audit log the writes to Kafka, Kafka Connect and certificates that belong to no change. The first
+/// event is durable before the write is sent, and the second has the result. A loop that repeats a failing write adds
+/// no events until the result differs. Thread-safe.
 /// </summary>
 internal sealed class WriteRecorder(
     IEventPublisher publisher,

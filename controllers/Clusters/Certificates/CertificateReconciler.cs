@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -21,6 +22,7 @@ namespace GitOpsKafka.Controllers.Clusters.Certificates;
 internal sealed class CertificateReconciler(
     IKubernetesApi kubernetes,
     IEventPublisher publisher,
+    WriteRecorder recorder,
     KubernetesEventRecorder events,
     CertificateTimes times,
     TimeProvider time,
@@ -93,7 +95,12 @@ internal sealed class CertificateReconciler(
                 { } drift
             )
                 await PublishDriftAsync(cluster.Key, drift, cancellationToken);
-            var written = await TryWriteAsync(write, cancellationToken);
+            KubeObject? written = null;
+            await recorder.RecordAsync(
+                new ServerWrite(cluster.Key, ServerWrite.UpdateCertificates, step.Describe()),
+                async () => (written = await TryWriteAsync(write, cancellationToken)) is not null,
+                cancellationToken
+            );
             // The write changed nothing, so another field manager, such as a backup restore, owns what this step
             // removes. Repeating the step would loop forever.
             if (

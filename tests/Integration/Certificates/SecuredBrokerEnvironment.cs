@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -165,9 +166,11 @@ internal sealed class SecuredBrokerEnvironment : IAsyncDisposable
             new WorkerName("worker-0"),
             NullLogger<KubernetesEventRecorder>.Instance
         );
+        var bus = new SimulatedBus(TimeProvider.System, new Random(1));
         var reconciler = new CertificateReconciler(
             _cluster.Api,
-            new SimulatedBus(TimeProvider.System, new Random(1)),
+            bus,
+            new WriteRecorder(bus, new WorkerName("worker-0"), TimeProvider.System, NullLogger<WriteRecorder>.Instance),
             events,
             new CertificateTimes(),
             TimeProvider.System,

@@ -5,6 +5,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -92,6 +93,7 @@ internal sealed class CertificateFixture : IKafkaAdminProvider, ITlsProbe, IEven
             .AddSingleton<IEventPublisher>(this)
             .AddSingleton(new WorkerName("worker-0"))
             .AddSingleton<KubernetesEventRecorder>()
+            .AddSingleton<WriteRecorder>()
             .AddSingleton<WorkerAssignment>()
             .AddSingleton(new WatchCaches(Api, null, Clock, new Random(1), NullLoggerFactory.Instance))
             .AddCertificates(new ConfigurationBuilder().Build().GetSection("Certificates"))

@@ -282,7 +282,7 @@ public sealed class CertificateReconcilerTests : IDisposable
     {
         await _fixture.ApplyClusterAsync();
         await _fixture.ReconcileAsync(_fixture.CreateWorker());
-        Assert.Empty(_fixture.PublishedEvents);
+        Assert.Empty(DescribeDrift());
         await _fixture.Api.DeleteAsync(new ObjectKey(ResourceType.Secrets, "streaming", secret), null, default);
 
         await _fixture.ReconcileAsync(_fixture.CreateWorker());
@@ -290,9 +290,26 @@ public sealed class CertificateReconcilerTests : IDisposable
         Assert.Equal([$": Secret/streaming/{secret}: absent → \"recreated because it was deleted\""], DescribeDrift());
     }
 
+    [Fact]
+    public async Task Certificates_that_are_issued_outside_a_change_are_in_the_audit_log()
+    {
+        await _fixture.ApplyClusterAsync();
+
+        await _fixture.ReconcileAsync(_fixture.CreateWorker());
+
+        Assert.Contains(_fixture.PublishedEvents.OfType<PlatformEvent.WriteFinished>(), write =>
+            write
+                is {
+                    Operation: "update-certificates",
+                    Description: "generate the cluster CA",
+                    Result: WriteResult.Applied
+                }
+        );
+    }
+
     private IEnumerable<string> DescribeDrift() =>
         _fixture
-            .PublishedEvents.Cast<PlatformEvent.DriftDetected>()
+            .PublishedEvents.OfType<PlatformEvent.DriftDetected>()
             .Select(drift =>
                 $"{string.Join(", ", drift.Managers)}: {string.Join("; ", drift.Deltas.Select(PlanPrinter.Print))}"
             );
