@@ -18,6 +18,7 @@ internal static class DeletionServices
             .AddHostedService(provider => provider.GetRequiredService<DeletionCheck>())
             .AddSingleton<DeletionMarker>()
             .AddSingleton<DeletionGate>()
+            .AddSingleton<DependentRemovals>()
             .AddSingleton<DeletionSteps>()
             .AddSingleton<DelayReporter>()
             .AddLoop<DelayLoop>()

@@ -7,7 +7,7 @@ namespace GitOpsKafka.Controllers.Deletions;
 /// <summary>
 /// Runs the part of a deletion that is the same for every kind, and then the kind's own step. Thread-safe.
 /// </summary>
-internal sealed class DeletionSteps(DeletionCheck check, DeletionMarker marker)
+internal sealed class DeletionSteps(DeletionCheck check, DependentRemovals dependents, DeletionMarker marker)
 {
     public async Task<StepResult> TakeAsync(
         IKindController controller,
@@ -30,6 +30,7 @@ internal sealed class DeletionSteps(DeletionCheck check, DeletionMarker marker)
         )
             run.CompletedSteps.Add(request);
         return result
+            ?? await dependents.CheckAsync(run, cancellationToken)
             ?? await marker.MarkAsync(run, cancellationToken)
             ?? await controller.DeleteAsync(run, cancellationToken);
     }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -77,8 +78,8 @@ internal abstract class ResourceRemover(IKubernetesApi kubernetes, UncachedObser
     protected abstract Task ReportHealthAsync(KubeObject live, Health health, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Tries the removal. If the cluster does not exist or is terminating, the removal counts as done, because its
-    /// contents are deleted with it.
+    /// Tries the removal. If the cluster does not exist or is terminating, the removal counts as done, because
+    /// no later attempt could succeed. See <see cref="DependentRemovals"/>.
     /// </summary>
     /// <returns>The error message; null if the removal is done.</returns>
     private async Task<string?> TryRemoveFromClusterAsync(

@@ -72,8 +72,6 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
             var limit = expected.Max() * (sort == "Pod" ? RestartFactor : 1);
             if (count >= expected.Min() && count <= limit)
                 continue;
-            if (count <= 1 && TimingDifferences.IsOptionalRemoval(lifecycle, References[0]))
-                continue;
             yield return new Failure(
                 $"{(count > limit ? "more" : "fewer")} of {lifecycle.Verb} {sort}",
                 $"{lifecycle.Name}: {count} instead of {string.Join(" or ", expected.Distinct())}"

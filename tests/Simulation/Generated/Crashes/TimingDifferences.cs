@@ -18,8 +18,8 @@ internal static partial class TimingDifferences
             return true;
 
         // A backup stores checkpoints on a timer, and records a commit only after the worker has first reached its pod.
-        if (RecoverablePoint().IsMatch(difference.Category))
-            return true;
+        if (difference.Category == "KafkaBackup status.firstRecoverablePoint.commit")
+            return difference.Left is null || difference.Right is null;
 
         // A change that is blocked after an irreversible step, such as a finalization, fails instead if it was
         // requested before that step. It is blocked afterward in both runs.
@@ -27,25 +27,6 @@ internal static partial class TimingDifferences
             && reference.Get(difference.Name).HasCondition("Blocked")
             && FailureCondition().IsMatch(difference.Path);
     }
-
-    /// <summary>
-    /// Returns whether a removal is optional because the run also deletes the server. The worker removes an object only
-    /// if it handles that object before the server is gone.
-    /// </summary>
-    public static bool IsOptionalRemoval(Lifecycle lifecycle, RunOutcome reference)
-    {
-        var name = ObjectName.Parse(lifecycle.Name);
-        return !name.IsKubernetes
-            && lifecycle.Verb is "delete" or "remove-acls" or "remove-password"
-            && reference.Counts.Keys.Any(other =>
-                other.Verb == "delete"
-                && ObjectName.Parse(other.Name) is { Sort: "KafkaCluster" or "KafkaConnect" or "SchemaRegistry" } server
-                && $"{server.Scope}.{server.Name}" == name.Scope
-            );
-    }
-
-    [GeneratedRegex(@"^KafkaBackup status\.(lastRecoverablePoint\.(checkpoint|hash)|firstRecoverablePoint\.commit)$")]
-    private static partial Regex RecoverablePoint();
 
     [GeneratedRegex(@"^status\.conditions\[(Ready|Stalled)\]")]
     private static partial Regex FailureCondition();
