@@ -109,6 +109,13 @@ public static class ClusterCertificates
             ]
         )
         {
+            LeavingPods =
+            [
+                .. PodView
+                    .FindByRole(role, observed)
+                    .Where(pod => pod.Ordinal >= role.Spec.Replicas)
+                    .Select(pod => pod.Name),
+            ],
             RequiresRestartToReload = role.Identity.Cluster.Spec.InternalTls && role.IsVoter,
             Listeners = role
                 .ClientListeners.Where(listener => listener.OwnCertificate is not null)

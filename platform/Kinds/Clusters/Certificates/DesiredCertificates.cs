@@ -37,6 +37,9 @@ public sealed record DesiredCertificates(string Cluster, string Namespace, Immut
 /// <summary>The nodes of one StatefulSet, whose certificates share one Secret. Immutable.</summary>
 public sealed record CertificateGroup(string StatefulSet, ImmutableArray<NodeNames> Nodes)
 {
+    /// <summary>The pods that a scale-in has not removed yet. They keep the certificates that they have.</summary>
+    public ImmutableArray<string> LeavingPods { get; init; } = [];
+
     /// <summary>Whether the nodes are controllers with TLS, which cannot reload certificates while they run.</summary>
     public bool RequiresRestartToReload { get; init; }
 

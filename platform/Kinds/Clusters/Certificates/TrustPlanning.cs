@@ -49,9 +49,14 @@ internal static class TrustPlanning
         if (live.Next is not null || live.UsableCa is not { } current || !isLoaded)
             return false;
         return kind == CaKind.Cluster
-            ? state.Leaves.Values.All(leaves =>
-                leaves.Pods.Values.All(leaf => leaf.Certificate.IssuerKeyId == current.Certificate.KeyId)
-            )
+            ? FindLeavesInUse(desired, state).All(leaf => leaf.IssuerKeyId == current.Certificate.KeyId)
             : live.TrustedSince + desired.Times.ClientsGrace <= now;
     }
+
+    /// <summary>A Secret also has the certificates of removed nodes, which are never issued again.</summary>
+    private static IEnumerable<Certificate> FindLeavesInUse(DesiredCertificates desired, CertificateState state) =>
+        from nodes in desired.AllGroups
+        from leaf in state.Leaves[nodes.StatefulSet].Pods
+        where nodes.LeavingPods.Contains(leaf.Key) || nodes.Nodes.Any(node => node.Pod == leaf.Key)
+        select leaf.Value.Certificate;
 }

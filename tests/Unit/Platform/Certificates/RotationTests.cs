@@ -38,6 +38,26 @@ public sealed class RotationTests
         Assert.True(_harness.Plan().IsSettled);
     }
 
+    [Theory]
+    [InlineData(true, 2)]
+    [InlineData(false, 1)]
+    public void Old_CA_is_trusted_only_while_a_removed_broker_still_runs(bool isRunning, int trustedCas)
+    {
+        _harness.ApplyAllSteps();
+        var brokers = _harness.Desired.Nodes[0];
+        var scaledIn = brokers with
+        {
+            Nodes = brokers.Nodes[..1],
+            LeavingPods = isRunning ? [brokers.Nodes[1].Pod] : [],
+        };
+        _harness.Desired = _harness.Desired with { Nodes = [scaledIn] };
+        RequestRotation("cluster");
+
+        _harness.ApplyAllSteps();
+
+        Assert.Equal(trustedCas, _harness.State.Cluster.Trust!.Value.Length);
+    }
+
     [Fact]
     public async Task Clients_CA_is_rotated_without_a_failed_handshake()
     {
