@@ -44,6 +44,13 @@ internal sealed class KafkaMetadata(string bootstrap, BrokerCalls calls)
     public Task<T> RequestAsync<T>(BrokerRequest<T> request, CancellationToken cancellationToken) =>
         calls.RequestAnyAsync(Candidates(), request, cancellationToken);
 
+    /// <inheritdoc cref="BrokerCalls.RequestEachAsync"/>
+    public Task<ImmutableSortedDictionary<int, Observed<T>>> RequestEachAsync<T>(
+        ImmutableArray<BrokerView> brokers,
+        BrokerRequest<T> request,
+        CancellationToken cancellationToken
+    ) => calls.RequestEachAsync(brokers, request, cancellationToken);
+
     private ImmutableArray<BrokerView> Candidates() => _bootstrap.AddRange(_lastKnown?.Brokers ?? []);
 
     /// <summary>Parses a comma-separated list of bootstrap servers.</summary>

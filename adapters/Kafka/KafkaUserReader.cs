@@ -48,7 +48,11 @@ internal sealed class KafkaUserReader
     )
     {
         var listing = await ListAsync(name, cancellationToken);
-        return listing.Failures.FirstOrDefault() is { } failure ? throw failure : listing.Users;
+        if (listing.Failures.FirstOrDefault() is { } failure)
+            throw failure;
+        return name is null
+            ? await LostPasswords.RemoveFromAsync(listing.Users, _metadata, cancellationToken)
+            : listing.Users;
     }
 
     /// <inheritdoc cref="IKafkaAdmin.ListUsersAsync"/>

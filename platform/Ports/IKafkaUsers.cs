@@ -13,7 +13,8 @@ public interface IKafkaUsers
     /// <summary>
     /// Describes the named user, or all users if <paramref name="name"/> is null. It takes three requests regardless of
     /// the number of users. A user that is missing from the result has no password, ACLs or quotas. If that is
-    /// uncertain, the call fails. A broker may report a change with a short delay.
+    /// uncertain, the call fails. A broker may report a change with a short delay. The list of all users omits a
+    /// password that one of the brokers has lost.
     /// </summary>
     Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
         string? name,

@@ -1,0 +1,45 @@
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Integration.Fixtures;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace GitOpsKafka.Tests.Integration.Users;
+
+[Trait("Category", "Soak")]
+public sealed class LostPasswordTests
+{
+    private const string Version = "4.3.1";
+
+    [SkippableFact]
+    public async Task Password_that_a_restarted_broker_has_lost_is_missing_until_it_is_set_again()
+    {
+        var skipReason = TestDependencies.Current.KafkaVersionSkipReason(Version);
+        Skip.If(skipReason is not null, skipReason);
+        await using var brokers = await KafkaBrokers.StartAsync(3, default, TestDependencies.Current.Kafka(Version));
+        using var intact = AdminOf(brokers.Nodes[0]);
+        var password = Password.Create();
+        // Kafka replays the users in the order of their hashes, and this removal comes first.
+        await intact.SetPasswordAsync("checkout", password, 4096, default);
+        await intact.SetPasswordAsync("checkout_alt", password, 4096, default);
+        await intact.RemovePasswordAsync("checkout_alt", default);
+
+        await brokers.Nodes[2].StopAsync(default);
+        await brokers.Nodes[2].StartAsync(default);
+
+        using var restarted = AdminOf(brokers.Nodes[2]);
+        Assert.False(await HasPasswordAsync(restarted, "checkout"));
+        Assert.True(await HasPasswordAsync(intact, "checkout"));
+        await Eventually.TrueAsync(async () => !await HasPasswordAsync(intact, name: null), "the loss to be reported");
+
+        await intact.SetPasswordAsync("checkout", password, 4096, default);
+
+        await Eventually.TrueAsync(() => HasPasswordAsync(intact, name: null), "every broker to have the password");
+    }
+
+    private static KafkaAdmin AdminOf(KafkaBroker broker) =>
+        new(broker.BootstrapServers, TimeSpan.FromSeconds(15), NullLogger<KafkaAdmin>.Instance);
+
+    private static async Task<bool> HasPasswordAsync(KafkaAdmin admin, string? name) =>
+        (await admin.DescribeUsersAsync(name, default)).GetValueOrDefault("checkout")?.Iterations is not null;
+}
