@@ -40,8 +40,10 @@ internal sealed record ExternalDifferences(
         FieldDelta[] deleted =
         [
             .. from child in children
-            where child.Live is null && observed.Deleted.ContainsKey(child.Desired.Key)
-            select observed.Deleted[child.Desired.Key].ToDelta(child.Desired.Key),
+            where child.Live is null
+            let deletion = observed.Deleted.GetValueOrDefault(child.Desired.Key)
+            where deletion?.HasOwnerOf(child.Desired) == true
+            select deletion.ToDelta(child.Desired.Key),
         ];
         string[] managers =
         [

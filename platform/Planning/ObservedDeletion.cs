@@ -10,6 +10,15 @@ namespace GitOpsKafka.Platform.Planning;
 /// <param name="DesiredHash">For a resource, the hash of the last applied manifest; null if none was applied.</param>
 public sealed record ObservedDeletion(string Uid, string? SourceLabel, string? DesiredHash)
 {
+    /// <summary>The uid of the object's first owner; null if it had none.</summary>
+    public string? OwnerUid { get; init; }
+
+    /// <summary>
+    /// Returns whether a generated object was deleted from its present owner. Otherwise it went with an earlier
+    /// resource of the same name.
+    /// </summary>
+    internal bool HasOwnerOf(KubeObject desired) => OwnerUid is null || desired.IsOwnedBy(OwnerUid);
+
     /// <summary>
     /// Returns the delta that is reported when the object is recreated. Its text is part of the change id.
     /// </summary>
@@ -17,5 +26,12 @@ public sealed record ObservedDeletion(string Uid, string? SourceLabel, string? D
         new($"{key}", null, JsonSerializer.SerializeToElement($"recreated; uid {Uid} was deleted"));
 
     public static ObservedDeletion Of(KubeObject deleted) =>
-        new(deleted.Uid, deleted.Label(MetadataKeys.Source), deleted.Annotation(MetadataKeys.DesiredHash));
+        new(deleted.Uid, deleted.Label(MetadataKeys.Source), deleted.Annotation(MetadataKeys.DesiredHash))
+        {
+            OwnerUid = deleted
+                .At("metadata", "ownerReferences")
+                ?.EnumerateArray()
+                .Select(owner => owner.GetProperty("uid").GetString())
+                .FirstOrDefault(),
+        };
 }
