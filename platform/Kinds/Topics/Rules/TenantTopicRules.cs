@@ -52,7 +52,9 @@ internal static class TenantTopicRules
 
         if (partitions <= existing)
             yield break;
+        // A resource that is renamed or moved declares the same topic as its predecessor.
         var others = TopicsOf(grant, related)
+            .Where(other => other.TopicName != topic.TopicName)
             .Where(other =>
                 other.Metadata.Name != topic.Metadata.Name || other.Metadata.Namespace != topic.Metadata.Namespace
             );
