@@ -39,7 +39,8 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
         && CompletedSteps.Count == 0
         && Resource.Live is { } live
         && IsSettled(live)
-        && Plan(observed) is { Cause: Cause.FromDrift, Blocked: null };
+        && Plan(observed) is { Cause: Cause.FromDrift, Blocked: null } change
+        && !IsRequested(change);
 
     /// <summary>Returns the result of a run that has reached the desired state.</summary>
     /// <param name="observed">Contains the live resource.</param>
@@ -72,6 +73,15 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
     }
 
     /// <summary>An unsettled resource differs because its change was interrupted, which is not drift.</summary>
+    /// <summary>
+    /// Returns whether the request is for exactly this difference in a server. The switch to Manage applies what a
+    /// commit declared in the mode Observe, and only the reconciler can distinguish that from drift.
+    /// </summary>
+    private bool IsRequested(Change change) =>
+        !change.Effects.IsEmpty
+        && change.Effects.Length == Request.Effects.Length
+        && change.Effects.All(effect => Request.Effects.Any(requested => requested.Describes(effect)));
+
     private static bool IsSettled(KubeObject live) =>
         live.At("status", "observedGeneration")?.GetInt64() == live.Generation
         && UnconfirmedStatus.WasLastReady(live)
