@@ -34,10 +34,10 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
     public List<Failure> Check(RunOutcome outcome) =>
         [
             // A change that waits for good, for example for a lost machine, has no outcome in the reference either.
-            .. outcome.Failures.ExceptBy(
-                References.SelectMany(reference => reference.Failures).Select(failure => failure.Cause),
-                failure => failure.Cause
-            ),
+            .. outcome
+                .Unfinished.Except(References.SelectMany(reference => reference.Unfinished))
+                .Select(key => new Failure($"a change of a {key.Kind} has no outcome", $"{key}")),
+            .. outcome.Failures,
             .. CompareStates(outcome),
             .. CompareCounts(outcome),
             .. CompareAvailability(outcome),

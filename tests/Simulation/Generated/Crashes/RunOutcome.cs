@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
@@ -7,11 +8,13 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 /// <param name="Counts">How often each object was created and deleted.</param>
 /// <param name="UnavailableWrites">How often a partition fell below its <c>min.insync.replicas</c>.</param>
 /// <param name="Failures">What is wrong regardless of any other run, such as a broken audit log.</param>
+/// <param name="Unfinished">The resources with a change that has started and has no outcome.</param>
 internal sealed record RunOutcome(
     PlatformSnapshot Snapshot,
     ImmutableDictionary<Lifecycle, int> Counts,
     int UnavailableWrites,
-    ImmutableArray<Failure> Failures
+    ImmutableArray<Failure> Failures,
+    ImmutableArray<ResourceKey> Unfinished
 );
 
 /// <summary>The creation or the deletion of an object. Immutable.</summary>

@@ -80,7 +80,8 @@ internal sealed class WorkloadRun
             await _platform.SnapshotAsync(),
             _lifecycles!.Count(),
             _platform.Environment.Kafka.UnavailableWrites - _earlierUnavailableWrites,
-            [.. FindFailures()]
+            [.. FindFailures(), .. _platform.FindHiddenContradictions()],
+            [.. FindChangesWithoutOutcome().Select(started => started.Resource)]
         );
 
     private async Task SetUpAsync(Workload workload)
@@ -101,8 +102,6 @@ internal sealed class WorkloadRun
             yield return new Failure("an invariant is violated", violation);
         foreach (var finding in _platform.Environment.Bus.Verify().Findings.Where(finding => finding.IsTampering))
             yield return new Failure("the audit log does not verify", finding.ToString());
-        foreach (var started in FindChangesWithoutOutcome())
-            yield return new Failure($"a change of a {started.Resource.Kind} has no outcome", started.ToString());
     }
 
     private ImmutableArray<PlatformEvent.ChangeStarted> FindChangesWithoutOutcome()

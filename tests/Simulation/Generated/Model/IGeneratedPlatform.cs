@@ -46,6 +46,9 @@ internal interface IGeneratedPlatform
 
     Task<PlatformSnapshot> SnapshotAsync();
 
+    /// <summary>Returns the ready resources that contradict a value outside the snapshot, such as a password.</summary>
+    ImmutableArray<Failure> FindHiddenContradictions() => [];
+
     /// <summary>Returns the problems that <c>gitopskafka status -A</c> reports, one line for each.</summary>
     Task<ImmutableArray<string>> FindProblemsAsync();
 }

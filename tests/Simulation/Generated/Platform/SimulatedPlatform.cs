@@ -42,6 +42,9 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     /// <summary>Exceeds the time between a new certificate and the restart of a node that cannot reload it.</summary>
     private static readonly TimeSpan CertificateDelay = TimeSpan.FromMinutes(4.5);
 
+    /// <summary>The product does not watch namespaces, so it notices a new one only with its next attempt.</summary>
+    private static readonly TimeSpan LongestRetryDelay = TimeSpan.FromMinutes(5.5);
+
     private readonly SimulatedServers _servers;
     private readonly WriteJournal _journal;
     private readonly SimulatedInfrastructure _infrastructure;
@@ -53,6 +56,7 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     private readonly List<Task> _running = [];
     private readonly CancellationToken _stopping;
     private int _commits;
+    private TimeSpan _retriesDueAt;
 
     private SimulatedPlatform(int seed, int externalBrokers, CancellationToken stopping)
     {
@@ -164,7 +168,12 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
         return Task.FromResult(Environment.Repository.Head);
     }
 
-    public Task CauseAsync(Incident incident) => _incidents.CauseAsync(incident);
+    public Task CauseAsync(Incident incident)
+    {
+        if (incident is Incident.NamespaceCreated)
+            _retriesDueAt = Elapsed + LongestRetryDelay;
+        return _incidents.CauseAsync(incident);
+    }
 
     public async Task<bool> SettleAsync()
     {
@@ -195,16 +204,10 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
         return Task.CompletedTask;
     }
 
-    public Task<PlatformSnapshot> SnapshotAsync()
-    {
-        var objects = ImmutableSortedDictionary.CreateBuilder<string, JsonElement>(StringComparer.Ordinal);
-        foreach (var live in Environment.Kubernetes.Store.FindAll(IsInSnapshot))
-            objects[ServerObjects.NameOf(live.Key)] = live.Json;
-        objects.AddRange(_servers.Clusters.SelectMany(cluster => ServerObjects.Of(cluster.Name, cluster.Server)));
-        objects.AddRange(_servers.Connects.SelectMany(connect => ServerObjects.Of(connect.Name, connect.Server)));
-        objects.AddRange(_servers.Registries.SelectMany(registry => ServerObjects.Of(registry.Name, registry.Server)));
-        return Task.FromResult(new PlatformSnapshot(objects.ToImmutable()));
-    }
+    public Task<PlatformSnapshot> SnapshotAsync() => Task.FromResult(TakeSnapshot());
+
+    public ImmutableArray<Failure> FindHiddenContradictions() =>
+        [.. new HiddenValues(_servers, TakeSnapshot()).FindContradictions()];
 
     public Task<ImmutableArray<string>> FindProblemsAsync() =>
         CliReports.FindProblemsAsync(Environment.Kubernetes, Environment.Clock);
@@ -212,6 +215,17 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     /// <summary>Kubernetes deletes Events after an hour, and the product writes no cluster-scoped object.</summary>
     private static bool IsInSnapshot(KubeObject live) =>
         live.Key.Type != ResourceType.Events && live.Key.Namespace.Length > 0;
+
+    private PlatformSnapshot TakeSnapshot()
+    {
+        var objects = ImmutableSortedDictionary.CreateBuilder<string, JsonElement>(StringComparer.Ordinal);
+        foreach (var live in Environment.Kubernetes.Store.FindAll(IsInSnapshot))
+            objects[ServerObjects.NameOf(live.Key)] = live.Json;
+        objects.AddRange(_servers.Clusters.SelectMany(cluster => ServerObjects.Of(cluster.Name, cluster.Server)));
+        objects.AddRange(_servers.Connects.SelectMany(connect => ServerObjects.Of(connect.Name, connect.Server)));
+        objects.AddRange(_servers.Registries.SelectMany(registry => ServerObjects.Of(registry.Name, registry.Server)));
+        return new PlatformSnapshot(objects.ToImmutable());
+    }
 
     private async Task<bool> IsAtRestAsync(TimeSpan quietTime)
     {
@@ -229,7 +243,7 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
                     )
                     .IsEmpty
                 : running.Exists(request => !Dependencies.IsAppliedInParent(request.Resource.Kind));
-        return quietTime >= (mayTimeOut ? QuietWhileReconciling : QuietWithProblems);
+        return Elapsed >= _retriesDueAt && quietTime >= (mayTimeOut ? QuietWhileReconciling : QuietWithProblems);
     }
 
     private async Task RunSurroundingsAsync()

@@ -98,6 +98,7 @@ internal static class HistoryRunner
             Writes = [.. writes.Skip(earlier.Sum(record => record.Writes.Length))],
             WritesAtRest = [.. writes.Skip(firstWriteAtRest)],
             Problems = await platform.FindProblemsAsync(),
+            HiddenContradictions = platform.FindHiddenContradictions(),
             PlanAtRest = await platform.PlanAsync(files),
             Events = [.. platform.Events.Skip(earlier.Sum(record => record.Events.Length))],
         };

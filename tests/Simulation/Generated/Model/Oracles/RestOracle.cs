@@ -34,6 +34,7 @@ internal static class RestOracle
             .. CheckMissingResources(step, live),
             .. live.Keys.SelectMany(key => CheckConditions(step, live, key)),
             .. live.Keys.SelectMany(key => StatusClaims.Check(step, live, key)),
+            .. step.HiddenContradictions,
             .. CheckProblems(step, live),
             .. CheckLostMachines(step, live),
             .. CheckHandovers(live),

@@ -49,6 +49,9 @@ internal sealed record StepRecord
     /// <summary>What <c>status -A</c> reported at rest.</summary>
     public required ImmutableArray<string> Problems { get; init; }
 
+    /// <inheritdoc cref="IGeneratedPlatform.FindHiddenContradictions"/>
+    public ImmutableArray<Failure> HiddenContradictions { get; init; } = [];
+
     /// <summary>What <c>plan</c> reported for the newest commit at rest.</summary>
     public required PlanPreview PlanAtRest { get; init; }
 
