@@ -22,7 +22,7 @@ internal static class AuditOracle
             var candidates = WriteMatching.OwnersOf(step, write.Target).SelectMany(owner => events[owner]);
             var isRecorded = ObjectName.Parse(write.Target).IsKubernetes
                 ? candidates.Any(found => RecordsKubernetesWrite(found, write))
-                    || BackgroundWrites.Explain(step, write) is not null
+                    || (BackgroundWrites.Explain(step, write) is not null && !IsCertificate(write))
                 : candidates.Any(found => RecordsServerWrite(found, write));
             if (!isRecorded)
                 yield return new Failure($"audit: {WriteMatching.CategoryOf(write)} has no event", $"{write}");
@@ -57,10 +57,15 @@ internal static class AuditOracle
     /// <summary>A block only marks its own resource, and so does the end of a deletion that a user requested.</summary>
     private static bool RecordsKubernetesWrite(PlatformEvent found, PlatformWrite write) =>
         found is PlatformEvent.ChangeRequested
+        || (found is PlatformEvent.WriteStarted { Operation: "update-certificates" } && IsCertificate(write))
         || (
             found is PlatformEvent.ChangeBlocked or PlatformEvent.ChangeUnblocked
             && write.Target == ObjectName.Of(found.About)
         );
+
+    private static bool IsCertificate(PlatformWrite write) =>
+        ObjectName.Parse(write.Target) is { Sort: "Secret" } secret
+        && secret.Name.Split('-') is [.., "certs" or "ca"] or [.., "ca", "key"];
 
     private static bool RecordsServerWrite(PlatformEvent found, PlatformWrite write)
     {
@@ -125,6 +130,8 @@ internal static class AuditOracle
         return
         [
             .. own,
+            .. own.SelectMany(commit => commit.History.Skip(1).TakeWhile(earlier => earlier.IsRejected).Prepend(commit))
+                .Where(commit => commit.Commit is not null && ChangesFile(key, commit)),
             .. commits.Where(commit =>
                 commit.Index > since && references.Exists(other => Differs(other, commit, LastAccepted(commit)))
             ),
@@ -133,6 +140,11 @@ internal static class AuditOracle
         static StepRecord? LastAccepted(StepRecord commit) =>
             commit.History.Skip(1).FirstOrDefault(earlier => earlier is { Commit: not null, IsRejected: false });
     }
+
+    /// <summary>The manifests of a rejected commit may be unreadable, so only its changed files are known.</summary>
+    private static bool ChangesFile(ResourceKey key, StepRecord commit) =>
+        commit.PreviousActive.Paths.GetValueOrDefault(key) is { } path
+        && commit.Files.GetValueOrDefault(path) != commit.Previous!.Files.GetValueOrDefault(path);
 
     private static bool Differs(ResourceKey key, StepRecord commit, StepRecord? earlier)
     {

@@ -11,27 +11,26 @@ internal static class BackgroundWrites
         var name = ObjectName.Parse(write.Target);
         return (name.Sort, write.Verb) switch
         {
-            ("Pod", "update") => "Annotations give a scheduled pod its rack, its addresses and its restart requests.",
-            ("Secret", not "delete")
-                when WriteMatching.OwnersOf(step, write.Target).All(owner => owner.Kind == "KafkaCluster") =>
+            ("Pod", "update") when IsOwnedBy("KafkaCluster") =>
+                "Annotations give a scheduled pod its rack, its addresses and its restart requests.",
+            ("Secret", not "delete") when IsOwnedBy("KafkaCluster") =>
                 "The CAs and the certificates of a cluster are issued and renewed when they are needed.",
-            ("Secret", "update") =>
+            ("Secret", "update") when (IsOwnedBy("KafkaUser") || IsOwnedBy("KafkaMirror")) && KeepsPassword() =>
                 "The Secret of a user or a mirror follows the listeners and the CAs of its cluster.",
-            _ when write.Detail == "release" && WasDeletedByAdministrator(step, name) =>
+            _ when write.Detail == "release" && name.Resource is { } key && step.WasDeletedByAdministrator(key) =>
                 "Removing a finalizer only completes the deletion that an administrator requested.",
-            ("PodDisruptionBudget", "update") => "The eviction guard follows the health of the partitions.",
+            ("PodDisruptionBudget", "update") when IsOwnedBy("KafkaCluster") =>
+                "The eviction guard follows the health of the partitions.",
             ("topic", _) when IsCanaryTopic(write.Target) => "The canary manages its own topic.",
-            ("connector", _) when WriteMatching.OperationOf(write) == "restart-connector" =>
-                "Failed tasks are restarted automatically.",
             _ => null,
         };
-    }
 
-    private static bool WasDeletedByAdministrator(StepRecord step, ObjectName name) =>
-        step.Incidents.Any(incident =>
-            (incident is Incident.ResourceDeleted resource && resource.Resource == name.Resource)
-            || (incident is Incident.NamespaceDeleted deleted && deleted.Namespace == name.Scope)
-        );
+        bool IsOwnedBy(string kind) => WriteMatching.OwnersOf(step, write.Target).Any(owner => owner.Kind == kind);
+
+        bool KeepsPassword() =>
+            step.Before.Get(write.Target).Text("data", "password") is not { } old
+            || old == step.After.Get(write.Target).Text("data", "password");
+    }
 
     public static bool IsCanaryTopic(string objectName) =>
         ObjectName.Parse(objectName) is { Sort: "topic", Name: "__gitopskafka_canary" };

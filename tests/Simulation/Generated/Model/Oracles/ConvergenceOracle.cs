@@ -8,6 +8,9 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 /// </summary>
 internal static class ConvergenceOracle
 {
+    /// <summary>The reasons of Ready for which the history refuses what a fresh installation would accept.</summary>
+    private static readonly string?[] Refusals = ["ClusterIdMismatch", "DeletionProtected", "RefusedByRegistry"];
+
     /// <summary>Compares a step with the first earlier step that had the same files.</summary>
     public static IEnumerable<Failure> CheckRevert(StepRecord step) =>
         IsComparable(step) && FindOriginal(step) is { } original ? Compare("revert", original.After, step) : [];
@@ -53,7 +56,7 @@ internal static class ConvergenceOracle
         step is { Commit: not null, IsSettled: true, IsRejected: false, IsImpaired: false }
         && step.PlanAtRest.Rejections.IsEmpty
         && !step.After.Objects.Values.Any(RestOracle.IsWaitingForWindow)
-        && !step.After.Objects.Values.Any(json => json.Condition("Ready").Text("reason") == "ClusterIdMismatch")
+        && !step.After.Objects.Values.Any(json => Refusals.Contains(json.Condition("Ready").Text("reason")))
         // A suspension also stops the retries of earlier changes.
         && !step.After.Objects.Values.Any(json =>
             json.Field("metadata", "annotations", "gitopskafka.io/suspend").Exists()

@@ -85,6 +85,8 @@ internal static class EffectResults
     private static string? FindRemoved(StepRecord step, string[] names) =>
         names
             .Where(name => step.Before.Get(name).Exists() && !step.After.Get(name).Exists())
+            // The same commit may delete the server.
+            .Where(name => step.After.Under($"{ObjectName.Parse(name).System}/{ObjectName.Parse(name).Scope}/").Any())
             .Select(name => $"{name} is gone")
             .FirstOrDefault();
 

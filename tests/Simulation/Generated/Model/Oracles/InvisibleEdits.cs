@@ -28,12 +28,16 @@ internal static class InvisibleEdits
         ),
         new("KafkaCluster", "rolling|upgrade|rebalance", "It acts in the next restart, upgrade or scaling."),
         new(@"\w+", "driftDetection", "It acts when another client changes a generated object."),
-        new("KafkaCluster", @"\w+\.storage\.reclaimPolicy", "It acts when a node is removed."),
+        new("KafkaCluster", @"\w+\.storage\.reclaimPolicy", "It acts on the volumes of removed nodes."),
         new("KafkaCluster", @"metrics\.jmxExporter\w+", "It configures the exporter, which is disabled.")
         {
             When = (step, edit) => step.Active[edit.Resource].Text("spec", "metrics", "jmxExporter") != "true",
         },
-        new("GitSource", @"\w+", "It selects how a repository is read, and the simulated repository is empty."),
+        new(
+            "GitSource",
+            @"(?!suspend)\w+",
+            "It selects how a repository is read, and the simulated repository is empty."
+        ),
         new("KafkaRestore", @"\w+", "A restore runs once, and has no pod after it has completed.")
         {
             When = (step, edit) => step.Before.Get(ObjectName.Of(edit.Resource)).Text("status", "phase") == "Completed",
@@ -46,7 +50,10 @@ internal static class InvisibleEdits
         new("RestProxy", "formats", "It acts in the validation of a commit."),
         new("RestProxy|SchemaRegistry", "metrics", "It is ignored, and rule RP-134 warns about that."),
         new("RestProxy", @"authentication\.users", "It is ignored, and rule RP-134 warns about that."),
-        new("KafkaTopic", "deletionPolicy", "It acts when the resource is deleted."),
+        new("KafkaTopic", "deletionPolicy", "Retain is the default.")
+        {
+            When = (_, edit) => edit.Before != "\"Delete\"" && edit.After != "\"Delete\"",
+        },
         new("KafkaTopic", "partitions|replicationFactor", "A topic keeps the value while the manifest omits it.")
         {
             When = (step, edit) =>
@@ -54,6 +61,7 @@ internal static class InvisibleEdits
                 || edit.After
                     == step.Before.Get(ObjectName.Of(edit.Resource)).Text("status", edit.Path["spec.".Length..]),
         },
+        // StatusClaims checks that the server has each value that is set again.
         new("KafkaTopic|KafkaUser|Schema", "config|quotas|compatibility", "An external server keeps an omitted value.")
         {
             When = (step, edit) =>
@@ -91,6 +99,10 @@ internal static class InvisibleEdits
             @"listeners\[\]\.external\.certificateAndKey\.(certificate|key)",
             "The generated Secrets have the same certificate under each of their keys."
         ),
+        new("KafkaCluster", @"listeners\[\]\.external\.(nodePort|brokerNodePort)", "A Service keeps its node port.")
+        {
+            When = (_, edit) => edit.After is null,
+        },
         new("KafkaUser", @"authentication\.password", "A user keeps its password until it is rotated.")
         {
             When = (_, edit) => edit.After is null,

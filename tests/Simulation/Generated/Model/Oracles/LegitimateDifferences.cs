@@ -28,8 +28,44 @@ internal static partial class LegitimateDifferences
                     .SelectMany(key => step.Active[key].Items("spec", "preservedConfig"))
                     .Any(preserved => difference.Path == $"config.{preserved}"),
         },
+        new("KafkaBackup", @"status\.firstRecoverablePoint\.(commit|hash)", "It names the commit of its time."),
+        new("KafkaMirror", @"status\.(conditions\[CaughtUp\]|groups|gap).*", "A mirror cannot copy what is deleted.")
+        {
+            When = (_, step) =>
+                step.History.Any(earlier =>
+                    earlier.Before.Objects.Any(topic =>
+                        topic.Value.Number("records") > (earlier.After.Get(topic.Key).Number("records") ?? 0)
+                    )
+                ),
+        },
+        new("KafkaBackup", @"status\.conditions\[RecoveryPointHealthy\].*", "A suspended backup becomes overdue.")
+        {
+            When = (difference, step) => step.After.Get(difference.Name).Text("spec", "suspend") == "true",
+        },
+        new("topic", "", "A topic stays in Kafka if an administrator deletes its resource or its namespace.")
+        {
+            When = (difference, step) =>
+                difference.Left is null
+                && step.History.Any(earlier =>
+                    ResourceSet.Of(earlier.Before).Declaring(difference.Name).Any(earlier.WasDeletedByAdministrator)
+                ),
+        },
+        new("topic", "", "A topic stays in Kafka if its resource had the deletion policy Retain.")
+        {
+            When = (difference, step) =>
+                difference.Left is null
+                && step.History.Any(earlier =>
+                    earlier
+                        .Active.Declaring(difference.Name)
+                        .Any(key => earlier.Active[key].Text("spec", "deletionPolicy") == "Retain")
+                ),
+        },
         new("group", ".*", "The positions belong to the applications, which began with the earlier topics."),
-        new("topic", "records", "The applications wrote to the partitions that existed at that time."),
+        new(
+            "topic|KafkaMirror",
+            @"records|status\.position",
+            "The applications wrote to the partitions of their time."
+        ),
         new("subject", @"versions\[.*", "A registry keeps every version, and a revert registers no new one."),
         new(
             "Schema",
@@ -117,6 +153,13 @@ internal static partial class LegitimateDifferences
             When = (difference, step) =>
                 difference.Left is null
                 && difference.Name.Split('-') is [.., "certs" or "ca"] or [.., "ca", "key"]
+                && WriteMatching.OwnersInKubernetes(step.After, difference.Name).Any(step.Active.Contains),
+        },
+        new("Secret", "", "The Secret of a removed mirror stays with the Connect cluster, whose pods mount it.")
+        {
+            When = (difference, step) =>
+                difference.Left is null
+                && difference.Name.EndsWith("-mirror", StringComparison.Ordinal)
                 && WriteMatching.OwnersInKubernetes(step.After, difference.Name).Any(step.Active.Contains),
         },
         new("PersistentVolumeClaim", "", "The volumes of removed nodes are retained by default.")

@@ -23,7 +23,8 @@ internal static class PlannedWork
 
     /// <summary>Returns the changes that may happen, which includes the deletions that wait for a delay.</summary>
     public static IEnumerable<Change> Possible(PlanPreview preview) =>
-        Allowed(preview).Concat(preview.Plan.Changes.Where(change => change.IsScheduled));
+        Allowed(preview)
+            .Concat(preview.Plan.Changes.Where(change => change.IsScheduled || AwaitsPartitions(preview, change)));
 
     public static bool IsBlocked(Change change) =>
         change.Blocked is { } blocked && !TemporaryBlocks.Contains(blocked.Code);
@@ -37,5 +38,14 @@ internal static class PlannedWork
             .OfType<PlanPreview>()
             .Any(preview =>
                 IsDenied(preview, key) || preview.Plan.Changes.Any(change => change.Key == key && IsBlocked(change))
-            );
+            )
+        // The change of the parent is refused in turn.
+        || step.PlanAtRest.Plan.Changes.Any(change =>
+            change.Key == key && change.Blocked?.Code == "ParentChangePending"
+        );
+
+    /// <summary>A tenant's limit counts a topic until it is deleted.</summary>
+    private static bool AwaitsPartitions(PlanPreview preview, Change change) =>
+        change.Blocked?.Code == "NotGranted"
+        && Allowed(preview).Any(other => other is { Operation: ChangeOperation.Delete, Key.Kind: "KafkaTopic" });
 }

@@ -15,7 +15,8 @@ internal static partial class ReportingWrites
     /// baseline for undeclared changes, and the ledger of a mirror.
     /// </summary>
     [GeneratedRegex(
-        @"^kubernetes/(Event/|Lease/|ConfigMap/[^/]+/(gitopskafka-repository|.*\.sla-history|.*-baseline|.*\.mirror-ledger)$)"
+        @"^kubernetes/(Event/|Lease/|ConfigMap/[^/]+/"
+            + @"(gitopskafka-repository|.*\.(sla-history|external\w+-baseline|mirror-ledger))$)"
     )]
     private static partial Regex Report();
 }

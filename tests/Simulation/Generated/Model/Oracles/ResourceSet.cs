@@ -27,6 +27,10 @@ internal sealed class ResourceSet(IReadOnlyDictionary<ResourceKey, JsonElement> 
 
     public static ResourceSet Empty { get; } = new(new Dictionary<ResourceKey, JsonElement>());
 
+    /// <summary>The file of each manifest. Empty for live resources.</summary>
+    public IReadOnlyDictionary<ResourceKey, string> Paths { get; private init; } =
+        new Dictionary<ResourceKey, string>();
+
     public IEnumerable<ResourceKey> Keys => resources.Keys;
 
     /// <summary>Returns a resource, or an undefined element if the set lacks it.</summary>
@@ -36,6 +40,7 @@ internal sealed class ResourceSet(IReadOnlyDictionary<ResourceKey, JsonElement> 
     public static ResourceSet Of(IReadOnlyDictionary<string, string> files)
     {
         var resources = new Dictionary<ResourceKey, JsonElement>();
+        var paths = new Dictionary<ResourceKey, string>();
         foreach (var (path, text) in files.Where(file => file.Key.EndsWith(".yaml", StringComparison.Ordinal)))
         {
             foreach (var json in YamlTree.Read(path, Encoding.UTF8.GetBytes(text)).Documents.Select(ToJson))
@@ -46,11 +51,11 @@ internal sealed class ResourceSet(IReadOnlyDictionary<ResourceKey, JsonElement> 
                     json.Text("metadata", "name") ?? ""
                 );
                 if (key is not null)
-                    resources[key] = json;
+                    (resources[key], paths[key]) = (json, path);
             }
         }
 
-        return new ResourceSet(resources);
+        return new ResourceSet(resources) { Paths = paths };
     }
 
     /// <summary>Returns the live resources.</summary>

@@ -57,7 +57,11 @@ internal static class RestOracle
         var state = $"{key}: {ready.Text("reason")}: {ready.Text("message")}";
         if (HasProblem(resource) && !step.IsReported(key) && !live.ReferencesOf(key).Any(step.IsReported))
             yield return new Failure($"rest: the problem of a {key.Kind} is not reported", $"{state}; {Quote(step)}");
-        var isRefused = resource.HasCondition("Blocked") || PlannedWork.IsDenied(step.PlanAtRest, key);
+        // The plan of a rejected commit does not show the denials of the active one.
+        var isRefused =
+            resource.HasCondition("Blocked")
+            || PlannedWork.IsDenied(step.PlanAtRest, key)
+            || (step.IsRejected && ready.Text("reason") == "Invalid");
         if (step.IsImpaired || isRefused || IsSuspended(resource) || LacksReferencedSchema(resource))
             yield break;
 
@@ -71,7 +75,8 @@ internal static class RestOracle
             isWaiting
             && !IsWaitingForWindow(resource)
             && !WaitsForUser.Contains(ready.Text("reason"))
-            && !live.ReferencesOf(key).Any(other => !live[other].HasCondition("Ready"))
+            && !live.ReferencesOf(key)
+                .Any(other => !live[other].HasCondition("Ready") || live[other].Number("spec", "replicas") == 0)
         )
             yield return new Failure($"rest: a {key.Kind} stays in {ready.Text("reason")}", state);
     }
@@ -107,8 +112,10 @@ internal static class RestOracle
             var problems = step.Problems.Where(problem => StepRecord.Mentions(problem, cluster)).ToList();
             if (
                 !problems.Exists(problem =>
-                    problem.Contains(podName, StringComparison.Ordinal)
-                    && !problem.Contains("Wait.", StringComparison.Ordinal)
+                    (
+                        problem.Contains(podName, StringComparison.Ordinal)
+                        || problem.Contains("BrokersCannotBeDrained", StringComparison.Ordinal)
+                    ) && !problem.Contains("Wait.", StringComparison.Ordinal)
                 )
             )
                 yield return new Failure("rest: a lost machine is not reported with a remedy", $"{pod}; {Quote(step)}");

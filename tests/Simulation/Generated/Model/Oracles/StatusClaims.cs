@@ -1,6 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+using k8s.Models;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 
@@ -92,6 +93,7 @@ internal static class StatusClaims
             "KafkaUser" when !spec.Field("authentication", "rotation").Exists() =>
             [
                 new("acls", $"{CountAcls(spec)}", $"{own.Items("acls").Count}"),
+                .. spec.Entries("quotas").Select(quota => OfQuota(quota.Key, quota.Value!, own)),
                 new(
                     "password",
                     spec.Text("authentication", "type") == "scram-sha-512" ? "True" : null,
@@ -109,6 +111,13 @@ internal static class StatusClaims
             _ => [],
         };
     }
+
+    private static Claim OfQuota(string field, string quantity, JsonElement principal) =>
+        new(
+            $"quota {field}",
+            $"{(double)new ResourceQuantity(quantity).ToDecimal()}",
+            principal.Text("quotas", JsonNamingPolicy.SnakeCaseLower.ConvertName(field))
+        );
 
     private static int CountAcls(JsonElement spec) =>
         (

@@ -135,6 +135,13 @@ internal sealed record StepRecord
             .. Problems.Select(problem => $"problem: {problem}"),
         ];
 
+    /// <summary>Returns whether an incident of this record deleted a resource or its namespace.</summary>
+    public bool WasDeletedByAdministrator(ResourceKey key) =>
+        Incidents.Any(incident =>
+            (incident is Incident.ResourceDeleted resource && resource.Resource == key)
+            || (incident is Incident.NamespaceDeleted deleted && deleted.Namespace == key.Namespace)
+        );
+
     /// <summary>Returns whether <c>status -A</c> reports a problem of a resource.</summary>
     public bool IsReported(ResourceKey key) => Problems.Any(problem => Mentions(problem, key));
 

@@ -11,6 +11,7 @@ internal static class UnplannedWrites
     private static readonly string?[] ServerBlocks =
     [
         "DriftReportOnly",
+        "NotOwned",
         "PartitionsCannotDecrease",
         "PasswordExists",
         "PreservedConfigMasked",
@@ -31,17 +32,19 @@ internal static class UnplannedWrites
         if (BackgroundWrites.Explain(step, write) is { } reason)
             return reason;
         if (
-            WriteMatching.OperationOf(write) == "configure-connector"
+            WriteMatching.OperationOf(write) is "configure-connector" or "create-connector"
             && owners.Any(owner => HasNewMirrorSecret(step, owner))
         )
             return "A plan reads no Secrets, and the connectors of a mirror refer to the revision of its Secret.";
         if (
             WriteMatching.OperationOf(write) == "set-password"
-            && changes.Exists(change => change.Key.Kind == "KafkaUser")
+            && changes.Exists(change => ReplacesPassword(step, change))
         )
-            return "Every change of a user sets its password, which a plan cannot compare.";
-        if (write.Verb != "delete" && step.Preview!.Plan.Outstanding.Any(work => owners.Contains(work.Key)))
+            return "A plan names a new password only as a risk, and does not read a referenced password.";
+        if (write.Verb != "delete" && WriteMatching.OutstandingFor(step, write.Target).Any())
             return "The plan shows that an earlier change is outstanding.";
+        if (write.Verb != "delete" && changes.Exists(change => change.Blocked?.Code == "NotGranted"))
+            return "A topic that waits for the partitions of a deleted topic is planned after that deletion.";
         if (!name.IsKubernetes)
             return write.Verb != "delete" && changes.Count > 0 && IsServerUnknown(step, name)
                 ? "The plan cannot query a server whose resource is not applied yet, or that is unavailable."
@@ -70,16 +73,35 @@ internal static class UnplannedWrites
                 )
                 ? "A deletion marks its resource and removes the finalizer."
                 : null;
+        if (
+            write.Verb == "update"
+            && owners.Any(owner => owner.Kind == "KafkaBackup")
+            && step.Preview!.Plan.Changes.Any(change => change.Key.Kind == "SchemaRegistry")
+        )
+            return "A backup finds the registries of its cluster without a reference.";
         if (changes.Exists(change => change.Operation == ChangeOperation.Delete))
             return "The generated objects are deleted with their resource.";
         if (write.Verb == "delete" && owners.Any(owner => HasCompleted(step, owner)))
             return "The generated objects of a restore are deleted when it completes.";
         if (write.Verb != "delete" && changes.Exists(change => RefersToNewResource(step, change.Key)))
             return "The generated objects cannot be rendered before the resources that they depend on exist.";
-        if (name.Sort == "Secret" && changes.Exists(change => change.Key.Kind is "KafkaUser" or "KafkaMirror"))
-            return "A plan reads no Secrets, so it names only the change of the user or the mirror.";
+        if (
+            name.Sort == "Secret"
+            && changes.Exists(change =>
+                change.Key.Kind == "KafkaMirror"
+                || (change.Key.Kind is "KafkaUser" or "KafkaBackup" or "KafkaRestore" && write.Verb != "delete")
+            )
+        )
+            return "A plan reads no Secrets, so it names only the change of their owner.";
         return null;
     }
+
+    private static bool ReplacesPassword(StepRecord step, Change change) =>
+        change.Key.Kind == "KafkaUser"
+        && (
+            change.Hazards.Any(hazard => hazard.Risk == RiskClass.AccessLoss)
+            || step.Active[change.Key].Field("spec", "authentication", "password").Exists()
+        );
 
     private static bool HasCompleted(StepRecord step, ResourceKey key) =>
         key.Kind == "KafkaRestore" && step.After.Get(ObjectName.Of(key)).Text("status", "phase") == "Completed";

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
 
@@ -87,6 +88,23 @@ internal static class WriteMatching
             .. sets.SelectMany(set => set.Declaring(target)),
             .. sets.SelectMany(set => set.Keys.Where(key => set.ServerOf(key) == $"{name.System}/{name.Scope}")),
         ];
+    }
+
+    /// <summary>
+    /// Returns the work of earlier commits that may affect an object. That of its server counts only if no resource
+    /// declares the object, or if the work has a risk.
+    /// </summary>
+    public static IEnumerable<OutstandingWork> OutstandingFor(StepRecord step, string target)
+    {
+        ResourceSet[] sets = [step.Active, step.PreviousActive, ResourceSet.Of(step.Before)];
+        var declaring = sets.SelectMany(set => set.Declaring(target)).ToList();
+        var owners = OwnersOf(step, target);
+        return step.Preview!.Plan.Outstanding.Where(work =>
+            declaring.Count == 0
+                ? owners.Contains(work.Key)
+                : declaring.Contains(work.Key)
+                    || (owners.Contains(work.Key) && work.Effects.Any(effect => effect.Hazards.Length > 0))
+        );
     }
 
     /// <summary>Returns the resources that own a Kubernetes object, directly or through other objects.</summary>
