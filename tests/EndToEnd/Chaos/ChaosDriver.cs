@@ -23,6 +23,12 @@ internal sealed class ChaosDriver(
     /// <summary>The worker removes a leftover throttle after two checks that are 5 minutes apart.</summary>
     private static readonly TimeSpan ConvergenceLimit = TimeSpan.FromMinutes(12);
 
+    /// <summary>Exceeds the time for which all nodes are up between two steps of a rolling restart.</summary>
+    private static readonly TimeSpan RestartPause = TimeSpan.FromSeconds(5);
+
+    /// <summary>A command that hangs must not keep a run from reporting its result.</summary>
+    private static readonly TimeSpan PollLimit = TimeSpan.FromMinutes(4);
+
     private readonly FaultFactory _factory = new(cluster, DesiredPlatform.Namespace, DesiredPlatform.Cluster);
 
     public List<InjectedFault> Faults { get; } = [];
@@ -61,18 +67,13 @@ internal sealed class ChaosDriver(
     private async Task<List<string>> RunAsync(ChaosRound round, IReadOnlyList<int> voters)
     {
         await installation.BindVolumesToMachinesAsync();
-        var fault = await _factory.CreateAsync(round.Fault, new Random(round.TargetSeed));
+        var fault = await _factory.CreateAsync(round.Fault, round.Variant, round.TargetSeed);
         await fault.PrepareAsync();
         await PushAsync(round.CommitBefore);
         await Task.Delay(round.Lead);
         if (fault.Impact.DestroysData && fault.Impact.Pods.Any(pod => PodState.NodeIdOf(pod) is not null))
         {
-            var missing = await WaitAsync(
-                "full redundancy",
-                () => Task.FromResult(FindMissing(voters)),
-                ConvergenceLimit
-            );
-            if (missing.Count > 0)
+            if (await WaitForRedundancyAsync(voters) is { Count: > 0 } missing)
                 return missing;
         }
 
@@ -89,18 +90,21 @@ internal sealed class ChaosDriver(
     {
         timeline.Add("FAULT", $"{fault.Kind} begins: {fault.Description}");
         var from = DateTimeOffset.UtcNow;
+        var injected = from;
         try
         {
             await fault.InjectAsync();
+            injected = DateTimeOffset.UtcNow;
             timeline.Add("FAULT", $"{fault.Kind} has taken effect");
-            await PushAsync(round.CommitDuring);
+            if (round.CommitDuring is not null)
+                await PushAsync(round.CommitDuring);
             await Task.Delay(round.Hold);
         }
         finally
         {
             var until = DateTimeOffset.UtcNow;
             await fault.HealAsync();
-            Faults.Add(new InjectedFault(fault, from, until, DateTimeOffset.UtcNow));
+            Faults.Add(new InjectedFault(fault, from, injected, until, DateTimeOffset.UtcNow));
             timeline.Add("FAULT", $"{fault.Kind} has ended");
         }
     }
@@ -112,14 +116,22 @@ internal sealed class ChaosDriver(
         timeline.Add("COMMIT", $"{sha[..7]} {commit.Subject}");
     }
 
-    /// <summary>Returns the replicas and voters that are down now.</summary>
-    private List<string> FindMissing(IReadOnlyList<int> voters) =>
-        new RecoveryCheck(
-            observations,
-            voters,
-            DateTimeOffset.UtcNow - TimeSpan.FromSeconds(5),
-            TimeSpan.Zero
-        ).FindUnrecovered();
+    /// <summary>Waits until all replicas and voters are up, and no rolling restart takes the next one down.</summary>
+    /// <returns>What is down at the time limit.</returns>
+    private Task<List<string>> WaitForRedundancyAsync(IReadOnlyList<int> voters)
+    {
+        var lastMissing = DateTimeOffset.UtcNow;
+        return WaitAsync("full redundancy", () => Task.FromResult(FindMissing()), ConvergenceLimit);
+
+        List<string> FindMissing()
+        {
+            var now = DateTimeOffset.UtcNow;
+            var missing = new RecoveryCheck(observations, voters, now - RestartPause, TimeSpan.Zero).FindUnrecovered();
+            if (missing.Count > 0)
+                lastMissing = now;
+            return missing.Count > 0 || now - lastMissing >= RestartPause ? missing : ["a node has only just returned"];
+        }
+    }
 
     /// <summary>Polls until there is no problem, and adds the problems to the timeline twice a minute.</summary>
     /// <returns>The problems that remain at the time limit.</returns>
@@ -129,7 +141,7 @@ internal sealed class ChaosDriver(
         for (var reported = TimeSpan.Zero; ; )
         {
             var pollStarted = Stopwatch.GetTimestamp();
-            var problems = await findProblems();
+            var problems = await findProblems().WaitAsync(PollLimit);
             var elapsed = Stopwatch.GetElapsedTime(started);
             if (problems.Count == 0)
             {

@@ -38,7 +38,11 @@ internal sealed class ChaosRun
     {
         _timeline.Add("run", $"replay with: {_schedule.ReplayCommand}");
         foreach (var round in _schedule.Rounds)
-            _timeline.Add("schedule", $"{round.CommitBefore.Subject}; {round.Fault}; {round.CommitDuring.Subject}");
+        {
+            var during = round.CommitDuring?.Subject ?? "no commit";
+            _timeline.Add("schedule", $"{round.CommitBefore.Subject}; {round.Fault}; {during}");
+        }
+
         try
         {
             await _installation.InstallAsync(_schedule.Initial);
@@ -87,12 +91,7 @@ internal sealed class ChaosRun
         violations.AddRange(await load.StopAndVerifyAsync());
         Summarize(load.Ledger);
         violations.AddRange(FindMissedRotations(credentials, kubernetes.Credentials));
-        var podsWithLostData = _driver
-            .Faults.Select(injected => injected.Fault.Impact)
-            .Where(impact => impact.DestroysData)
-            .SelectMany(impact => impact.Pods)
-            .ToList();
-        var auditLog = new AuditLogCheck(_cluster, podsWithLostData, Path.Combine(_folder, "audit.jsonl"), _timeline);
+        var auditLog = new AuditLogCheck(_cluster, _driver.Faults, Path.Combine(_folder, "audit.jsonl"), _timeline);
         violations.AddRange(await auditLog.FindViolationsAsync(deletions));
         return violations;
     }
@@ -117,7 +116,7 @@ internal sealed class ChaosRun
             _driver.Faults.Exists(injected =>
                 injected.Fault.Kind == FaultKind.EtcdRestore
                 && injected.From - TimeSpan.FromSeconds(5) <= time
-                && time <= injected.Healed
+                && time <= injected.Injected + TimeSpan.FromSeconds(2)
             );
     }
 

@@ -10,6 +10,7 @@ namespace GitOpsKafka.Tests.EndToEnd.Chaos;
 /// <summary>
 /// Runs random commits and faults against a Helm installation under load. By default, the run is a rolling upgrade
 /// with one brief fault. GITOPSKAFKA_CHAOS_MINUTES selects a full run of that length, and GITOPSKAFKA_SEED its seed.
+/// GITOPSKAFKA_CHAOS_SEED sets the seed without affecting the other campaigns.
 /// </summary>
 [Collection(EmptyClusterCollection.Name)]
 public sealed class ChaosTests(ITestOutputHelper output)
@@ -23,7 +24,7 @@ public sealed class ChaosTests(ITestOutputHelper output)
     {
         var skipReason = TestDependencies.WithNodes.KafkaVersionSkipReason(DesiredPlatform.OldVersion);
         Skip.If(skipReason is not null, skipReason);
-        var seed = ReadNumber("GITOPSKAFKA_SEED") ?? DefaultSeed;
+        var seed = ReadNumber("GITOPSKAFKA_SEED") ?? ReadNumber("GITOPSKAFKA_CHAOS_SEED") ?? DefaultSeed;
         var minutes = ReadNumber("GITOPSKAFKA_CHAOS_MINUTES") ?? (Campaign.IsSoak ? SoakMinutes : null);
         var schedule = minutes is null ? ChaosSchedule.Short(seed) : ChaosSchedule.Generate(seed, minutes.Value);
 

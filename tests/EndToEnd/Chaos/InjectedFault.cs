@@ -4,6 +4,13 @@ namespace GitOpsKafka.Tests.EndToEnd.Chaos;
 
 /// <summary>A fault that has ended. Immutable.</summary>
 /// <param name="From">When the injection began.</param>
+/// <param name="Injected">When the fault had taken effect.</param>
 /// <param name="Until">When the healing began.</param>
 /// <param name="Healed">When the healing was complete.</param>
-internal sealed record InjectedFault(IFault Fault, DateTimeOffset From, DateTimeOffset Until, DateTimeOffset Healed);
+internal sealed record InjectedFault(
+    IFault Fault,
+    DateTimeOffset From,
+    DateTimeOffset Injected,
+    DateTimeOffset Until,
+    DateTimeOffset Healed
+);

@@ -1,7 +1,11 @@
 using System.Globalization;
+using System.Text;
+using GitOpsKafka.Tests.EndToEnd.Chaos.Load;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Observation;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using k8s;
+using k8s.Models;
 
 namespace GitOpsKafka.Tests.EndToEnd.Chaos.Checks;
 
@@ -35,7 +39,9 @@ internal sealed class ConvergenceCheck(
             .. ComparePods(pods),
             .. ComparePartitions(partitions),
             .. Compare("the following voters", desired.Voters, quorum.Following),
+            .. Compare("the registered brokers", Enumerable.Range(0, desired.Brokers), settings.Registered),
             .. CompareSettings(settings),
+            .. await CompareCaAsync(),
             .. await CompareStatusAsync(),
         ];
         if (differences.Count == 0)
@@ -107,6 +113,23 @@ internal sealed class ConvergenceCheck(
             if (values.GetValueOrDefault(key) != expected.ToString(CultureInfo.InvariantCulture))
                 differences.Add($"{key} of {owner} is {values.GetValueOrDefault(key)} instead of {expected}");
         }
+    }
+
+    /// <summary>The last rotation must have removed the old CA, from the Secret of the user as well.</summary>
+    private async Task<List<string>> CompareCaAsync()
+    {
+        if (desired.CaRotations == 0)
+            return [];
+        var key = await ReadAsync($"{DesiredPlatform.Cluster}-cluster-ca-key");
+        if (!key.Annotations().Values.Contains($"cluster:{desired.CaRotations}") || key.Data.ContainsKey("next.crt"))
+            return ["the last CA does not issue certificates yet"];
+        var trusted = ClientCredentials.Of(await ReadAsync(DesiredPlatform.User)).CaBundle;
+        return trusted.Trim() == Encoding.UTF8.GetString(key.Data["ca.crt"]).Trim()
+            ? []
+            : ["the user does not trust exactly the last CA"];
+
+        Task<V1Secret> ReadAsync(string name) =>
+            cluster.Kubernetes.CoreV1.ReadNamespacedSecretAsync(name, DesiredPlatform.Namespace);
     }
 
     private async Task<List<string>> CompareStatusAsync()

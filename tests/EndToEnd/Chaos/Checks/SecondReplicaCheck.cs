@@ -25,7 +25,7 @@ internal sealed class SecondReplicaCheck(
     /// <summary>A sample that is further than this from a deletion says nothing about that moment.</summary>
     private static readonly TimeSpan MaxSampleDistance = TimeSpan.FromSeconds(10);
 
-    /// <summary>Counts the deletions around which Kafka did not respond, so that only the pods were checked.</summary>
+    /// <summary>Counts the deletions before or after which Kafka did not respond.</summary>
     public int CountWithoutKafkaSamples() =>
         deletions.Count(deletion =>
             !HasSamplesAround(observations.Partitions.All, deletion.Time)
@@ -54,14 +54,12 @@ internal sealed class SecondReplicaCheck(
     private IEnumerable<string> FindViolations(PodDeletion deletion)
     {
         var time = deletion.Time;
-        if (
-            LastBefore(observations.Pods.All, time)?.FirstOrDefault(pod => pod.Name == deletion.Pod) is
-            { IsReady: false }
-        )
-            yield break;
+        var wasReady =
+            LastBefore(observations.Pods.All, time)?.FirstOrDefault(pod => pod.Name == deletion.Pod)?.IsReady != false;
         if (PodState.NodeIdOf(deletion.Pod) is not { } node)
         {
-            yield return $"{deletion}: the pod was ready, and no commit changes it";
+            if (wasReady)
+                yield return $"{deletion}: the pod was ready, and no commit changes it";
             yield break;
         }
 
@@ -72,18 +70,24 @@ internal sealed class SecondReplicaCheck(
             if (!partition.Replicas.Contains(node) || WasOutOfSync(partition, node))
                 continue;
             var others = partition.Replicas.Where(replica => replica != node).ToList();
-            var down = others.FindAll(replica => WasUnavailable(replica, time) || WasOutOfSync(partition, replica));
+            var down = others.FindAll(replica => WasUnavailable(replica) || WasOutOfSync(partition, replica));
             if (down.Count > 0 && others.Count - down.Count < DesiredPlatform.MinInSyncReplicas)
                 yield return $"{deletion} took down a second replica of {partition.Name}: broker {down[0]} was down";
         }
 
-        if (LastBefore(observations.Quorum.All, time) is { } quorum && quorum.Voters.Contains(node) && !WasSilent(node))
+        var voters = FindVotersAround(time);
+        if (voters.Contains(node) && !WasSilent(node))
         {
-            var others = quorum.Voters.Where(voter => voter != node).ToList();
-            var following = others.Count(voter => !WasUnavailable(voter, time) && !WasSilent(voter));
-            if (following <= quorum.Voters.Count / 2)
-                yield return $"{deletion} left {following} of {quorum.Voters.Count} voters";
+            var following = voters.Count(voter => voter != node && !WasUnavailable(voter) && !WasSilent(voter));
+            if (following <= voters.Count / 2)
+                yield return $"{deletion} left {following} of {voters.Count} voters";
         }
+
+        // Kubernetes reports working pods as not ready after it has lost contact with their machines. If it says so
+        // of the deleted pod, only Kafka's view of the others counts.
+        bool WasUnavailable(int other) =>
+            (WasMachineDown(other, time - DetectionTime) && WasMachineDown(other, time))
+            || (wasReady && WasUnready(other, time));
 
         bool WasOutOfSync(PartitionState partition, int broker) =>
             WasKnownDown(observations.Partitions.All, broker, time, partitions =>
@@ -94,9 +98,16 @@ internal sealed class SecondReplicaCheck(
             WasKnownDown(observations.Quorum.All, voter, time, state => !state.Following.Contains(voter));
     }
 
-    private bool WasUnavailable(int node, DateTimeOffset time) =>
-        WasMachineDown(node, time - DetectionTime) && WasMachineDown(node, time)
-        || WasKnownDown(observations.Pods.All, node, time, pods => !pods.Any(pod => pod.NodeId == node && pod.IsReady));
+    /// <summary>A voter with a new disk leaves the quorum and joins it again, just before the next restart.</summary>
+    private List<int> FindVotersAround(DateTimeOffset time) =>
+        [
+            .. (LastBefore(observations.Quorum.All, time)?.Voters ?? []).Union(
+                FirstAfter(observations.Quorum.All, time)?.Value.Voters ?? []
+            ),
+        ];
+
+    private bool WasUnready(int node, DateTimeOffset time) =>
+        WasKnownDown(observations.Pods.All, node, time, pods => !pods.Any(pod => pod.NodeId == node && pod.IsReady));
 
     /// <summary>Uses the faults, because Kafka and Kubernetes need many seconds to notice a lost machine.</summary>
     private bool WasMachineDown(int node, DateTimeOffset time)
@@ -107,12 +118,13 @@ internal sealed class SecondReplicaCheck(
 
     /// <summary>
     /// Returns whether a node was still down shortly after a time, and had either been down for the detection time or
-    /// been deleted by GitOpsKafka before it went down.
+    /// not returned since GitOpsKafka deleted it.
     /// </summary>
     private bool WasKnownDown<T>(IReadOnlyList<Sample<T>> samples, int node, DateTimeOffset time, Func<T, bool> isDown)
     {
-        var next = samples.FirstOrDefault(sample => sample.Time >= time + MetadataLag);
-        if (next is null || next.Time - time > MaxSampleDistance || !isDown(next.Value))
+        // A deletion that breaks the quorum leaves no sample after it.
+        var next = FirstAfter(samples, time) ?? samples.LastOrDefault(sample => sample.Time < time + MetadataLag);
+        if (next is null || (next.Time - time).Duration() > MaxSampleDistance || !isDown(next.Value))
             return false;
         var since = samples
             .TakeWhile(sample => sample.Time <= next.Time)
@@ -125,13 +137,17 @@ internal sealed class SecondReplicaCheck(
                 PodState.NodeIdOf(earlier.Pod) == node
                 && earlier.Time < time
                 && (since - earlier.Time).Duration() <= MaxSampleDistance
+                && !samples.Any(sample => earlier.Time < sample.Time && sample.Time < since && isDown(sample.Value))
             );
     }
 
     private static T? LastBefore<T>(IReadOnlyList<Sample<T>> samples, DateTimeOffset time)
         where T : class => samples.LastOrDefault(sample => sample.Time < time - MetadataLag)?.Value;
 
+    private static Sample<T>? FirstAfter<T>(IReadOnlyList<Sample<T>> samples, DateTimeOffset time) =>
+        samples.FirstOrDefault(sample => sample.Time >= time + MetadataLag && sample.Time - time <= MaxSampleDistance);
+
     private static bool HasSamplesAround<T>(IReadOnlyList<Sample<T>> samples, DateTimeOffset time) =>
         samples.Any(sample => sample.Time < time && time - sample.Time <= MaxSampleDistance)
-        && samples.Any(sample => sample.Time >= time + MetadataLag && sample.Time - time <= MaxSampleDistance);
+        && FirstAfter(samples, time) is not null;
 }

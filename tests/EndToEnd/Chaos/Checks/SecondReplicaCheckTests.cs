@@ -57,6 +57,16 @@ public sealed class SecondReplicaCheckTests
     }
 
     [Fact]
+    public void Second_voter_is_reported_although_Kafka_stops_responding()
+    {
+        PodDeletion controller = new("orders-controllers-0", At(30));
+
+        var check = new SecondReplicaCheck(Observe(node: 1002, 10, 40, seconds: 30), [controller], []);
+
+        Assert.Single(check.FindViolations());
+    }
+
+    [Fact]
     public void Scale_in_of_a_broker_with_replicas_is_reported_unless_a_fault_caused_it()
     {
         var observations = Observe(node: 1, 50, 60);
@@ -70,10 +80,10 @@ public sealed class SecondReplicaCheckTests
     }
 
     /// <summary>Returns samples in which all pods are ready, but Kafka reports one node as down for a while.</summary>
-    private static Observations Observe(int node, int first, int last)
+    private static Observations Observe(int node, int first, int last, int seconds = 60)
     {
         var observations = new Observations();
-        for (var second = 0; second < 60; second++)
+        for (var second = 0; second < seconds; second++)
         {
             int[] down = first <= second && second <= last ? [node] : [];
             observations.Partitions.Add(At(second), [new("orders", 0, Brokers, [.. Brokers.Except(down)])]);

@@ -5,40 +5,39 @@ using k8s.Models;
 namespace GitOpsKafka.Tests.EndToEnd.Chaos.Faults;
 
 /// <summary>
-/// Creates faults for a Helm installation and one KafkaCluster. The same random numbers select the same target, except
-/// that "the leader" is whichever reconciler holds the Lease.
+/// Creates faults for a Helm installation and one KafkaCluster. The same numbers select the same target, except
+/// that the leader and the worker of the cluster can change.
 /// </summary>
 internal sealed class FaultFactory(EmptyCluster cluster, string kafkaNamespace, string kafkaCluster)
 {
     /// <summary>The number of machines. Kafka nodes with higher ordinals come and go, so they are no targets.</summary>
     private const int Machines = 3;
 
-    /// <summary>Creates a fault. It always draws two random numbers, so later draws do not depend on the cluster.</summary>
-    public async Task<IFault> CreateAsync(FaultKind kind, Random random)
+    /// <param name="variant">Any number, which selects among the variants of the kind.</param>
+    /// <param name="target">Any number, which selects among the machines and pods.</param>
+    public async Task<IFault> CreateAsync(FaultKind kind, int variant, int target)
     {
-        var variant = random.Next();
-        var target = random.Next();
         var machine = new Machine(1 + (target % Machines));
         var broker = new PodName(kafkaNamespace, $"{kafkaCluster}-brokers-{target % Machines}");
         return kind switch
         {
             FaultKind.PowerLoss => new PowerLoss(cluster, machine),
-            FaultKind.FrozenProcess => new FrozenProcess(cluster, await SelectProcessAsync(target)),
+            FaultKind.FrozenProcess => new FrozenProcess(cluster, await SelectProcessAsync(variant)),
             FaultKind.NetworkPartition => (variant % 3) switch
             {
                 0 => new NodePartition(cluster, machine),
                 1 => new ApiServerPartition(cluster, machine),
-                _ => new KafkaPartition(cluster, await SelectProcessAsync(target)),
+                _ => new KafkaPartition(cluster, await SelectProcessAsync(variant / 3)),
             },
             FaultKind.ApiServerOutage => new ApiServerCrash(cluster),
             FaultKind.EtcdRestore => new EtcdRestore(cluster, bumpsRevision: variant % 2 == 0),
             FaultKind.FullBrokerDisk => new FullDisk(cluster, broker),
-            FaultKind.FullSpool => new FullDisk(cluster, await SelectProcessAsync(target)),
+            FaultKind.FullSpool => new FullDisk(cluster, await SelectProcessAsync(variant)),
             FaultKind.LostVolume => (variant % 3) switch
             {
                 0 => new LostVolume(cluster, broker),
                 1 => new LostVolume(cluster, await FindControllerAsync(target) ?? broker),
-                _ => new LostVolume(cluster, await SelectProcessAsync(target)),
+                _ => new LostVolume(cluster, await SelectProcessAsync(variant / 3)),
             },
             _ => throw new ArgumentOutOfRangeException(nameof(kind)),
         };
@@ -56,14 +55,19 @@ internal sealed class FaultFactory(EmptyCluster cluster, string kafkaNamespace, 
             "a reconciler to lead"
         );
 
-    /// <summary>Selects the leader in half of the cases, and otherwise a worker.</summary>
-    private async Task<PodName> SelectProcessAsync(int target)
+    /// <summary>Selects the leader, or the worker that has last recorded a change of the cluster.</summary>
+    private async Task<PodName> SelectProcessAsync(int variant)
     {
-        if (target % 2 == 0)
+        if (variant % 2 == 0)
             return await GetLeaderAsync();
-        var sets = cluster.Kubernetes.AppsV1;
-        var workers = await sets.ReadNamespacedStatefulSetAsync("gitopskafka-worker", HelmRelease.Namespace);
-        return PodName.OfProduct($"gitopskafka-worker-{target / 2 % workers.Spec.Replicas}");
+        var events = await cluster.Kubernetes.CoreV1.ListNamespacedEventAsync(
+            kafkaNamespace,
+            fieldSelector: $"involvedObject.kind=KafkaCluster,involvedObject.name={kafkaCluster}"
+        );
+        return events
+            .Items.OrderBy(recorded => recorded.CreationTimestamp())
+            .Select(recorded => PodName.OfProduct(recorded.ReportingInstance ?? ""))
+            .Last(pod => pod.Name.StartsWith("gitopskafka-worker-", StringComparison.Ordinal));
     }
 
     /// <returns>Null if the brokers are also the controllers.</returns>

@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
@@ -21,6 +22,9 @@ public class KafkaObserver {
 
     /** A follower fetches twice a second, so a voter that has been silent for this long is down. */
     private static final long MAX_FETCH_AGE_MS = 3000;
+
+    private static long leaderEpoch = -1;
+    private static long leaderSince;
 
     public static void main(String[] arguments) {
         var admin = Admin.create(Map.<String, Object>of(
@@ -75,7 +79,16 @@ public class KafkaObserver {
     }
 
     private static Object quorum(Admin admin) throws Exception {
-        var voters = admin.describeMetadataQuorum().quorumInfo().get().voters();
+        var quorum = admin.describeMetadataQuorum().quorumInfo().get();
+        var voters = quorum.voters();
+        if (quorum.leaderEpoch() != leaderEpoch) {
+            leaderEpoch = quorum.leaderEpoch();
+            leaderSince = System.currentTimeMillis();
+        }
+        var hasUnknownVoter = voters.stream().anyMatch(voter -> voter.lastFetchTimestamp().isEmpty());
+        if (hasUnknownVoter && System.currentTimeMillis() - leaderSince < MAX_FETCH_AGE_MS) {
+            throw new ExecutionException(new IllegalStateException("the new leader has not heard from every voter"));
+        }
         // The leader reports its current time as its own last fetch.
         long now = voters.stream().mapToLong(voter -> voter.lastFetchTimestamp().orElse(0)).max().orElseThrow();
         return Map.of(
@@ -108,7 +121,9 @@ public class KafkaObserver {
             (resource.type() == ConfigResource.Type.BROKER ? brokers : topics).put(resource.name(), values);
         });
         var features = admin.describeFeatures().featureMetadata().get();
+        var registered = admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true)).nodes().get();
         return Map.of(
+            "registered", registered.stream().map(Node::id).toList(),
             "brokers", brokers,
             "topics", topics,
             "reassignments", admin.listPartitionReassignments().reassignments().get().size(),

@@ -20,7 +20,7 @@ internal sealed record ChaosSchedule(
 
     public IReadOnlyList<ScheduledCommit> Commits =>
         [
-            .. Rounds.SelectMany(round => new[] { round.CommitBefore, round.CommitDuring }),
+            .. Rounds.SelectMany(round => new[] { round.CommitBefore, round.CommitDuring }).OfType<ScheduledCommit>(),
             .. LastCommit is null ? Array.Empty<ScheduledCommit>() : [LastCommit],
         ];
 
@@ -41,18 +41,28 @@ internal sealed record ChaosSchedule(
         var commits = new CommitGenerator(initial, random);
         var faults = new Deck<FaultKind>(Enum.GetValues<FaultKind>(), random);
         var count = Math.Max(1, (int)(TimeSpan.FromMinutes(minutes) / RoundLength));
-        var rounds = Enumerable
-            .Range(0, count)
-            .Select(index => new ChaosRound(
-                Start: RoundLength * index,
-                CommitBefore: commits.Next(),
-                Lead: TimeSpan.FromSeconds(random.Next(2, 25)),
-                Fault: faults.Draw(),
-                TargetSeed: random.Next(),
-                CommitDuring: commits.Next(),
-                Hold: TimeSpan.FromSeconds(random.Next(5, 35))
-            ))
-            .ToList();
+        var rounds = new List<ChaosRound>();
+        for (var index = 0; index < count; index++)
+        {
+            var before = commits.Next();
+            var fault = faults.Draw();
+            rounds.Add(
+                new ChaosRound(
+                    Start: RoundLength * index,
+                    before,
+                    Lead: TimeSpan.FromSeconds(random.Next(2, 25)),
+                    fault,
+                    Variant: seed + rounds.Count(round => round.Fault == fault),
+                    TargetSeed: random.Next(),
+                    // A user must clean up if a commit removes something that the restored state does not know.
+                    CommitDuring: fault == FaultKind.EtcdRestore ? commits.NextWithoutRemoval()
+                        : index % 4 == 0 ? null
+                        : commits.Next(),
+                    Hold: TimeSpan.FromSeconds(random.Next(5, 35))
+                )
+            );
+        }
+
         var last = commits.Current.IsFinalizationHeld ? commits.UpgradeAndFinalize() : null;
         return new ChaosSchedule(seed, minutes, initial, rounds, last);
     }
@@ -68,6 +78,7 @@ internal sealed record ChaosSchedule(
             CommitBefore: commits.UpgradeAndFinalize(),
             Lead: TimeSpan.FromSeconds(random.Next(8, 16)),
             Fault: seed % 2 == 0 ? FaultKind.FrozenProcess : FaultKind.ApiServerOutage,
+            Variant: seed,
             TargetSeed: random.Next(),
             CommitDuring: commits.Next(CommitKind.Topic),
             Hold: TimeSpan.FromSeconds(3)

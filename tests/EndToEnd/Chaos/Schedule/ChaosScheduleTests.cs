@@ -58,7 +58,7 @@ public sealed class ChaosScheduleTests
     private static List<string> Describe(ChaosSchedule schedule) =>
         [
             .. schedule.Rounds.Select(round =>
-                $"{round} {round.CommitBefore.Platform.ToYaml()} {round.CommitDuring.Platform.ToYaml()}"
+                $"{round} {round.CommitBefore.Platform.ToYaml()} {round.CommitDuring?.Platform.ToYaml()}"
             ),
         ];
 }

@@ -22,6 +22,14 @@ internal sealed class CommitGenerator(DesiredPlatform initial, Random random)
 
     public ScheduledCommit Next() => Next(_kinds.Draw(IsPossible));
 
+    /// <summary>Returns a commit that removes no broker and no topic.</summary>
+    public ScheduledCommit NextWithoutRemoval() =>
+        Next(
+            _kinds.Draw(kind =>
+                kind is not (CommitKind.ScaleIn or CommitKind.Topic or CommitKind.Revert) && IsPossible(kind)
+            )
+        );
+
     public ScheduledCommit Next(CommitKind kind)
     {
         _number++;
