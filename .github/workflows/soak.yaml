@@ -54,12 +54,22 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
           generate-run-shell: false
+      - name: Warn about skipped tests
+        if: ${{ !vars.SOAK_RUNNER }}
+        run: echo "::warning::Hosted runners skip the tests with pods. Set SOAK_RUNNER to a runner that has cgroup v1."
       - name: Run the shard
+        timeout-minutes: 80
         env:
+          GITOPSKAFKA_CHAOS_SEED: ${{ github.run_number }}
           SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
         run: ./test.sh soak --shard "$SHARD"
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         if: ${{ !cancelled() }}
         with:
           name: test-results-${{ matrix.shard }}
-          path: artifacts/test-results
+          path: |
+            artifacts/test-results
+            artifacts/chaos
+            artifacts/crash-sweep
+            artifacts/generated-histories
+            artifacts/replays
