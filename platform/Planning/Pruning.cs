@@ -85,7 +85,7 @@ internal static class Pruning
                 ?? UnknownHeads.CheckOwn(observed.Head)
                 ?? (IsLimited(change) ? limitBlock : null)
                 ?? (isHandover ? null : UnknownHeads.CheckOthers(change.Key, observed.Others))
-                ?? CheckInUse(change.Key, observed, deleting)
+                ?? CheckInUse(change.Key, revision, observed, deleting)
                 ?? change.Blocked
                 ?? (awaitingHandovers.Contains(change.Key) ? AwaitHandovers : null);
             if (blocked is null || OrderingBlocks.Contain(blocked))
@@ -191,16 +191,21 @@ internal static class Pruning
     /// deletion protection does block it, because it stays.
     /// </summary>
     /// <param name="deleting">The resources that the same plan deletes.</param>
-    private static BlockReason? CheckInUse(ResourceKey key, ObservedState observed, HashSet<ResourceKey> deleting)
+    private static BlockReason? CheckInUse(
+        ResourceKey key,
+        Revision revision,
+        ObservedState observed,
+        HashSet<ResourceKey> deleting
+    )
     {
-        if (!ResourceKinds.All.Any(kind => kind.Parent?.Kinds.Contains(key.Kind) == true))
+        if (!ResourceKinds.All.Any(kind => kind.References.Any(reference => reference.Kinds.Contains(key.Kind))))
             return null;
         var related = new LiveRelatedResources(observed);
         var dependents = ResourceKinds
             .All.SelectMany(kind => observed.OfType(kind.Type).Values)
             .Where(live =>
                 (!live.IsTerminating || DeletionProtection.IsEnabled(live))
-                && ResourceKinds.ParentOf(live) == key
+                && (ResourceKinds.ParentOf(live) == key || KeepsReference(live, key, revision))
                 && !deleting.Contains(ResourceKinds.ResourceOf(live.Key))
                 && (
                     LiveRelatedResources.Read(live) is { } resource
@@ -217,6 +222,21 @@ internal static class Pruning
                 "InUse",
                 $"this {ResourceKinds.Get(key.Kind).Noun} is still referenced by "
                     + $"{string.Join(" and ", dependents)}; delete the dependents first or in the same commit"
+            );
+    }
+
+    /// <summary>
+    /// Returns whether a resource refers to another one both now and after the revision is applied. The webhook denies
+    /// the deletion of that one, which no status would show.
+    /// </summary>
+    private static bool KeepsReference(KubeObject live, ResourceKey target, Revision revision)
+    {
+        var committed = revision.Resources.GetValueOrDefault(ResourceKinds.ResourceOf(live.Key))?.Manifest ?? live;
+        return ResourceKinds
+            .Get(live.Key.Type.Kind)
+            .References.Any(reference =>
+                reference.TargetOf(live.Key.Namespace, live.Json) == target
+                && reference.TargetOf(live.Key.Namespace, committed.Json) == target
             );
     }
 }
