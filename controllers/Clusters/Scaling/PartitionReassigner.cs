@@ -4,6 +4,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rules;
@@ -74,6 +75,9 @@ internal sealed class PartitionReassigner(
             case MoveStep.Finish:
                 run.Pausing.MovesBeganAt = null;
                 run.Pausing.IsTakenOver = false;
+                // The change may go on waiting for days, and its status must not show the last progress meanwhile.
+                if (run.Moves.Total > 0)
+                    workTracker.Set(run.Request.Resource, new Work("all partitions are moved"));
                 return null;
             case MoveStep.Cancel cancel:
                 run.Moves.HasCanceledMoves = true;
@@ -104,16 +108,28 @@ internal sealed class PartitionReassigner(
                 var text = run.Moves.Describe(statistics, time);
                 if (reporter.IsReportDue(run))
                     workTracker.Set(run.Request.Resource, new Work(text));
-                return new ClusterStepResult.Wait(
-                    moves.UnavailableBrokers.IsEmpty
-                        ? "replicas to be copied"
-                        : "replicas to be copied, and for "
-                            + $"{ScalingText.DescribeBrokers(moves.UnavailableBrokers)} to be up"
-                )
+                return new ClusterStepResult.Wait(DescribeCopyWait(moves, placement, statistics))
                 {
                     Progress = $"{statistics.Partitions} {statistics.Bytes}",
                 };
         }
+    }
+
+    private static string DescribeCopyWait(
+        ClusterEffect.MovePartitions moves,
+        KafkaPlacementView placement,
+        RemainingMoves remaining
+    )
+    {
+        var running = placement.Cluster.Brokers.Select(broker => broker.Id).ToHashSet();
+        var offline = placement
+            .Reassignments.Where(move => !running.Overlaps(move.Replicas.Except(move.Adding)))
+            .Select(move => move.Partition);
+        if (remaining with { Moving = [.. remaining.Moving.Intersect(offline)] } is { Moving.IsEmpty: false } stuck)
+            return $"a running replica of {stuck.MovingSummary} to copy from";
+        return moves.UnavailableBrokers.IsEmpty
+            ? "replicas to be copied"
+            : $"replicas to be copied, and for {ScalingText.DescribeBrokers(moves.UnavailableBrokers)} to be up";
     }
 
     private static PausableStep NextBatch(

@@ -55,7 +55,10 @@ internal sealed class ActivityMonitor
 
         if (
             _servers.Clusters.Any(cluster =>
-                cluster.Server.Placement.Moving.Any(move => move.Adding.All(cluster.Server.Brokers.IsUp))
+                cluster.Server.Placement.Moving.Any(move =>
+                    move.Adding.All(cluster.Server.Brokers.IsUp)
+                    && move.Replicas.Except(move.Adding).Any(cluster.Server.Brokers.IsUp)
+                )
             )
         )
             _lastActivity = _environment.Clock.Elapsed;

@@ -1,0 +1,43 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
+
+/// <summary>A change that waits for a long time must report what it has done, and what it lacks.</summary>
+public sealed class WaitingChangeTests
+{
+    private static readonly ResourceKey Cluster = ResourceKey.Of("KafkaCluster", "streaming", "orders");
+
+    [Fact]
+    public void Change_that_waits_for_a_window_reports_that_its_moves_are_done()
+    {
+        var steps = new WrittenHistory("three-brokers").Edit("KafkaCluster", ScaleAndReconfigure).Run();
+
+        Assert.Contains("all partitions are moved", Assert.Single(steps[1].Problems), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Drain_of_a_lost_broker_names_the_partition_that_it_cannot_copy()
+    {
+        var history = new WrittenHistory("three-brokers").Edit("KafkaTopic", topic =>
+            topic["spec"]!["replicationFactor"] = 1
+        );
+
+        var steps = history
+            .Cause(new Incident.MachineLost(Cluster.Namespace, "orders-brokers-1"))
+            .Cause(new Incident.ResourceAnnotated(Cluster, "gitopskafka.io/rebalance", "drain=1"))
+            .Commit(history.Manifests)
+            .Run();
+
+        Assert.Contains("a running replica of orders.v1-", string.Concat(steps[^1].Problems), StringComparison.Ordinal);
+    }
+
+    private static void ScaleAndReconfigure(JsonNode cluster)
+    {
+        var spec = cluster["spec"]!;
+        spec["brokers"]!["replicas"] = 4;
+        spec["config"] = new JsonObject { ["log.retention.ms"] = 2592000000, ["num.partitions"] = 3 };
+        spec["rolling"] = JsonNode.Parse("""{"windows": [{"from": "22:00", "to": "23:00"}]}""");
+    }
+}
