@@ -271,6 +271,8 @@ public abstract record PlatformEvent
                 (_, { } copying) => $"{ChangeId}/progressed/{Done}/{copying.BytesLeft}",
                 _ when Pause is { } pause =>
                     $"{ChangeId}/{(pause.Until is null ? "paused" : "resumed")}/{pause.Since.ToUnixTimeMilliseconds()}",
+                // A change can have several steps that count nothing.
+                _ when Done == 0 => $"{ChangeId}/progressed/0/{Step.Split(' ')[0]}",
                 _ => $"{ChangeId}/progressed/{Done}",
             };
 

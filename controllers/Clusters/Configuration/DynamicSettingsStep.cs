@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Observation;
@@ -16,7 +17,8 @@ internal sealed class DynamicSettingsStep(
     SettingWriter writer,
     SettingReverter reverter,
     PendingSettingsWriter pendingSettings,
-    KubernetesEventRecorder events
+    KubernetesEventRecorder events,
+    IEventPublisher publisher
 ) : IClusterStep
 {
     public async Task<ClusterStepResult> ExecuteAsync(
@@ -167,6 +169,12 @@ internal sealed class DynamicSettingsStep(
         if (!run.CompletedSteps.Contains(description))
         {
             run.CompletedSteps.Add(description);
+            // The outcome lists the write too, but it may follow days later, or come from another worker.
+            if (!run.Request.Effects.Any(requested => requested.Describes(effect)))
+                await publisher.PublishAsync(
+                    [new PlatformEvent.ChangeProgressed(run.Request.ChangeId, run.Request.Resource, description, 0, 1)],
+                    CancellationToken.None
+                );
             var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
             await events.RecordAsync(live, "SettingsTold", description, isWarning: false, cancellationToken);
         }

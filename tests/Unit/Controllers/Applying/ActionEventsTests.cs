@@ -44,6 +44,22 @@ public sealed class ActionEventsTests
         });
 
     [Fact]
+    public void Setting_that_the_request_does_not_list_is_audited_before_the_outcome() =>
+        Run(async platform =>
+        {
+            await ApplyAsync(platform, Cluster(3));
+            var auditLog = new MemoryEventPublisher();
+
+            var desired = Cluster(3, """{"log.retention.ms": 60000}""");
+            await ShortLivedWorker.ApplyAsync(platform, platform.Api, platform.Kafka, desired, publisher: auditLog);
+
+            Assert.Contains(auditLog.Lines, line =>
+                line.StartsWith("change.progressed", StringComparison.Ordinal)
+                && line.Contains("reconfigure without restart: log.retention.ms", StringComparison.Ordinal)
+            );
+        });
+
+    [Fact]
     public void Event_lists_the_written_objects_even_if_a_later_write_is_rejected() =>
         Run(async platform =>
         {
