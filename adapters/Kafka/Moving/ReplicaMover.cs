@@ -24,8 +24,6 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
     /// <summary>Kafka's UNKNOWN_SERVER_ERROR.</summary>
     private const int UnknownServerError = -1;
 
-    private readonly ReplicaThrottle _throttle = new(kafka);
-
     /// <summary>
     /// The topics that list throttled replicas, or null if that is uncertain. It is uncertain after each batch starts,
     /// because another mover that finished at the same moment has removed this throttle too.
@@ -33,6 +31,8 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
     private ImmutableArray<string>? _throttledTopics;
 
     private bool _isIdle;
+
+    public ReplicaThrottle Throttle { get; } = new(kafka);
 
     /// <summary>The rate limit that this instance was created with.</summary>
     public long? BytesPerSecond => bytesPerSecond;
@@ -47,7 +47,7 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
         if (_isIdle)
             return;
         _throttledTopics = null;
-        await _throttle.RemoveAsync(TopicNames(view), cancellationToken);
+        await Throttle.RemoveAsync(TopicNames(view), cancellationToken);
         _isIdle = true;
     }
 
@@ -101,13 +101,13 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
             .. moving.Select(move => move.Partition.Topic).Distinct(StringComparer.Ordinal),
         ];
         if (_throttledTopics is { } throttled)
-            await _throttle.SetThrottledReplicasAsync(
+            await Throttle.SetThrottledReplicasAsync(
                 [.. throttled.Union(topics, StringComparer.Ordinal)],
                 moving,
                 cancellationToken
             );
         else
-            await _throttle.SetAsync(bytesPerSecond, TopicNames(view), moving, cancellationToken);
+            await Throttle.SetAsync(bytesPerSecond, TopicNames(view), moving, cancellationToken);
         _throttledTopics = topics;
     }
 
@@ -123,7 +123,7 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
     {
         _throttledTopics = null;
         if (!batch.Moves[0].Added.IsEmpty)
-            await _throttle.SetAsync(
+            await Throttle.SetAsync(
                 bytesPerSecond,
                 TopicNames(view),
                 [.. MoveThrottle.ToReassignments(batch)],
@@ -181,7 +181,7 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
 
     private async Task FinishAsync(KafkaPlacementView view, CancellationToken cancellationToken)
     {
-        await _throttle.RemoveAsync(TopicNames(view), cancellationToken);
+        await Throttle.RemoveAsync(TopicNames(view), cancellationToken);
         // Errors are ignored, because Kafka elects the preferred leaders itself every few minutes
         // (auto.leader.rebalance.enable).
         await kafka.ElectPreferredLeadersAsync(null, cancellationToken);

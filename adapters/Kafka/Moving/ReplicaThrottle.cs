@@ -7,11 +7,20 @@ namespace GitOpsKafka.Adapters.Kafka.Moving;
 
 /// <summary>
 /// Sets and removes the replication throttle for reassignments. The broker rates are set first and removed last, so if
-/// no broker has a rate, no topic is throttled either. Thread-safe.
+/// no broker has a rate, no topic is throttled either. Not thread-safe.
 /// </summary>
 public sealed class ReplicaThrottle(IKafkaAdmin kafka)
 {
     private static readonly string[] RateKeys = [MoveThrottle.LeaderRate, MoveThrottle.FollowerRate];
+
+    private static readonly string[] TopicKeys =
+    [
+        MoveThrottle.LeaderReplicas,
+        MoveThrottle.FollowerReplicas,
+        MoveThrottle.MinInSyncReplicas,
+    ];
+
+    private readonly Dictionary<(string Topic, string Name), string?> _written = [];
 
     /// <summary>Sets the rate on all brokers, and the throttled replicas on the topics.</summary>
     /// <param name="bytesPerSecond">
@@ -43,13 +52,15 @@ public sealed class ReplicaThrottle(IKafkaAdmin kafka)
     {
         if (topics.IsEmpty)
             return;
-        foreach (
-            var (topic, changes) in MoveThrottle.TopicConfigChanges(
-                (await kafka.DescribeTopicsAsync(topics, cancellationToken)).Values,
-                moving
-            )
-        )
+        var movingTopics = moving.Select(move => move.Partition.Topic).ToHashSet(StringComparer.Ordinal);
+        var described = (await kafka.DescribeTopicsAsync(topics, cancellationToken)).Values;
+        var current = described.Select(topic => movingTopics.Contains(topic.Name) ? topic : WithOwnSettings(topic));
+        foreach (var (topic, changes) in MoveThrottle.TopicConfigChanges(current, moving))
+        {
             await kafka.AlterTopicConfigAsync(topic, changes, cancellationToken);
+            foreach (var (name, value) in changes)
+                _written[(topic, name)] = value;
+        }
     }
 
     public async Task RemoveAsync(ImmutableArray<string> topics, CancellationToken cancellationToken)
@@ -70,6 +81,22 @@ public sealed class ReplicaThrottle(IKafkaAdmin kafka)
         (await kafka.DescribeBrokerConfigsAsync(cancellationToken)).Brokers.Values.Any(settings =>
             RateKeys.Any(name => settings.GetValueOrDefault(name)?.PerBroker is not null)
         );
+
+    /// <summary>Adds the settings that this instance has written, because a broker may not report them yet.</summary>
+    private TopicView WithOwnSettings(TopicView topic)
+    {
+        var config = topic.Config;
+        foreach (var name in TopicKeys)
+        {
+            if (!config.ContainsKey(name) && _written.GetValueOrDefault((topic.Name, name)) is { } value)
+                config = config.Add(name, value);
+        }
+
+        return topic with
+        {
+            Config = config,
+        };
+    }
 
     private async Task SetRatesAsync(string? rate, Func<int, bool> isSelected, CancellationToken cancellationToken)
     {

@@ -113,7 +113,7 @@ internal sealed class BrokerDrainStep(
         CancellationToken cancellationToken
     )
     {
-        var throttle = new ReplicaThrottle(kafka.For(run.Cluster.Key));
+        var throttle = run.Mover?.Throttle ?? new ReplicaThrottle(kafka.For(run.Cluster.Key));
         return placement.Reassignments.IsEmpty
             ? throttle.RemoveAsync(
                 [
