@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -37,8 +38,8 @@ internal sealed class DependentDeleter(UncachedObserver observer, ObjectWriter w
     /// </summary>
     /// <param name="probe">
     /// Sends any request to the parent. A terminating object cannot be restored, so it stays until the parent responds,
-    /// and a revert during an outage keeps it. That does not apply if the parent is removed too, because the deletion
-    /// of the parent waits for the object.
+    /// and a revert during an outage keeps it. That does not apply if the pods of the parent are removed too, because
+    /// their deletion waits for the object. An external parent waits for its server in any case.
     /// </param>
     public async Task<StepResult> DeleteWithFinalizerAsync(
         DeleteRun run,
@@ -49,9 +50,9 @@ internal sealed class DependentDeleter(UncachedObserver observer, ObjectWriter w
         if (
             !run.IsObjectDeleted
             && !run.Live.IsTerminating
-            && !run.Request.IsParentRemoved
             && !KeptObjects.IsKept(run.Change)
             && ResourceKinds.ParentOf(run.Live) is { } parent
+            && !(run.Request.IsParentRemoved && ResourceKinds.Get(parent.Kind) is IWorkloadKind)
         )
         {
             await TryCallAsync(
