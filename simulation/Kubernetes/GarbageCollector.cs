@@ -47,6 +47,13 @@ internal sealed class GarbageCollector(ObjectStore store, ObjectWriter writer, T
             foreach (var orphan in orphans)
                 writer.Delete(orphan.Key, orphan.Uid, ControllerRequest);
         }
+
+        // An object that has another owner only loses the reference to a deleted one.
+        foreach (var shared in store.FindAll(item => Owners.Of(item).Count > 1))
+        {
+            foreach (var uid in store.FindDeletedOwners(shared))
+                Edit(shared.Key, metadata => Owners.Remove(metadata, uid));
+        }
     }
 
     /// <summary>

@@ -40,6 +40,13 @@ internal sealed class ObjectStore(int historyLimit)
     /// <summary>Returns the objects whose owners have all been deleted, ordered by type and key.</summary>
     public ImmutableArray<KubeObject> Orphans() => FindAll(IsOrphan);
 
+    /// <summary>Returns the UIDs of the owners of an object that have been deleted.</summary>
+    public List<string> FindDeletedOwners(KubeObject item)
+    {
+        lock (_lock)
+            return Owners.Of(item).FindAll(uid => !_uids.Contains(uid));
+    }
+
     /// <summary>Returns whether a change since the last call may have left work for the garbage collector.</summary>
     public bool TakeGarbageHint()
     {
@@ -148,7 +155,9 @@ internal sealed class ObjectStore(int historyLimit)
             store.Trim(1, store.History[0].Version);
         _ = change.Type == WatchEventType.Deleted ? _uids.Remove(change.Object.Uid) : _uids.Add(change.Object.Uid);
         _mayHaveGarbage |=
-            change.Type == WatchEventType.Deleted || change.Object.IsTerminating || IsOrphan(change.Object);
+            change.Type == WatchEventType.Deleted
+            || change.Object.IsTerminating
+            || FindDeletedOwners(change.Object).Count > 0;
         foreach (var observer in _observers)
             observer(change);
     }
