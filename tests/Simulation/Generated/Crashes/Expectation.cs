@@ -23,6 +23,9 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
             ]
         );
 
+    /// <summary>Whether a process misses events for longer than a server waits for its dependents.</summary>
+    public bool HasOutdatedView { get; init; }
+
     /// <summary>Whether the next commit interrupts the operation.</summary>
     private bool IsInterrupted => References.Length > 1;
 
@@ -70,7 +73,8 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
             var count = outcome.Counts.GetValueOrDefault(lifecycle);
             var sort = ObjectName.Parse(lifecycle.Name).Sort;
             var limit = expected.Max() * (sort == "Pod" ? RestartFactor : 1);
-            if (count >= expected.Min() && count <= limit)
+            var fewest = IsOptional(lifecycle) ? 0 : expected.Min();
+            if (count >= fewest && count <= limit)
                 continue;
             yield return new Failure(
                 $"{(count > limit ? "more" : "fewer")} of {lifecycle.Verb} {sort}",
@@ -78,6 +82,10 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
             );
         }
     }
+
+    private bool IsOptional(Lifecycle lifecycle) =>
+        TimingDifferences.IsDuplicate(lifecycle.Name, References[0].Snapshot)
+        || (HasOutdatedView && TimingDifferences.PrecedesDeletionOfServer(lifecycle, References[0]));
 
     private IEnumerable<Failure> CompareAvailability(RunOutcome outcome)
     {

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 using GitOpsKafka.Tests.Simulation.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
@@ -23,9 +24,9 @@ internal sealed class LifecycleCounter
         // The store also reports the work of the StatefulSet controller and of the garbage collector.
         platform.Environment.Kubernetes.Store.Subscribe(change =>
         {
-            var key = change.Object.Key;
-            if (change.Type != WatchEventType.Modified && key.Type != ResourceType.Events)
-                _inKubernetes.Add(new(ObjectName.Of(key), change.Type == WatchEventType.Added ? "create" : "delete"));
+            var name = ObjectName.Of(change.Object.Key);
+            if (change.Type != WatchEventType.Modified && !ReportingWrites.IsReport(name))
+                _inKubernetes.Add(new(name, change.Type == WatchEventType.Added ? "create" : "delete"));
         });
     }
 

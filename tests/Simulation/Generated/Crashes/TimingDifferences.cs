@@ -1,6 +1,8 @@
+using System.Text.Json;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 
@@ -13,21 +15,59 @@ internal static partial class TimingDifferences
     /// <param name="isInterrupted">Whether the next commit was pushed during the operation.</param>
     public static bool Contains(SnapshotDifference difference, PlatformSnapshot reference, bool isInterrupted)
     {
+        // An operation that is reverted halfway has moved other replicas, or has deleted only some of the subjects.
+        if (isInterrupted && PartialResult().IsMatch(difference.Category))
+            return difference is { Left: not null, Right: not null };
+
+        // While a machine is lost, a change alternates between waiting and having given up.
+        var ready = reference.Get(difference.Name).Condition("Ready").Text("message") ?? "";
+        if (ready.Contains("cause: machine", StringComparison.Ordinal) && ProgressCondition().IsMatch(difference.Path))
+            return true;
+
         // The ISR is ordered by the time at which each replica rejoined it. A missing member is still a difference.
         if (difference is { Category: "topic isr[][]", Left: not null, Right: not null })
+            return true;
+
+        // A process that is down measures nothing.
+        if (
+            RoutineWrites.IsMeasurementStore(difference.Name)
+            && difference.Path.StartsWith("data.", StringComparison.Ordinal)
+        )
             return true;
 
         // A backup stores checkpoints on a timer, and records a commit only after the worker has first reached its pod.
         if (difference.Category == "KafkaBackup status.firstRecoverablePoint.commit")
             return difference.Left is null || difference.Right is null;
 
-        // A change that is blocked after an irreversible step, such as a finalization, fails instead if it was
-        // requested before that step. It is blocked afterward in both runs.
-        return isInterrupted
-            && reference.Get(difference.Name).HasCondition("Blocked")
-            && FailureCondition().IsMatch(difference.Path);
+        // A change that the reconciler blocks fails in the worker instead if it was requested from an earlier state.
+        // The worker may have written the resource by then, but nothing else. It is blocked afterward in both runs.
+        if (reference.Get(difference.Name).HasCondition("Blocked") && difference.Path.Length > 0)
+            return difference.Path is not ("status.conditions[Blocked].status" or "status.conditions[Blocked].reason");
+
+        // Whether a refused resource exists, and which commit was the last to be complete, depend on the same race.
+        return IsDuplicate(difference.Name, reference)
+            || (ReportingWrites.IsReport(difference.Name) && reference.Objects.Values.Any(IsRefused));
     }
 
-    [GeneratedRegex(@"^status\.conditions\[(Ready|Stalled)\]")]
-    private static partial Regex FailureCondition();
+    /// <summary>Returns whether a removal belongs to a server that the run deletes too.</summary>
+    public static bool PrecedesDeletionOfServer(Lifecycle lifecycle, RunOutcome reference) =>
+        lifecycle.Verb is "delete" or "remove-acls" or "remove-password"
+        && reference.Counts.Keys.Any(other =>
+            other.Verb == "delete"
+            && ObjectName.Parse(other.Name) is { Sort: "KafkaCluster" or "KafkaConnect" } server
+            && $"{server.Scope}.{server.Name}" == ObjectName.Parse(lifecycle.Name).Scope
+        );
+
+    /// <summary>A duplicate is denied once its cluster ID is known. Before that, it is created and blocked.</summary>
+    public static bool IsDuplicate(string name, PlatformSnapshot reference) =>
+        reference.Get(name).Condition("Blocked").Text("reason") == "DeclaredTwice";
+
+    private static bool IsRefused(JsonElement resource) =>
+        resource.HasCondition("Blocked") || resource.Condition("Ready").Text("reason") is "Invalid" or "UpdateRejected";
+
+    [GeneratedRegex(@"^(topic replicas|subject versions|Schema status\.(version|id|conditions\[\]\.message))")]
+    private static partial Regex PartialResult();
+
+    [GeneratedRegex(@"^status\.conditions\[(Ready|Stalled|Reconciling|RetryPending)\]")]
+    private static partial Regex ProgressCondition();
 }

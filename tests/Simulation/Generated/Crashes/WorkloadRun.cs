@@ -76,12 +76,15 @@ internal sealed class WorkloadRun
     }
 
     public async Task<RunOutcome> ReadOutcomeAsync() =>
-        new(
-            await _platform.SnapshotAsync(),
-            _lifecycles!.Count(),
-            _platform.Environment.Kafka.UnavailableWrites - _earlierUnavailableWrites,
-            [.. FindFailures(), .. _platform.FindHiddenContradictions()],
-            [.. FindChangesWithoutOutcome().Select(started => started.Resource)]
+        RotatedNames.Number(
+            new RunOutcome(
+                await _platform.SnapshotAsync(),
+                _lifecycles!.Count(),
+                _platform.Environment.Kafka.UnavailableWrites - _earlierUnavailableWrites,
+                [.. FindFailures(), .. _platform.FindHiddenContradictions()],
+                [.. FindChangesWithoutOutcome().Select(started => started.Resource)]
+            ),
+            _platform.Writes
         );
 
     private async Task SetUpAsync(Workload workload)

@@ -98,7 +98,10 @@ internal sealed class WorkloadSweep
         var expectation = Expectation.Learn(
             ReferenceOf(reference).Outcome,
             ReferenceOf(reference with { Seed = OtherSeed }).Outcome
-        );
+        ) with
+        {
+            HasOutdatedView = fault is Fault.HiddenEvents,
+        };
         return fault.NextCommit == NextCommit.DuringFault
             ? expectation.Or(ReferenceOf(reference with { HasStep = false }).Outcome)
             : expectation;
