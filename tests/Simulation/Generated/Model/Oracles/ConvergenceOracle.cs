@@ -34,7 +34,7 @@ internal static class ConvergenceOracle
     /// <summary>A fresh installation cannot create the connectors or subjects of a parent that has no pods.</summary>
     private static bool HasStoppedParent(StepRecord step) =>
         step.Active.Keys.Any(key =>
-            step.Active.ParentOf(key) is { } parent && step.Active[parent].Number("spec", "replicas") == 0
+            key.Kind is "KafkaConnect" or "SchemaRegistry" && step.Active[key].Number("spec", "replicas") == 0
         );
 
     /// <summary>
@@ -57,6 +57,11 @@ internal static class ConvergenceOracle
         && step.PlanAtRest.Rejections.IsEmpty
         && !step.After.Objects.Values.Any(RestOracle.IsWaitingForWindow)
         && !step.After.Objects.Values.Any(json => Refusals.Contains(json.Condition("Ready").Text("reason")))
+        // A handover cannot complete while the server of both resources is missing.
+        && !step.After.Objects.Values.Any(json =>
+            json.Condition("Blocked").Text("reason") == "HandoverPending"
+            && json.Condition("Ready").Text("reason") == "ClusterNotFound"
+        )
         // A suspension also stops the retries of earlier changes.
         && !step.After.Objects.Values.Any(json =>
             json.Field("metadata", "annotations", "gitopskafka.io/suspend").Exists()

@@ -189,7 +189,8 @@ internal static class EffectResults
                 "the connector does not exist",
             ConnectorEffect.ConfigureConnector configure => FindOtherValue(
                 connector(configure.Connector),
-                configure.Config!
+                // The reference to a mirror's Secret names a revision, which a plan cannot know.
+                configure.Config.Where(setting => !setting.Value.Contains(":revision-", StringComparison.Ordinal))!
             ),
             ConnectorEffect.SetConnectorState set => Compare(
                 "the state",
@@ -214,10 +215,19 @@ internal static class EffectResults
                     ?.Replace("_", "", StringComparison.Ordinal)
                     .ToUpperInvariant()
             ),
-            SchemaEffect.DeleteSubject delete when step.After.Get($"{server}/subject/{delete.Subject}").Exists() =>
-                "the subject still exists",
+            SchemaEffect.DeleteSubject delete
+                when step.After.Get($"{server}/subject/{delete.Subject}").Exists()
+                    && !WasReferenced(step, delete.Subject) => "the subject still exists",
             _ => null,
         };
+
+    /// <summary>A registry keeps a subject that soft-deleted schemas reference, and the plan warns about that.</summary>
+    private static bool WasReferenced(StepRecord step, string subject) =>
+        step.History.Any(earlier =>
+            earlier.Active.Keys.Any(key =>
+                earlier.Active[key].Items("spec", "references").Exists(other => other.Text("subject") == subject)
+            )
+        );
 
     private static string? FindUnmoved(Func<string, JsonElement> topic, MovePlan plan) =>
         plan

@@ -10,6 +10,8 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 /// </summary>
 internal static partial class LegitimateDifferences
 {
+    private const string MirrorKeepsDefaults = "A mirror chooses its topic defaults once, when it is created.";
+
     private static readonly Entry[] Entries =
     [
         new("topic", @"(replicas|isr)\[.*", "The placement depends on the brokers and topics that existed before."),
@@ -20,6 +22,11 @@ internal static partial class LegitimateDifferences
                 && !step.Active.Declaring(difference.Name).Any(),
         },
         new("connector", @"offsets\b.*", "The offsets record what a connector has copied, and outlive it."),
+        new("KafkaMirror", @"status\.connection\.copiesTopicDefaults", MirrorKeepsDefaults) { When = HadOtherDefaults },
+        new("connector", @"config\.(use\.defaults\.from|config\.properties\.exclude)", MirrorKeepsDefaults)
+        {
+            When = HadOtherDefaults,
+        },
         new("connector", @"config\..*", "A preserved value exists only in Kafka Connect, so no commit restores it.")
         {
             When = (difference, step) =>
@@ -92,9 +99,9 @@ internal static partial class LegitimateDifferences
         {
             When = (difference, step) =>
                 difference.Left is null
-                && WriteMatching
-                    .OwnersInKubernetes(step.After, difference.Name)
-                    .Any(owner => owner.Kind == "KafkaUser" && step.Active.Contains(owner)),
+                    ? IsPreviousSecret(difference.Name, step)
+                    : step.History.Any(earlier => IsPreviousSecret(difference.Name, earlier))
+                        && step.AllIncidents.Any(),
         },
         new("Schema", @"status\.conditions\[\w+\]\.message", "The message has the numbers of the versions.")
         {
@@ -184,6 +191,21 @@ internal static partial class LegitimateDifferences
     /// <summary>Returns why a difference is legitimate, or null if it is a fault.</summary>
     public static string? Explain(SnapshotDifference difference, StepRecord step) =>
         Array.Find(Entries, entry => entry.Matches(difference, step))?.Reason;
+
+    private static bool HadOtherDefaults(SnapshotDifference _, StepRecord step) =>
+        step.Active.Keys.Any(key =>
+            key.Kind == "KafkaCluster"
+            && step.History.Any(earlier =>
+                earlier.Active.Contains(key)
+                && earlier.Active[key].Text("spec", "config") != step.Active[key].Text("spec", "config")
+            )
+        );
+
+    private static bool IsPreviousSecret(string secret, StepRecord step) =>
+        WriteMatching
+            .OwnersInKubernetes(step.After, secret)
+            .Where(owner => owner.Kind == "KafkaUser" && step.Active.Contains(owner))
+            .Any(user => step.After.Get(ObjectName.Of(user)).Text("status", "secret") != ObjectName.Parse(secret).Name);
 
     /// <summary>Returns whether the only dynamic value is that of the manifest, or else Kafka's default.</summary>
     private static bool IsDesiredBrokerValue(SnapshotDifference difference, StepRecord step)

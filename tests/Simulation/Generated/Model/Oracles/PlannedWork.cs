@@ -21,10 +21,14 @@ internal static class PlannedWork
     public static IEnumerable<Change> Allowed(PlanPreview preview) =>
         preview.Plan.Changes.Where(change => !IsBlocked(change) && !IsDenied(preview, change.Key));
 
-    /// <summary>Returns the changes that may happen, which includes the deletions that wait for a delay.</summary>
+    /// <summary>Returns the changes that may happen, such as deletions that wait for a delay or a server.</summary>
     public static IEnumerable<Change> Possible(PlanPreview preview) =>
         Allowed(preview)
-            .Concat(preview.Plan.Changes.Where(change => change.IsScheduled || AwaitsPartitions(preview, change)));
+            .Concat(
+                preview.Plan.Changes.Where(change =>
+                    change.IsScheduled || change.Blocked?.Code == "StillWanted" || AwaitsPartitions(preview, change)
+                )
+            );
 
     public static bool IsBlocked(Change change) =>
         change.Blocked is { } blocked && !TemporaryBlocks.Contains(blocked.Code);

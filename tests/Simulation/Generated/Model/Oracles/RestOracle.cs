@@ -57,11 +57,11 @@ internal static class RestOracle
         var state = $"{key}: {ready.Text("reason")}: {ready.Text("message")}";
         if (HasProblem(resource) && !step.IsReported(key) && !live.ReferencesOf(key).Any(step.IsReported))
             yield return new Failure($"rest: the problem of a {key.Kind} is not reported", $"{state}; {Quote(step)}");
-        // The plan of a rejected commit does not show the denials of the active one.
+        // The plan of a rejected commit does not show the denials of the active one, and it completes no handover.
         var isRefused =
             resource.HasCondition("Blocked")
             || PlannedWork.IsDenied(step.PlanAtRest, key)
-            || (step.IsRejected && ready.Text("reason") == "Invalid");
+            || (step.IsRejected && ready.Text("reason") is "Invalid" or "DeclaredTwice");
         if (step.IsImpaired || isRefused || IsSuspended(resource) || LacksReferencedSchema(resource))
             yield break;
 

@@ -41,8 +41,9 @@ internal static class NodeMoves
             .Later(drainAfter, LostMachine, later => later.Cause(drain, $"drain broker {ordinal}").Commit())
             .Later(drainAfter + dice.Between(1, 2), LostMachine, later =>
                 pods.Aggregate(later, (state, pod) =>
-                    state.Cause(new Incident.PodReplaced(key.Namespace, pod), $"replace {pod}")
-                )
+                        state.Cause(new Incident.PodReplaced(key.Namespace, pod), $"replace {pod}")
+                    )
+                    .Commit()
             );
     }
 
