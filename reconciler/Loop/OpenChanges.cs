@@ -83,6 +83,15 @@ internal sealed class OpenChanges(TimeProvider time)
     }
 
     /// <summary>
+    /// Returns whether a worker is busy with a manifest that Git has reverted before it was applied, for example
+    /// because the webhook denies it. Only a new request stops that worker.
+    /// </summary>
+    public bool RevertsLastRequest(Change change) =>
+        change is { IsInProgress: true, IsUnmanaged: false, Blocked: null, Desired: { } desired }
+        && _changes.GetValueOrDefault(change.Key) is { Blocked: null, IsUnmanaged: false, DesiredHash: { } requested }
+        && requested != desired.Hash;
+
+    /// <summary>
     /// Returns whether drift in a server was observed so soon after a change of the same resource that the responding
     /// broker may not have known that change yet. Only a later view can confirm the drift.
     /// </summary>
