@@ -59,9 +59,10 @@ internal static class SubjectPreview
         var schema = (Schema)change.Desired!.Value;
         if (!change.Effects.OfType<SchemaEffect.RegisterSchema>().Any())
         {
-            // The planner has looked up the schema in an external registry, and plans no write.
+            // The planner plans no write. Its lookup may be that of another Schema with the same subject.
             var listing = context.Observed.ViewsOf<SubjectListing>().GetValueOrDefault(schema.RegistryKey);
-            return listing?.Subjects.GetValueOrDefault(schema.SubjectName) is { } known ? ExplainRevert(known) : null;
+            var known = listing?.Subjects.GetValueOrDefault(schema.SubjectName);
+            return known?.LookupHash == schema.LookupHash() ? ExplainRevert(known) : null;
         }
 
         var view = await registry.DescribeSubjectAsync(schema, previous: null, cancellationToken);

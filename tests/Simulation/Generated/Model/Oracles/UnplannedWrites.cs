@@ -45,6 +45,8 @@ internal static class UnplannedWrites
             return "The plan shows that an earlier change is outstanding.";
         if (write.Verb != "delete" && changes.Exists(change => change.Blocked?.Code == "NotGranted"))
             return "A topic that waits for the partitions of a deleted topic is planned after that deletion.";
+        if (!name.IsKubernetes && write.Verb != "delete" && changes.Exists(change => IsNotChecked(step, change)))
+            return "The plan says that it could not query the server about this resource.";
         if (!name.IsKubernetes)
             return write.Verb != "delete" && changes.Count > 0 && IsServerUnknown(step, name)
                 ? "The plan cannot query a server whose resource is not applied yet, or that is unavailable."
@@ -101,6 +103,16 @@ internal static class UnplannedWrites
         && (
             change.Hazards.Any(hazard => hazard.Risk == RiskClass.AccessLoss)
             || step.Active[change.Key].Field("spec", "authentication", "password").Exists()
+        );
+
+    private static bool KeepsSecret(StepRecord step, ResourceKey user) =>
+        step.Before.Get(ObjectName.Of(user)).Text("status", "secret") is { } name
+        && !step.Writes.Any(write => write.HadEffect && write.Target == $"kubernetes/Secret/{user.Namespace}/{name}");
+
+    private static bool IsNotChecked(StepRecord step, Change change) =>
+        step.Preview!.Unchecked.Any(line =>
+            line.Contains(change.Key.Kind, StringComparison.Ordinal)
+            && line.Split(' ', '(', ')', ',', '/', ':').Contains(change.Key.Name)
         );
 
     private static bool HasCompleted(StepRecord step, ResourceKey key) =>
