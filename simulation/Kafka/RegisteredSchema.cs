@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Simulation.Kafka;
 
@@ -16,4 +17,15 @@ internal sealed record RegisteredSchema(
 
     /// <summary>Whether the version is soft-deleted. Its id still resolves to it.</summary>
     public bool IsDeleted { get; set; }
+
+    /// <summary>Of a JSON schema, only the top-level type is compared. Protobuf is not compared.</summary>
+    public string? FindIncompatibility(SchemaSpec next, SchemaCompatibility level)
+    {
+        if (level == SchemaCompatibility.None)
+            return null;
+        var rootType = SimulatedRegistry.RootTypeOf(next);
+        return rootType == RootType
+            ? CompatibilityEvidence.FindAvroProblem(Spec, next, level)
+            : $"type {rootType} was {RootType}";
+    }
 }

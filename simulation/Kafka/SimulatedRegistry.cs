@@ -10,8 +10,7 @@ namespace GitOpsKafka.Simulation.Kafka;
 
 /// <summary>
 /// Simulates one schema registry, which responds while one of its pods is Ready or if it is external.
-/// Its only compatibility rule is that
-/// the top-level type of an Avro or JSON schema must not change. Thread-safe.
+/// It compares a new schema only with the latest version. Thread-safe.
 /// </summary>
 internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
 {
@@ -139,16 +138,11 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
                 if (ActiveVersions(subject).Any(version => version.Text == text))
                     return false;
                 var rootType = RootTypeOf(schema.Spec);
-                if (
-                    _subjectLevels.GetValueOrDefault(subject, _globalLevel) != SchemaCompatibility.None
-                    && ActiveVersions(subject).LastOrDefault() is { } latest
-                    && latest.RootType != rootType
-                )
+                var level = _subjectLevels.GetValueOrDefault(subject, _globalLevel);
+                if (ActiveVersions(subject).LastOrDefault()?.FindIncompatibility(schema.Spec, level) is { } problem)
                     throw CreateFailure(
                         isRejection: true,
-                        "Incompatible schema, "
-                            + $"compatibility_mode={_subjectLevels.GetValueOrDefault(subject, _globalLevel)}: "
-                            + $"type {rootType} was {latest.RootType}"
+                        $"Incompatible schema, compatibility_mode={level}: {problem}"
                     );
                 if (!_ids.Contains(text))
                     _ids.Add(text);

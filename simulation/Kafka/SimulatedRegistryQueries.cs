@@ -54,21 +54,17 @@ internal sealed class SimulatedRegistryQueries(Func<Task<SimulatedRegistry>> con
 
     private static SchemaTest Test(SimulatedRegistry registry, string subject, int? version, SchemaSpec schema)
     {
-        string rootType;
         try
         {
-            rootType = SimulatedRegistry.RootTypeOf(schema);
+            _ = SimulatedRegistry.RootTypeOf(schema);
         }
         catch (KafkaAdminException invalid)
         {
             return new SchemaTest(SchemaTestResult.Invalid, invalid.Message);
         }
 
-        return
-            LevelOf(registry, subject) != SchemaCompatibility.None
-            && Find(registry, subject, version) is { } earlier
-            && earlier.RootType != rootType
-            ? new SchemaTest(SchemaTestResult.Incompatible, $"type {rootType} was {earlier.RootType}")
+        return Find(registry, subject, version)?.FindIncompatibility(schema, LevelOf(registry, subject)) is { } problem
+            ? new SchemaTest(SchemaTestResult.Incompatible, problem)
             : new SchemaTest(SchemaTestResult.Compatible);
     }
 
