@@ -28,6 +28,8 @@ internal sealed partial class RequiredServers
 
     private const int MaxNodes = 3;
 
+    private readonly HashSet<ResourceKey> _suspended = [];
+
     private RequiredServers() { }
 
     /// <summary>Why the history cannot be replayed; empty if it can.</summary>
@@ -46,6 +48,7 @@ internal sealed partial class RequiredServers
     {
         var required = new RequiredServers();
         HashSet<ResourceKey> removed = [];
+        List<ResourceKey> earlier = [];
         foreach (var step in history.Steps)
         {
             var manifests = Parse(step.Files);
@@ -56,18 +59,28 @@ internal sealed partial class RequiredServers
             removed.UnionWith(required.Clusters.Keys.Except(declared));
             foreach (var incident in step.Incidents)
                 required.Add(incident);
+            var keys = manifests.Where(manifest => manifest.Text("kind") is not null).Select(KeyOf).ToList();
+            required.Require(
+                !required._suspended.Except(keys).Any(old => keys.Except(earlier).Any(key => key.Kind == old.Kind)),
+                "a suspended resource is renamed, and its successor is retried only after five minutes"
+            );
+            earlier = keys;
         }
 
         return required;
     }
 
-    private void Add(Incident incident) =>
+    private void Add(Incident incident)
+    {
+        if (incident is Incident.ResourceAnnotated { Name: "gitopskafka.io/suspend" } suspension)
+            _ = suspension.Value is null ? _suspended.Remove(suspension.Resource) : _suspended.Add(suspension.Resource);
         Require(
             incident
                 is Incident.ResourceAnnotated { Resource.Kind: not "GitSource" }
                     or Incident.ResourceDeleted { Resource.Kind: not "KafkaCluster" },
             $"the incident {incident.GetType().Name}"
         );
+    }
 
     private void Add(JsonElement manifest)
     {

@@ -24,9 +24,16 @@ internal static class Facts
             ),
         ];
 
-    public static IEnumerable<string> Of(IReadOnlyList<PlatformEvent> events)
+    /// <param name="earlier">The events of the earlier steps. When a block is repeated depends on the time.</param>
+    public static IEnumerable<string> Of(IReadOnlyList<PlatformEvent> events, IEnumerable<PlatformEvent> earlier)
     {
-        var outcomes = events.Where(data => DescribeOutcome(data) is not null).GroupBy(data => data.About);
+        var blocked = earlier.OfType<PlatformEvent.ChangeBlocked>().Select(block => block.ChangeId).ToHashSet();
+        var outcomes = events
+            .Where(data => DescribeOutcome(data) is not null)
+            .GroupBy(data => data.About)
+            .Where(outcome =>
+                !outcome.All(data => data is PlatformEvent.ChangeBlocked block && blocked.Contains(block.ChangeId))
+            );
         return
         [
             .. events.SelectMany(Describe),
@@ -42,7 +49,8 @@ internal static class Facts
     {
         foreach (
             var write in writes
-                .Where(write => write.HadEffect)
+                // Kafka stores a password with a new salt each time.
+                .Where(write => write.HadEffect || OperationOf(write) == "set-password")
                 .GroupBy(write => (write.Target, Operation: OperationOf(write)))
         )
         {

@@ -71,7 +71,7 @@ internal sealed partial class ObservedPlatform(IGeneratedPlatform inner, IReadOn
         var (events, writes) = (Events, Writes);
         string[] facts =
         [
-            .. Facts.Of([.. events.Skip(_observedEvents)]),
+            .. Facts.Of([.. events.Skip(_observedEvents)], events.Take(_observedEvents)),
             .. Facts.Of(writes.Skip(_observedWrites)),
             .. problems.Select(problem => $"problem {problem}"),
             .. from entry in snapshot.Objects

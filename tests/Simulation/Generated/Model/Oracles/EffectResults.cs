@@ -221,7 +221,7 @@ internal static class EffectResults
             _ => null,
         };
 
-    /// <summary>A registry keeps a subject that soft-deleted schemas reference, and the plan warns about that.</summary>
+    /// <summary>A registry keeps a subject that soft-deleted schemas reference, as the plan warns.</summary>
     private static bool WasReferenced(StepRecord step, string subject) =>
         step.History.Any(earlier =>
             earlier.Active.Keys.Any(key =>

@@ -73,6 +73,20 @@ internal static partial class LegitimateDifferences
             @"records|status\.position",
             "The applications wrote to the partitions of their time."
         ),
+        new(
+            "Secret",
+            @"metadata\.ownerReferences\[[^\]]+\]\.controller",
+            "A successor becomes the second owner of a Secret, and only the first can be its controller."
+        )
+        {
+            When = (difference, step) =>
+                step.History.Any(earlier =>
+                    earlier.After.Get(difference.Name).Items("metadata", "ownerReferences").Count > 1
+                    || earlier
+                        .AllIncidents.OfType<Incident.ResourceDeleted>()
+                        .Any(deleted => deleted.Resource.Kind == "KafkaUser")
+                ),
+        },
         new("subject", @"versions\[.*", "A registry keeps every version, and a revert registers no new one."),
         new(
             "Schema",

@@ -41,6 +41,11 @@ internal static class UnplannedWrites
             && changes.Exists(change => ReplacesPassword(step, change))
         )
             return "A plan names a new password only as a risk, and does not read a referenced password.";
+        if (
+            WriteMatching.OperationOf(write) == "set-password"
+            && changes.Exists(change => change.Key.Kind == "KafkaUser" && KeepsSecret(step, change.Key))
+        )
+            return "Kafka does not reveal passwords, so each change of a user sets the same password again.";
         if (write.Verb != "delete" && WriteMatching.OutstandingFor(step, write.Target).Any())
             return "The plan shows that an earlier change is outstanding.";
         if (write.Verb != "delete" && changes.Exists(change => change.Blocked?.Code == "NotGranted"))
