@@ -33,6 +33,7 @@ internal sealed class KafkaUserReader
     private readonly KafkaBatcher<string, UserListing> _reads;
     private volatile int _lastAclCount;
     private volatile int _lastQuotaCount;
+    private uint _listings;
 
     public KafkaUserReader(KafkaMetadata metadata)
     {
@@ -51,7 +52,12 @@ internal sealed class KafkaUserReader
         if (listing.Failures.FirstOrDefault() is { } failure)
             throw failure;
         return name is null
-            ? await LostPasswords.RemoveFromAsync(listing.Users, _metadata, cancellationToken)
+            ? await LostPasswords.RemoveFromAsync(
+                listing.Users,
+                _metadata,
+                Interlocked.Increment(ref _listings),
+                cancellationToken
+            )
             : listing.Users;
     }
 

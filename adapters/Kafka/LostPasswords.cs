@@ -15,9 +15,11 @@ internal static class LostPasswords
     /// Returns the users without the passwords that a responding broker lacks. Such a broker has lost nearly all of
     /// them, so each broker is first asked for only one.
     /// </summary>
+    /// <param name="turn">Counts the calls, so that each call asks for another user.</param>
     public static async Task<ImmutableSortedDictionary<string, UserView>> RemoveFromAsync(
         ImmutableSortedDictionary<string, UserView> users,
         KafkaMetadata metadata,
+        uint turn,
         CancellationToken cancellationToken
     )
     {
@@ -25,7 +27,7 @@ internal static class LostPasswords
         if (names.Count == 0)
             return users;
         var brokers = (await metadata.ReadAsync([], cancellationToken)).Cluster.Brokers;
-        var probe = PasswordsMessage.Create([names[Random.Shared.Next(names.Count)]]);
+        var probe = PasswordsMessage.Create([names[(int)(turn % names.Count)]]);
         var probed = await metadata.RequestEachAsync(brokers, probe, cancellationToken);
         var listings = await metadata.RequestEachAsync(
             brokers.RemoveAll(broker => PasswordsIn(probed[broker.Id]) is not { IsEmpty: true }),
