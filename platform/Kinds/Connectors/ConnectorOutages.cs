@@ -40,7 +40,7 @@ public static class ConnectorOutages
 
     /// <summary>
     /// Returns the status of a connector that differs from its resource, which is otherwise not refreshed. Returns null
-    /// unless an outage has left its state unknown.
+    /// unless an outage has left its state unknown, or no change will refresh it because the change is blocked.
     /// </summary>
     /// <param name="view">Null if the connector does not exist.</param>
     public static KafkaConnectorStatus? After(
@@ -50,7 +50,9 @@ public static class ConnectorOutages
         DateTimeOffset now
     )
     {
-        if (connector.Status is not { State: UnknownState } previous)
+        if (connector.Status is not { State: not null } previous)
+            return null;
+        if (previous.State != UnknownState && (view is null || ReportedBlock.Of(live) is null))
             return null;
         if (view is null)
         {
