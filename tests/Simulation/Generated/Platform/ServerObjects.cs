@@ -115,7 +115,7 @@ internal static class ServerObjects
             {
                 id = topic.Id,
                 partitions = topic.Partitions.Length,
-                replicationFactor = topic.ReplicationFactor,
+                replicationFactor = topic.Partitions.Min(partition => partition.View.Replicas.Length),
                 config = topic.Config,
                 replicas = topic.Partitions.Select(partition => partition.View.Replicas),
                 isr = topic.Partitions.Select(partition => partition.View.InSyncReplicas),

@@ -100,6 +100,9 @@ internal static class AuditOracle
                 continue;
             }
 
+            // The record of the commit is lost with the resource, and a moved file hides it in the history.
+            if (cause.IsCommitUnknown && step.History.Any(earlier => earlier.WasDeletedByAdministrator(key)))
+                continue;
             var causes = CausesOf(step, key);
             if (cause.IsCommitUnknown || !causes.Exists(commit => commit.Commit == cause.Commit.Sha))
             {

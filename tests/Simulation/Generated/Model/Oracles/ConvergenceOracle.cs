@@ -13,7 +13,9 @@ internal static class ConvergenceOracle
 
     /// <summary>Compares a step with the first earlier step that had the same files.</summary>
     public static IEnumerable<Failure> CheckRevert(StepRecord step) =>
-        IsComparable(step) && FindOriginal(step) is { } original ? Compare("revert", original.After, step) : [];
+        IsComparable(step) && FindOriginal(step) is { } original && !HasOutstandingWork(step)
+            ? Compare("revert", original.After, step)
+            : [];
 
     /// <summary>
     /// Returns the step that is worth the cost of a fresh installation: the last one whose files are new. Any later
@@ -30,6 +32,10 @@ internal static class ConvergenceOracle
         IsComparable(fresh) && !IsIncomplete(fresh)
             ? Compare("fresh installation", fresh.After, step)
             : [];
+
+    /// <summary>A resource that is restored while its parent has no pods waits for them.</summary>
+    private static bool HasOutstandingWork(StepRecord step) =>
+        HasStoppedParent(step) && step.After.Objects.Values.Any(json => json.HasCondition("Reconciling"));
 
     /// <summary>A fresh installation cannot create the connectors or subjects of a parent that has no pods.</summary>
     private static bool HasStoppedParent(StepRecord step) =>
@@ -55,7 +61,7 @@ internal static class ConvergenceOracle
     private static bool IsComparable(StepRecord step) =>
         step is { Commit: not null, IsSettled: true, IsRejected: false, IsImpaired: false }
         && step.PlanAtRest.Rejections.IsEmpty
-        && !step.After.Objects.Values.Any(RestOracle.IsWaitingForWindow)
+        && !step.After.Objects.Values.Any(RestOracle.IsWaitingOnPurpose)
         && !step.After.Objects.Values.Any(json => Refusals.Contains(json.Condition("Ready").Text("reason")))
         // A handover cannot complete while the server of both resources is missing.
         && !step.After.Objects.Values.Any(json =>

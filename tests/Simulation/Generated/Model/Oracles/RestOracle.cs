@@ -73,7 +73,7 @@ internal static class RestOracle
             || ready.Text("reason") is "DeadlineExceeded" or "Invalid";
         if (
             isWaiting
-            && !IsWaitingForWindow(resource)
+            && !IsWaitingOnPurpose(resource)
             && !WaitsForUser.Contains(ready.Text("reason"))
             && !live.ReferencesOf(key)
                 .Any(other => !live[other].HasCondition("Ready") || live[other].Number("spec", "replicas") == 0)
@@ -127,11 +127,14 @@ internal static class RestOracle
             var canDrain = topics.TrueForAll(topic =>
                 topic.Number("replicationFactor") is > 1 and var factor && factor <= brokers
             );
-            var request = live[cluster].Text("metadata", "annotations", "gitopskafka.io/rebalance");
+            var isRequested =
+                !IsSuspended(live[cluster])
+                && live[cluster].Text("metadata", "annotations", "gitopskafka.io/rebalance")
+                    == $"drain={podName[(podName.LastIndexOf('-') + 1)..]}";
             var isUnderReplicated = topics.Exists(topic =>
                 topic.Items("isr").Exists(isr => isr.GetArrayLength() < topic.Number("replicationFactor"))
             );
-            if (request == $"drain={podName[(podName.LastIndexOf('-') + 1)..]}" && canDrain && isUnderReplicated)
+            if (isRequested && canDrain && isUnderReplicated)
                 yield return new Failure("rest: the drain of a lost broker waits", $"{pod}; {Quote(step)}");
         }
     }
@@ -200,10 +203,15 @@ internal static class RestOracle
                 && condition.Text("status") != "True"
             );
 
-    public static bool IsWaitingForWindow(JsonElement resource) =>
-        resource.Items("spec", "rolling", "windows").Count > 0
-        && resource.Condition("Ready").Text("message")?.Contains("waiting for a window", StringComparison.Ordinal)
-            == true;
+    /// <summary>Returns whether a change waits for a declared maintenance window or soak time.</summary>
+    public static bool IsWaitingOnPurpose(JsonElement resource)
+    {
+        var message = resource.Condition("Ready").Text("message") ?? "";
+        return (resource.Items("spec", "rolling", "windows").Count > 0 && Says("waiting for a window"))
+            || (resource.Field("spec", "upgrade", "soak").Exists() && Says("waiting for the soak time"));
+
+        bool Says(string text) => message.Contains(text, StringComparison.Ordinal);
+    }
 
     /// <summary>A suspended KafkaBackup only has no pods, and its changes are still applied.</summary>
     private static bool IsSuspended(JsonElement resource) =>

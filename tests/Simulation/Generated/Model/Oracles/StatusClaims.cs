@@ -13,7 +13,7 @@ internal static class StatusClaims
         var resource = live[key];
         if (!resource.HasCondition("Ready") || resource.Field("metadata", "deletionTimestamp").Exists())
             return [];
-        var claims = OfStatus(step.After, live, key);
+        var claims = OfStatus(step, live, key);
         // Ready describes the applied spec. A blocked or observed resource is allowed to differ from it.
         if (!resource.HasCondition("Blocked") && !live.IsOnlyObserved(key))
             claims = claims.Concat(OfSpec(step.After, live, key));
@@ -28,8 +28,9 @@ internal static class StatusClaims
             ));
     }
 
-    private static IEnumerable<Claim> OfStatus(PlatformSnapshot snapshot, ResourceSet live, ResourceKey key)
+    private static IEnumerable<Claim> OfStatus(StepRecord step, ResourceSet live, ResourceKey key)
     {
+        var snapshot = step.After;
         var status = live[key].Field("status");
         var own = live.ObjectsOf(key).Select(snapshot.Get).FirstOrDefault();
         var cluster = snapshot.Get($"{live.ServerOf(key)}/cluster");
@@ -40,6 +41,7 @@ internal static class StatusClaims
                 new("partitions", status.Text("partitions"), own.Text("partitions")),
                 new("replicationFactor", status.Text("replicationFactor"), own.Text("replicationFactor")),
             ],
+            "KafkaConnector" when step.IsImpaired && status.Text("state") == "UNKNOWN" => [],
             "KafkaConnector" => [new("state", status.Text("state"), own.Text("state"))],
             "KafkaUser" when status.Text("secret") is { } secret =>
             [

@@ -128,7 +128,9 @@ internal static class UnplannedWrites
 
     private static bool IsRefusedByServer(StepRecord step, PlatformWrite write) =>
         RestOracle.LacksReferencedSchema(step.After.Get(write.Target))
-        || step.After.Get(write.Target).Condition("Stalled").Text("reason") is "RefusedByRegistry" or "RefusedByKafka";
+        || step.After.Get(write.Target)
+            .Items("status", "conditions")
+            .Exists(condition => condition.Text("reason") is "RefusedByRegistry" or "RefusedByKafka");
 
     /// <summary>Returns whether no ready resource connected the plan to a server.</summary>
     private static bool IsServerUnknown(StepRecord step, ObjectName name)
