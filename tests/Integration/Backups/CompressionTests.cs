@@ -158,6 +158,9 @@ public sealed class CompressionTests(SharedCaptureBrokers brokers)
         using var producer = kafka.CreateProducer(
             new ProducerConfig { CompressionType = Codecs[partition], LingerMs = 60_000 }
         );
+        // Without the metadata of a topic, a flush can split its first batch, and a restore merges small batches.
+        using var admin = new DependentAdminClientBuilder(producer.Handle).Build();
+        admin.GetMetadata("codec.large", SourceKafka.Timeout);
         WriteBatches("codec.small", partition, batches: 20, records: 5);
         WriteBatches("codec.large", partition, batches: 3, records: 500);
         WriteBatches("codec.stamped", partition, batches: 3, records: 300);
