@@ -77,6 +77,10 @@ internal static class RestOracle
             && !WaitsForUser.Contains(ready.Text("reason"))
             && !live.ReferencesOf(key)
                 .Any(other => !live[other].HasCondition("Ready") || live[other].Number("spec", "replicas") == 0)
+            && !(
+                ready.Text("reason") == "WaitingForSecret"
+                && live.ReferencesOf(key).Any(other => live[other].HasCondition("Blocked"))
+            )
         )
             yield return new Failure($"rest: a {key.Kind} stays in {ready.Text("reason")}", state);
     }
