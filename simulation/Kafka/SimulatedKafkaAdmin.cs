@@ -303,7 +303,7 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
     ) =>
         cluster.RespondAsync<IReadOnlyDictionary<PartitionId, NextRecord>>(
             isWrite: false,
-            () => ranges.ToDictionary(range => range.Key, range => new NextRecord(range.Value.Start, IsFound: true)),
+            () => ranges.ToDictionary(range => range.Key, range => CountRecords(range.Key, range.Value)),
             cancellationToken
         );
 
@@ -333,5 +333,18 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
             cluster.Quorum.IsLost ? null : live[0].Id,
             [.. live.Select(broker => new BrokerView(broker.Id, broker.Host, 9092, broker.Rack))]
         );
+    }
+
+    private NextRecord CountRecords(PartitionId partition, OffsetRange range)
+    {
+        var next = new NextRecord(range.Start, IsFound: true);
+        var records = cluster.Topics.Find(partition.Topic)?.Partitions.ElementAtOrDefault(partition.Number)?.Records;
+        return records is { EndOffset: > 0 }
+            ? next with
+            {
+                Count = records.CountIn(range),
+                CountedTo = range.End,
+            }
+            : next;
     }
 }

@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Observation;
+
 namespace GitOpsKafka.Simulation.Kafka;
 
 /// <summary>
@@ -21,6 +23,10 @@ internal sealed class StoredRecords
 
     /// <summary>The committed offsets by group. Kafka deletes them together with the topic.</summary>
     public SortedDictionary<string, long> Committed { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>A compaction keeps the last offsets.</summary>
+    public long CountIn(OffsetRange range) =>
+        Math.Max(0, Math.Min(range.End, EndOffset) - Math.Max(range.Start, EndOffset - Count));
 
     public void Append(long records)
     {
