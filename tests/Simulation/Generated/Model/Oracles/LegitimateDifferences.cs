@@ -80,12 +80,11 @@ internal static partial class LegitimateDifferences
         )
         {
             When = (difference, step) =>
-                step.History.Any(earlier =>
-                    earlier.After.Get(difference.Name).Items("metadata", "ownerReferences").Count > 1
-                    || earlier
-                        .AllIncidents.OfType<Incident.ResourceDeleted>()
-                        .Any(deleted => deleted.Resource.Kind == "KafkaUser")
-                ),
+                step.History.SelectMany(earlier =>
+                        earlier.After.Get(difference.Name).Items("metadata", "ownerReferences")
+                    )
+                    .DistinctBy(owner => owner.Text("name"))
+                    .Count() > 1,
         },
         new("subject", @"versions\[.*", "A registry keeps every version, and a revert registers no new one."),
         new(

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
@@ -50,6 +51,15 @@ internal static class UnplannedWrites
             return "The plan shows that an earlier change is outstanding.";
         if (write.Verb != "delete" && changes.Exists(change => change.Blocked?.Code == "NotGranted"))
             return "A topic that waits for the partitions of a deleted topic is planned after that deletion.";
+        if (
+            WriteMatching.OperationOf(write) == "set-compatibility"
+            && step.Preview!.Plan.Changes.Any(change =>
+                owners.Contains(change.Key)
+                && change.Effects.OfType<SchemaEffect.SetCompatibility>().Any()
+                && IsRefusedByServer(step, ObjectName.Of(change.Key))
+            )
+        )
+            return "The level is set as planned, before the registry rejects the schema as the plan predicted.";
         if (!name.IsKubernetes && write.Verb != "delete" && changes.Exists(change => IsNotChecked(step, change)))
             return "The plan says that it could not query the server about this resource.";
         if (!name.IsKubernetes)
@@ -64,7 +74,11 @@ internal static class UnplannedWrites
         )
             return "The worker applies a resource before it queries the server, so that the status can show the block.";
 
-        if (name.Resource is { } key && PlannedWork.IsDenied(step.Preview!, key) && IsRefusedByServer(step, write))
+        if (
+            name.Resource is { } key
+            && PlannedWork.IsDenied(step.Preview!, key)
+            && IsRefusedByServer(step, write.Target)
+        )
             return "The resource is applied, and its server then rejects the change as the plan predicted.";
         if (
             write.Verb == "update"
@@ -126,9 +140,9 @@ internal static class UnplannedWrites
     private static bool RefersToNewResource(StepRecord step, ResourceKey key) =>
         step.Active.ReferencesOf(key).Any(other => !step.Before.Get(ObjectName.Of(other)).Exists());
 
-    private static bool IsRefusedByServer(StepRecord step, PlatformWrite write) =>
-        RestOracle.LacksReferencedSchema(step.After.Get(write.Target))
-        || step.After.Get(write.Target)
+    private static bool IsRefusedByServer(StepRecord step, string resource) =>
+        RestOracle.LacksReferencedSchema(step.After.Get(resource))
+        || step.After.Get(resource)
             .Items("status", "conditions")
             .Exists(condition => condition.Text("reason") is "RefusedByRegistry" or "RefusedByKafka");
 
