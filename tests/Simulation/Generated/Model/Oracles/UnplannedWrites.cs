@@ -74,6 +74,8 @@ internal static class UnplannedWrites
         )
             return "The worker applies a resource before it queries the server, so that the status can show the block.";
 
+        if (write.Verb == "update" && name.Resource is { } dependent && IsBlockedByNewParent(step, dependent))
+            return "The resource is applied together with its parent, whose change blocks it as the plan predicted.";
         if (
             name.Resource is { } key
             && PlannedWork.IsDenied(step.Preview!, key)
@@ -133,6 +135,11 @@ internal static class UnplannedWrites
             line.Contains(change.Key.Kind, StringComparison.Ordinal)
             && line.Split(' ', '(', ')', ',', '/', ':').Contains(change.Key.Name)
         );
+
+    private static bool IsBlockedByNewParent(StepRecord step, ResourceKey key) =>
+        step.After.Get(ObjectName.Of(key)).Condition("Blocked").Text("reason") == "NoListener"
+        && step.Preview!.Plan.Changes.Any(change => change.Key == key && change.Blocked?.Code == "NoListener")
+        && step.Preview.Plan.Changes.Any(change => change.Key == step.Active.ParentOf(key));
 
     private static bool HasCompleted(StepRecord step, ResourceKey key) =>
         key.Kind == "KafkaRestore" && step.After.Get(ObjectName.Of(key)).Text("status", "phase") == "Completed";
