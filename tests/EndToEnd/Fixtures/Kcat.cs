@@ -92,7 +92,8 @@ internal sealed class Kcat(ClientConfig client, string topic, NodeCluster? clust
     /// <summary>
     /// Reads all records of the topic. The high watermark of a new leader can lag behind what the previous leader
     /// acknowledged (KIP-207), and kcat stops there. The method therefore reads again while records are missing: late
-    /// records then appear, and lost records do not.
+    /// records then appear, and lost records do not. It also reads again if kcat fails, because kcat gives up after one
+    /// connection, and kube-proxy routes to a dead broker for a moment after Kubernetes has reported it as not ready.
     /// </summary>
     /// <param name="expected">The expected number of records.</param>
     public async Task<IReadOnlyList<string>> ReadAsync(int expected)
@@ -101,7 +102,10 @@ internal sealed class Kcat(ClientConfig client, string topic, NodeCluster? clust
         while (true)
         {
             var isLastAttempt = Stopwatch.GetElapsedTime(started) > MaxHighWatermarkLag;
-            var records = (await RunAsync("-C", "-q", "-e")).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+            var run = await RunToolAsync(CommandLine("-C", "-e"));
+            if (run.ExitCode != 0 && !isLastAttempt)
+                continue;
+            var records = run.EnsureSuccess().Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
             if (records.Length >= expected || isLastAttempt)
                 return records;
         }
