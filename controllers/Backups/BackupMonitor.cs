@@ -17,6 +17,7 @@ internal sealed class BackupMonitor(
     IEventPublisher publisher,
     StatusWriter writer,
     RestoreFinalizer finalizer,
+    UncachedObserver uncached,
     TimeProvider time
 )
 {
@@ -34,7 +35,17 @@ internal sealed class BackupMonitor(
         if (BackupResources.Read(live) is not { } stored)
             return;
 
-        var resource = WithStatus(stored, state.Published ?? BackupResources.StatusOf(stored));
+        var storedStatus = BackupResources.StatusOf(stored);
+        if (!state.Follows(storedStatus))
+        {
+            // A status that follows from an outdated one would replace the end of a restore, which then runs again.
+            var latest = await uncached.GetLiveAsync(stored.Key, cancellationToken);
+            if (latest?.ResourceVersion != live.ResourceVersion)
+                return;
+            state.ContinueFrom(storedStatus);
+        }
+
+        var resource = WithStatus(stored, state.Published);
         var pods = await observer.ObserveAsync(live, resource, state, observed, cancellationToken);
         var update = resource is KafkaBackup backup
             ? BackupStatus.Next(live, backup, pods, observed, time.GetUtcNow())
@@ -51,12 +62,12 @@ internal sealed class BackupMonitor(
             return;
 
         var wasJustWritten = state.WrittenAt is { } writtenAt && time.GetElapsedTime(writtenAt) < ProgressInterval;
-        if (wasJustWritten && update.IsOnlyProgressSince(BackupResources.StatusOf(stored)))
+        if (wasJustWritten && update.IsOnlyProgressSince(storedStatus))
             return;
 
         // The precondition keeps the result of a deleted restore out of a new resource with the same name.
         if (await writer.WriteIfUnchangedAsync<object>(live, update.Status, cancellationToken))
-            state.WrittenAt = time.GetTimestamp();
+            state.RecordWrite(storedStatus, time.GetTimestamp());
     }
 
     private static Resource WithStatus(Resource resource, BackupPodsStatus? status) =>

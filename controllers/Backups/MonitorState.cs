@@ -1,5 +1,7 @@
+using System.Text.Json;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Kinds.Backups;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Backups;
 
@@ -8,17 +10,42 @@ namespace GitOpsKafka.Controllers.Backups;
 /// </summary>
 internal sealed class MonitorState(string uid)
 {
+    /// <summary>The stored status from which <see cref="Published"/> follows; null before the first poll.</summary>
+    private string? _basis;
+
+    /// <summary>The status that this worker has written since, which the cache may not have yet.</summary>
+    private string? _written;
+
     public string Uid => uid;
 
     /// <summary>The latest status whose events were published. The cache and the API server may be behind it.</summary>
     public BackupPodsStatus? Published { get; set; }
 
     /// <summary>The timestamp of the last status write; null before the first.</summary>
-    public long? WrittenAt { get; set; }
+    public long? WrittenAt { get; private set; }
 
     /// <summary>The last report of the pod, and the timestamp at which it arrived; null before the first.</summary>
     public (JobReport Report, long At)? LastReport { get; set; }
 
     /// <summary>The poll that is in progress or has just ended.</summary>
     public Task Poll { get; set; } = Task.CompletedTask;
+
+    /// <summary>
+    /// Returns whether <see cref="Published"/> follows from a stored status. If it does not, either another worker has
+    /// written that status, or the cache is outdated.
+    /// </summary>
+    public bool Follows(BackupPodsStatus? stored) =>
+        ContentOf(stored) is var text && (text == _basis || text == _written);
+
+    /// <summary>Forgets the earlier polls. The caller has verified that the stored status is the latest.</summary>
+    public void ContinueFrom(BackupPodsStatus? stored) =>
+        (Published, LastReport, _basis, _written) = (stored, null, ContentOf(stored), null);
+
+    /// <summary>Records that this worker has replaced the stored status with <see cref="Published"/>.</summary>
+    public void RecordWrite(BackupPodsStatus? replaced, long timestamp) =>
+        (_basis, _written, WrittenAt) = (ContentOf(replaced), ContentOf(Published), timestamp);
+
+    /// <summary>Leaves out the conditions, because they have several writers.</summary>
+    private static string ContentOf(BackupPodsStatus? status) =>
+        status is null ? "" : JsonSerializer.Serialize<object>(status with { Conditions = [] }, ResourceJson.Options);
 }

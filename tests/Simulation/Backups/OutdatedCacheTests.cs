@@ -25,4 +25,15 @@ public sealed class OutdatedCacheTests
 
         Assert.Empty(failures);
     }
+
+    [Fact]
+    public void Worker_whose_cache_has_a_running_restore_does_not_run_it_again_after_it_has_completed()
+    {
+        var history = RecreationHistories.All().Single(history => history.Name == "recreate-restore-KafkaRestore");
+        var sweep = new WorkloadSweep(Workload.Of(history, 1));
+
+        var (failures, _) = sweep.Run(new Fault.CachesGoBack(sweep.Writes[0].Write, Process: null));
+
+        Assert.Empty(failures);
+    }
 }
