@@ -5,8 +5,8 @@ namespace GitOpsKafka.Platform.Planning;
 /// <summary>A commit in the history of a revision, and the paths that it changed. Immutable.</summary>
 /// <param name="Commit">The commit. Its sequence number is 0, because only a revision has one.</param>
 /// <param name="ChangedPaths">
-/// The paths from the repository root. A folder that was added or removed stands for all its files. A folder whose
-/// content changed has a trailing slash, and its changed entries are listed too. Empty if the parent is unknown.
+/// The paths from the repository root. A folder that was added stands for all its files. A folder that was changed or
+/// removed has a trailing slash, and its changed entries are listed too. Empty if the parent is unknown.
 /// </param>
 public sealed record PastCommit(Commit Commit, ImmutableHashSet<string> ChangedPaths)
 {

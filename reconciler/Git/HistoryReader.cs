@@ -73,7 +73,7 @@ internal sealed class HistoryReader
             return Compare(parent?.Tree.Sha, commit.Tree.Sha, "", paths) ? paths.ToImmutable() : null;
         }
 
-        private bool Compare(string? oldTree, string newTree, string prefix, ImmutableHashSet<string>.Builder paths)
+        private bool Compare(string? oldTree, string? newTree, string prefix, ImmutableHashSet<string>.Builder paths)
         {
             var before = List(oldTree);
             var after = List(newTree);
@@ -86,7 +86,8 @@ internal sealed class HistoryReader
                     continue;
                 if (_entriesLeft < 0 || --_pathsLeft < 0 || prefix.Length + name.Length > MaxPathLength)
                     return false;
-                var isFolder = IsFolder(oldEntry) && IsFolder(newEntry);
+                // The files of a removed folder are listed, because an earlier commit may have removed some others.
+                var isFolder = IsFolder(oldEntry) && (IsFolder(newEntry) || newEntry.Id is null);
                 var path = isFolder ? $"{prefix}{name}/" : prefix + name;
                 paths.Add(path);
                 if (isFolder && !Compare(oldEntry.Id, newEntry.Id, path, paths))

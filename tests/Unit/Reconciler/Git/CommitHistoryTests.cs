@@ -35,6 +35,22 @@ public sealed class CommitHistoryTests : IDisposable
     }
 
     [Fact]
+    public async Task Commit_that_removes_a_folder_does_not_change_a_file_that_was_removed_earlier()
+    {
+        _origin.Commit("main", ("shop/orders.yaml", "1"), ("shop/users/app.yaml", "1"), ("ledger.yaml", "1"));
+        using var fixture = new GitSourceFixture(_origin.Path);
+        await fixture.ReadAsync();
+        _origin.Commit("main", ("shop/orders.yaml", null));
+        _origin.Commit("main", ("shop/users/app.yaml", null));
+
+        var history = (await fixture.ReadAsync()).History;
+
+        Assert.Equal([false, true, true], history.Select(past => past.ChangesFile("shop/orders.yaml")));
+        Assert.Equal([true, false, true], history.Select(past => past.ChangesFile("shop/users/app.yaml")));
+        Assert.Equal([true, false, true], history.Select(past => past.ChangesFolder("shop/users")));
+    }
+
+    [Fact]
     public async Task History_omits_the_commits_that_a_force_push_removed()
     {
         var first = _origin.Commit("main", ("orders.yaml", "1"));
