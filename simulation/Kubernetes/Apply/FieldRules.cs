@@ -30,6 +30,7 @@ internal sealed class FieldRules(ResourceType type)
     private static readonly HashSet<string> AtomicObjects = new(
         [
             "nodeSelector",
+            "imagePullSecrets",
             "fieldRef",
             "resourceFieldRef",
             "configMapKeyRef",
@@ -51,10 +52,10 @@ internal sealed class FieldRules(ResourceType type)
             ".metadata.ownerReferences" => ["uid"],
             ".metadata.finalizers" => [],
             ".status.conditions" => ["type"],
-            _ when _isCustomResource => path.EndsWith(".storage.volumes", StringComparison.Ordinal) ? ["id"] : null,
+            _ when _isCustomResource => CustomResourceKeysOf(path),
             ".spec.ports" when _isService => ["port", "protocol"],
             _ when path.EndsWith(".ports", StringComparison.Ordinal) => ["containerPort", "protocol"],
-            _ => PodLists.GetValueOrDefault(path[(path.LastIndexOf('.') + 1)..]),
+            _ => PodLists.GetValueOrDefault(FieldOf(path)),
         };
 
     /// <summary>
@@ -65,7 +66,15 @@ internal sealed class FieldRules(ResourceType type)
         path == ".metadata.ownerReferences"
         || (
             !_isCustomResource
-            && AtomicObjects.Contains(path[(path.LastIndexOf('.') + 1)..])
+            && AtomicObjects.Contains(FieldOf(path))
             && path.Contains(".spec", StringComparison.Ordinal)
         );
+
+    private static string FieldOf(string path) => path[(path.LastIndexOf('.') + 1)..];
+
+    /// <summary>A status has one writer apart from its conditions, so its other lists can count as atomic.</summary>
+    private string[]? CustomResourceKeysOf(string path) =>
+        path.StartsWith(".spec.", StringComparison.Ordinal) && MergeKeys.Of(type, FieldOf(path)) is [var key]
+            ? [key.Name]
+            : null;
 }

@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Simulation.Kubernetes;
@@ -33,6 +34,24 @@ public sealed class ServerSideApplyTests
         Assert.Equal(
             """[{"manager":"gitopskafka","operation":"Apply","apiVersion":"gitopskafka.io/v1alpha1","time":"2026-01-01T00:00:00Z","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{"f:clusterRef":{"f:name":{}},"f:partitions":{},"f:replicationFactor":{}}}}]""",
             ManagedFields(topic)
+        );
+    }
+
+    [Fact]
+    public async Task Keyed_list_of_a_custom_resource_is_owned_by_entry()
+    {
+        var plain = Topic("orders.v1", 6);
+        var json = plain.ToNode();
+        json["spec"]!["exceptions"] = JsonNode.Parse("""[{"rule": "TOPIC-01"}]""");
+
+        var topic = await _api.ApplyAsync(KubeObject.Of(plain.Key.Type, json), AsWorker, default);
+
+        Assert.Contains(
+            """
+            "f:exceptions":{"k:{\"rule\":\"TOPIC-01\"}":{".":{},"f:rule":{}}}
+            """,
+            ManagedFields(topic),
+            StringComparison.Ordinal
         );
     }
 
