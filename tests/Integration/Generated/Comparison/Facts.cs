@@ -1,4 +1,6 @@
+using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 
 namespace GitOpsKafka.Tests.Integration.Generated.Comparison;
@@ -12,7 +14,7 @@ internal static class Facts
     public static IEnumerable<string> Of(PlanPreview preview) =>
         [
             $"plan has the risk {preview.Risk}",
-            .. preview.Rejections.Select(line => $"plan rejects {line}"),
+            .. preview.Rejections.Select(line => $"plan rejects {WithoutRegistryDetails(line)}"),
             .. preview.Warnings.Select(line => $"plan warns {line}"),
             .. preview.Unchecked.Select(line => $"plan has not checked {line}"),
             .. preview.Plan.Changes.Select(change =>
@@ -24,20 +26,35 @@ internal static class Facts
             ),
         ];
 
-    /// <param name="earlier">The events of the earlier steps. When a block is repeated depends on the time.</param>
+    /// <param name="earlier">
+    /// The events of the earlier steps. When a block is repeated or a failed change is retried depends on the time.
+    /// </param>
     public static IEnumerable<string> Of(IReadOnlyList<PlatformEvent> events, IEnumerable<PlatformEvent> earlier)
     {
         var blocked = earlier.OfType<PlatformEvent.ChangeBlocked>().Select(block => block.ChangeId).ToHashSet();
-        var outcomes = events
-            .Where(data => DescribeOutcome(data) is not null)
+        var failed = earlier.OfType<PlatformEvent.ChangeFailed>().Select(failure => failure.ChangeId).ToHashSet();
+        var news = events
+            .Where(data =>
+                data switch
+                {
+                    PlatformEvent.ChangeBlocked block => !blocked.Contains(block.ChangeId),
+                    PlatformEvent.ChangeRequested request => !failed.Contains(request.ChangeId),
+                    PlatformEvent.ChangeFailed failure => !failed.Contains(failure.ChangeId),
+                    _ => true,
+                }
+            )
+            .ToList();
+        // The reconciler reports the blocks and a worker reports the outcomes, so their order is not defined.
+        var outcomes = news.Where(data => DescribeOutcome(data) is not null).GroupBy(data => data.About);
+        var blocks = news.Where(data => data is PlatformEvent.ChangeBlocked or PlatformEvent.ChangeUnblocked)
             .GroupBy(data => data.About)
-            .Where(outcome =>
-                !outcome.All(data => data is PlatformEvent.ChangeBlocked block && blocked.Contains(block.ChangeId))
-            );
+            .Select(reports => reports.Last())
+            .OfType<PlatformEvent.ChangeBlocked>();
         return
         [
-            .. events.SelectMany(Describe),
+            .. news.SelectMany(Describe),
             .. outcomes.Select(outcome => $"outcome of {outcome.Key}: {DescribeOutcome(outcome.Last())}"),
+            .. blocks.Select(block => $"block of {block.About}: {block.Reason.Code}"),
         ];
     }
 
@@ -68,12 +85,15 @@ internal static class Facts
     private static string OperationOf(PlatformWrite write) =>
         write.Target.StartsWith("kubernetes/", StringComparison.Ordinal) ? write.Verb : write.Detail.Split(' ')[0];
 
+    /// <summary>Each registry explains an incompatibility in its own words, or not at all.</summary>
+    private static string WithoutRegistryDetails(string rejection) =>
+        Regex.Replace(rejection, @"(?<= compatibility of subject [^\s:]+): .*", "");
+
     private static string? DescribeOutcome(PlatformEvent data) =>
         data switch
         {
             PlatformEvent.ChangeApplied or PlatformEvent.ChangeUnchanged => "done",
             PlatformEvent.ChangeFailed failed => $"failed with {failed.Reason}",
-            PlatformEvent.ChangeBlocked blocked => $"blocked with {blocked.Reason.Code}",
             _ => null,
         };
 
@@ -86,6 +106,8 @@ internal static class Facts
             PlatformEvent.RevisionRejected rejected => rejected.Errors.Select(error =>
                 $"event rejects {rejected.Commit.Sha}: {error}"
             ),
+            // A worker may release a deleted resource before the reconciler has noticed the deletion.
+            PlatformEvent.ChangeRequested { Operation: ChangeOperation.Delete, Cause.Kind: "kubectl" } => [],
             PlatformEvent.ChangeRequested request =>
             [
                 $"event requests {request.Resource} for {request.Cause.Kind} {request.Cause.Commit.Sha}",

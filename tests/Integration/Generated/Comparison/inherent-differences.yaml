@@ -14,6 +14,11 @@
 - reason: The registry is shared by the histories, and never reuses the ID of a deleted schema.
   patterns: ['kubernetes/Schema/\S+ status\.(ids\[\d+\]\.)?id: \d+ → \d+']
 
+- reason: The simulator words an incompatibility as Karapace does, and the replay uses Apicurio.
+  patterns:
+    - 'only \w+: problem Schema/\S+ RefusedByRegistry: .*Incompatible (schema|artifact)'
+    - 'kubernetes/Schema/\S+ status\.conditions\[\w+\]\.message: Incompatible schema.* → .*Incompatible artifact'
+
 - reason: Kafka places the first replica of a new topic on a random broker.
   patterns: ['kafka/\S+/topic/\S+ (replicas|isr)\[\d+\]\[\d+\]: \d → \d']
 
@@ -35,6 +40,7 @@
     - 'kubernetes/Pod/\S+ metadata\.labels\.apps\.kubernetes\.io/pod-index: \d+ → absent'
     - 'kubernetes/PodDisruptionBudget/\S+ apiVersion: policy/v1 → policy/v1beta1'
     - 'kubernetes/Pod/\S+ metadata\.annotations\.seccomp\.security\.alpha\.kubernetes\.io/pod: absent → runtime/default'
+    - 'kubernetes/KafkaCluster/\S+ metadata\.annotations\.gitopskafka\.io/removals-due: true → absent'
 
 # The remaining entries are not inherent. They are parts of Kubernetes that are not simulated.
 
