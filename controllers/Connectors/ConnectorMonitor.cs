@@ -51,6 +51,7 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
         }
 
         var external = connect.IsExternalService() ? observed.FindExternalService(connect) : null;
+        var isObserved = external?.CommonSpec().Mode == ManagementMode.Observe;
         foreach (var (live, connector) in connectors)
         {
             // The reconciler requests a change for a connector that differs from its resource. Only the change that
@@ -58,6 +59,8 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
             var view = views.GetValueOrDefault(connector.ConnectorName);
             if (view is not null && ConnectorConfig.IsApplied(connector, view) && Hold.ReportedBy(live) is null)
                 await ReconcileAsync(live, WithAllowedRestarts(connector, external), view, api, cancellationToken);
+            else if (isObserved && ObservedConnectors.Refresh(live, connector, view, time.GetUtcNow()) is { } refreshed)
+                await _writer.TryWriteIfUnchangedAsync(live, refreshed, cancellationToken);
             else if (ConnectorOutages.After(live, connector, view, time.GetUtcNow()) is { } recovered)
                 await _writer.TryWriteIfUnchangedAsync(live, recovered, cancellationToken);
         }

@@ -3,11 +3,8 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.ExternalServices;
 
@@ -38,7 +35,11 @@ internal sealed class ExternalConnectorReconciler(ExternalServiceReader services
             return null;
 
         var view = observed.Connectors[connector.ConnectKey].GetValueOrDefault(connector.ConnectorName);
-        await status.WriteAsync(run.Resource, live => StatusOf(live, connector, view), cancellationToken);
+        await status.WriteAsync(
+            run.Resource,
+            live => ObservedConnectors.StatusOf(live, connector, view, status.Now),
+            cancellationToken
+        );
         return run.Complete(observed);
     }
 
@@ -53,22 +54,5 @@ internal sealed class ExternalConnectorReconciler(ExternalServiceReader services
             && !await services.MayDeleteAsync(run.Live, cancellationToken)
         )
             run.RecordOnce(new ExternalServiceEffect.KeepConnector(ConnectorRemover.NameOf(run.Live)));
-    }
-
-    private KafkaConnectorStatus StatusOf(KubeObject live, KafkaConnector connector, ConnectorView? view)
-    {
-        if (view is not null && ConnectorConfig.IsApplied(connector, view))
-            return ConnectorStatus.FromView(live, view, restarts: 0, willRestart: false, status.Now);
-
-        Health health = view is null
-            ? new Health.Stalled(
-                ServiceReasons.ConnectorNotFound,
-                $"connector {connector.ConnectorName} does not exist, and the mode of {connector.ConnectKey} is Observe"
-            )
-            : new Health.Ready(
-                ExternalReasons.Observed,
-                $"connector {connector.ConnectorName} is only observed; the Blocked condition reports any difference"
-            );
-        return ConnectorStatus.Of(live, health, status.Now);
     }
 }

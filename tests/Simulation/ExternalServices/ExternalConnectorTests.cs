@@ -185,6 +185,25 @@ public sealed class ExternalConnectorTests : ServiceScenario
             Assert.Equal(requests, EventsOf<PlatformEvent.ChangeRequested>(Export).Count());
         });
 
+    [Fact]
+    public void Observed_connector_that_never_matched_its_manifest_is_not_ready_while_it_has_failed() =>
+        Platform.Run(async () =>
+        {
+            await WriteDirectlyAsync("manual");
+            await CommitAsync(Service(Legacy, "mode: Observe"), Connector(Export, Preserved));
+            await AssertReasonAsync(Export, "Ready", "Observed");
+
+            Connect.FailTask(Export.Name, $"the login with {Password} was denied");
+            await Platform.WaitAsync(minutes: 1);
+            await AssertReasonAsync(Export, "Stalled", "ConnectorFailed");
+            Assert.DoesNotContain(Password, $"{(await Platform.FindAsync(Export))!.At("status")}");
+
+            await WriteDirectlyAsync("repaired");
+            await Platform.WaitAsync(minutes: 1);
+            await AssertReasonAsync(Export, "Ready", "Observed");
+            Assert.Null((await Platform.FindAsync(Export))!.At("status", "state"));
+        });
+
     /// <summary>No change refreshes the status of a connector whose drift is only reported.</summary>
     [Fact]
     public void Status_is_unknown_during_an_outage_and_recovers_even_with_drift() =>
