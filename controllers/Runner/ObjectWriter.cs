@@ -63,10 +63,22 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes)
             var response = await kubernetes.ApplyAsync(effect.Desired, options, cancellationToken);
             return await RecordMutationsAsync(effect, response, cancellationToken);
         }
-        catch (KubernetesApiException rejection)
-            when (rejection.Status == HttpStatusCode.UnprocessableEntity
-                && effect.Desired.Key.Type.Group == ResourceKinds.Group
-            )
+        catch (KubernetesApiException rejection) when (IsDenial(rejection, effect))
+        {
+            throw new AdmissionDeniedException(rejection);
+        }
+    }
+
+    /// <summary>Tries the write as a dry run, before other writes that only make sense if it is allowed.</summary>
+    /// <inheritdoc cref="ApplyAsync" path="/exception"/>
+    public async Task CheckAdmissionAsync(Effect.ApplyObject effect, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var options = new ApplyOptions(effect.FieldManager, DryRun: true) { Live = effect.Live };
+            await kubernetes.ApplyAsync(effect.Desired, options, cancellationToken);
+        }
+        catch (KubernetesApiException rejection) when (IsDenial(rejection, effect))
         {
             throw new AdmissionDeniedException(rejection);
         }
@@ -98,6 +110,9 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes)
         run.RecordOnce(effect);
         run.IsObjectDeleted = true;
     }
+
+    private static bool IsDenial(KubernetesApiException rejection, Effect.ApplyObject effect) =>
+        rejection.Status == HttpStatusCode.UnprocessableEntity && effect.Desired.Key.Type.Group == ResourceKinds.Group;
 
     /// <summary>
     /// Records on a generated object what mutating admission changed in it. The whole object is applied again, because

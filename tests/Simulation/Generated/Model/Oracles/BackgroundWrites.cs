@@ -13,7 +13,7 @@ internal static class BackgroundWrites
         {
             ("Pod", "update") when IsOwnedBy("KafkaCluster") =>
                 "Annotations give a scheduled pod its rack, its addresses and its restart requests.",
-            ("Secret", not "delete") when IsOwnedBy("KafkaCluster") =>
+            ("Secret", not "delete") when IsOwnedBy("KafkaCluster") && !IsOwnerDenied() =>
                 "The CAs and the certificates of a cluster are issued and renewed when they are needed.",
             ("Secret", "update") when (IsOwnedBy("KafkaUser") || IsOwnedBy("KafkaMirror")) && KeepsPassword() =>
                 "The Secret of a user or a mirror follows the listeners and the CAs of its cluster.",
@@ -26,6 +26,10 @@ internal static class BackgroundWrites
         };
 
         bool IsOwnedBy(string kind) => WriteMatching.OwnersOf(step, write.Target).Any(owner => owner.Kind == kind);
+
+        bool IsOwnerDenied() =>
+            step is { IsRejected: false, IsImpaired: false, Preview: { } preview }
+            && WriteMatching.OwnersOf(step, write.Target).Any(owner => PlannedWork.IsDenied(preview, owner));
 
         bool KeepsPassword() =>
             step.Before.Get(write.Target).Text("data", "password") is not { } old
