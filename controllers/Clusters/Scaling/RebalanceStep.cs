@@ -16,11 +16,17 @@ internal sealed class RebalanceStep(PartitionReassigner reassigner, ScalingAnnot
         CancellationToken cancellationToken
     )
     {
+        var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
         if (
             snapshot.FindEffect<ClusterEffect.MovePartitions>()
             is not { Scaling: null or { Leaving.IsEmpty: true } } moves
         )
+        {
+            if (live is not null)
+                await annotations.RemoveCompletedRebalanceAsync(live, cancellationToken);
             return new ClusterStepResult.Continue(snapshot);
+        }
+
         try
         {
             if (await reassigner.AdvanceAsync(run, snapshot, moves, cancellationToken) is { } result)
@@ -32,11 +38,10 @@ internal sealed class RebalanceStep(PartitionReassigner reassigner, ScalingAnnot
             return new ClusterStepResult.Wait($"Kafka to respond ({failure.Message})");
         }
 
-        var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
         await (
             moves.Scaling is null
-                ? annotations.CompleteRebalanceAsync(live, cancellationToken)
-                : annotations.WriteAsync(live, value: null, cancellationToken)
+                ? annotations.CompleteRebalanceAsync(live!, cancellationToken)
+                : annotations.WriteAsync(live!, value: null, cancellationToken)
         );
         return new ClusterStepResult.Replan();
     }

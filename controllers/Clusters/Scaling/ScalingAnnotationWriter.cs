@@ -30,17 +30,41 @@ internal sealed class ScalingAnnotationWriter(IKubernetesApi kubernetes)
         var scaling = live.Annotation(MetadataKeys.Scaling);
         var metadata = BuildMetadata(scaling);
         (metadata["annotations"] ??= new JsonObject())[MetadataKeys.Rebalance] = "";
+        if (await TryApplyIfUnchangedAsync(live, metadata, cancellationToken))
+            await WriteAsync(live, scaling, cancellationToken);
+    }
+
+    /// <summary>
+    /// Removes the empty annotation that remains if a worker stops during <see cref="CompleteRebalanceAsync"/>. It
+    /// would make the next <c>kubectl annotate</c> fail.
+    /// </summary>
+    public async Task RemoveCompletedRebalanceAsync(KubeObject live, CancellationToken cancellationToken)
+    {
+        if (live.Annotation(MetadataKeys.Rebalance) is "")
+            await TryApplyIfUnchangedAsync(
+                live,
+                BuildMetadata(live.Annotation(MetadataKeys.Scaling)),
+                cancellationToken
+            );
+    }
+
+    /// <returns>False if the resource has changed.</returns>
+    private async Task<bool> TryApplyIfUnchangedAsync(
+        KubeObject live,
+        JsonObject metadata,
+        CancellationToken cancellationToken
+    )
+    {
         metadata["resourceVersion"] = live.ResourceVersion;
         try
         {
             await ApplyAsync(live, metadata, cancellationToken);
+            return true;
         }
         catch (KubernetesApiException failure) when (failure.IsConflict)
         {
-            return;
+            return false;
         }
-
-        await WriteAsync(live, scaling, cancellationToken);
     }
 
     private Task<KubeObject> ApplyAsync(KubeObject live, JsonObject metadata, CancellationToken cancellationToken) =>
