@@ -29,6 +29,12 @@ internal sealed class Reflector(
     /// </summary>
     private static readonly TimeSpan RepeatLogInterval = TimeSpan.FromHours(1);
 
+    /// <summary>
+    /// How long a watch that resumes after a failure may stay silent before a list replaces it. The API server usually
+    /// sends a bookmark every minute, but it need not, and the cache becomes stale two minutes after the failure.
+    /// </summary>
+    private static readonly TimeSpan MaxSilenceAfterFailure = TimeSpan.FromSeconds(75);
+
     private readonly WatchHealth _health = new(time);
     private readonly Backoff _backoff = new(random);
     private volatile bool _isSynced;
@@ -62,11 +68,21 @@ internal sealed class Reflector(
     /// <returns>The delay before the next watch.</returns>
     private async Task<TimeSpan> ListAndWatchAsync(CancellationToken cancellationToken)
     {
+        var resumesAfterFailure = _resourceVersion is not null && _backoff.Failures > 0;
+        using var silence = new CancellationTokenSource(
+            resumesAfterFailure ? MaxSilenceAfterFailure : Timeout.InfiniteTimeSpan,
+            time
+        );
         try
         {
             if (_resourceVersion is null)
                 await ListAsync(cancellationToken);
-            await WatchAsync(_resourceVersion!, cancellationToken);
+            await WatchAsync(_resourceVersion!, silence, cancellationToken);
+            return TimeSpan.Zero;
+        }
+        catch (OperationCanceledException) when (silence.IsCancellationRequested)
+        {
+            _resourceVersion = null;
             return TimeSpan.Zero;
         }
         catch (KubernetesApiException error) when (error.IsExpired)
@@ -95,8 +111,14 @@ internal sealed class Reflector(
             cache.OnObjectChanged?.Invoke(key);
     }
 
-    private async Task WatchAsync(string resourceVersion, CancellationToken cancellationToken)
+    /// <param name="silence">Ends the watch, unless an event has arrived before.</param>
+    private async Task WatchAsync(
+        string resourceVersion,
+        CancellationTokenSource silence,
+        CancellationToken cancellationToken
+    )
     {
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(silence.Token, cancellationToken);
         var startedAt = time.GetTimestamp();
         var hasReceivedEvent = false;
         await foreach (
@@ -105,10 +127,12 @@ internal sealed class Reflector(
                 scope.Namespace,
                 scope.LabelSelector,
                 resourceVersion,
-                cancellationToken
+                linked.Token
             )
         )
         {
+            if (!hasReceivedEvent)
+                silence.CancelAfter(Timeout.InfiniteTimeSpan);
             hasReceivedEvent = true;
             _resourceVersion = change.ResourceVersion;
             OnWatchSucceeded();

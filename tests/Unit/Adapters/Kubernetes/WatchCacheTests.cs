@@ -190,6 +190,21 @@ public sealed class WatchCacheTests : IDisposable
         Assert.Equal(watches + 1, _api.WatchedFrom.Count);
     }
 
+    [Theory]
+    [InlineData(false, 2)]
+    [InlineData(true, 1)]
+    public void Watch_that_resumes_after_one_failure_never_becomes_stale(bool sendsBookmark, int lists)
+    {
+        RunSteps(() => _api.FailWatch(Unreachable));
+        AdvanceTime(TimeSpan.FromMinutes(1));
+        if (sendsBookmark)
+            RunSteps(() => _api.EmitBookmark("9"));
+        AdvanceTime(TimeSpan.FromMinutes(5));
+
+        Assert.False(_cache.IsStale);
+        Assert.Equal(lists, _api.ListCount);
+    }
+
     [Fact]
     public void Failure_is_logged_once_an_hour_and_recovery_is_logged_once()
     {
