@@ -22,6 +22,19 @@ public sealed record PastCommit(Commit Commit, ImmutableHashSet<string> ChangedP
         return false;
     }
 
+    /// <summary>
+    /// Returns the commit without the folders that it added. They stand for all files below them, including those that
+    /// an earlier commit had removed.
+    /// </summary>
+    /// <param name="path">The file whose parent folders are left out.</param>
+    public PastCommit WithoutAddedParentsOf(string path) =>
+        this with
+        {
+            ChangedPaths = ChangedPaths.Except(
+                path.Index().Where(letter => letter.Item == '/').Select(slash => path[..slash.Index])
+            ),
+        };
+
     /// <summary>Returns whether the commit changed anything in a folder.</summary>
     /// <param name="path">Empty for the root.</param>
     public bool ChangesFolder(string path) =>

@@ -43,7 +43,7 @@ internal sealed class CommitOrigins
         foreach (var (key, removed) in previous.Resources)
         {
             if (!revision.Resources.ContainsKey(key))
-                Record(key, FindLastEdit(removed, newCommits), revision);
+                Record(key, FindRemoval(removed, newCommits), revision);
         }
     }
 
@@ -112,12 +112,18 @@ internal sealed class CommitOrigins
     private static IEnumerable<PastCommit> NewerThan(string? sha, Revision revision) =>
         revision.History.TakeWhile(past => past.Commit.Sha != sha);
 
+    private static Commit? FindRemoval(DesiredResource removed, IEnumerable<PastCommit> commits) =>
+        FindLastEdit(removed, commits.Select(past => past.WithoutAddedParentsOf(FileOf(removed))));
+
+    private static string FileOf(DesiredResource desired) =>
+        desired.Location[..Math.Max(0, desired.Location.LastIndexOf(':'))];
+
     /// <summary>
     /// Returns the first of the commits that changed the file of a manifest, or the folder from which it is rendered.
     /// </summary>
     private static Commit? FindLastEdit(DesiredResource desired, IEnumerable<PastCommit> commits)
     {
-        var file = desired.Location[..Math.Max(0, desired.Location.LastIndexOf(':'))];
+        var file = FileOf(desired);
         var slash = file.LastIndexOf('/');
         if (!RenderMarker.IsMarkerName(file[(slash + 1)..]))
             return commits.FirstOrDefault(past => past.ChangesFile(file))?.Commit;

@@ -51,6 +51,25 @@ public sealed class CommitHistoryTests : IDisposable
     }
 
     [Fact]
+    public async Task Commit_that_adds_a_folder_again_does_not_remove_its_earlier_files()
+    {
+        _origin.Commit("main", ("shop/orders.yaml", "1"), ("ledger.yaml", "1"));
+        using var fixture = new GitSourceFixture(_origin.Path);
+        await fixture.ReadAsync();
+        _origin.Commit("main", ("shop/orders.yaml", null));
+        _origin.Commit("main", ("shop/payments.yaml", "1"));
+
+        var history = (await fixture.ReadAsync()).History;
+
+        Assert.Equal(
+            [false, true],
+            history
+                .Take(2)
+                .Select(past => past.WithoutAddedParentsOf("shop/orders.yaml").ChangesFile("shop/orders.yaml"))
+        );
+    }
+
+    [Fact]
     public async Task History_omits_the_commits_that_a_force_push_removed()
     {
         var first = _origin.Commit("main", ("orders.yaml", "1"));
