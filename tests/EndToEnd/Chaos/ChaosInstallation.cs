@@ -95,7 +95,14 @@ internal sealed class ChaosInstallation(EmptyCluster cluster, Timeline timeline)
     {
         foreach (var pod in (await cluster.Kubernetes.CoreV1.ListPodForAllNamespacesAsync()).Items)
         {
-            string[] logs = ["logs", pod.Name(), $"--namespace={pod.Namespace()}", "--request-timeout=20s"];
+            string[] logs =
+            [
+                "logs",
+                pod.Name(),
+                $"--namespace={pod.Namespace()}",
+                "--timestamps",
+                "--request-timeout=20s",
+            ];
             var hasRestarted = pod.Status.ContainerStatuses?.Any(container => container.RestartCount > 0) == true;
             var previous = hasRestarted ? await ReadAsync([.. logs, "--previous"]) : "";
             await File.WriteAllTextAsync(Path.Combine(folder, $"{pod.Name()}.log"), previous + await ReadAsync(logs));

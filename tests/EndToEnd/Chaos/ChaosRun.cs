@@ -104,7 +104,15 @@ internal sealed class ChaosRun
             where injected.Fault.Impact is { Node: not null, Pods.Count: > 0 }
             select new MachineOutage(injected.Fault.Impact.Node!, injected.From, injected.Until),
         ];
-        var check = new SecondReplicaCheck(_observations, deletions, outages);
+        var check = new SecondReplicaCheck(_observations, deletions, outages)
+        {
+            EtcdRestores =
+            [
+                .. _driver
+                    .Faults.Where(injected => injected.Fault.Kind == FaultKind.EtcdRestore)
+                    .Select(injected => injected.From),
+            ],
+        };
         _timeline.Add(
             "result",
             $"GitOpsKafka deleted {deletions.Count} pods; for {check.CountWithoutKafkaSamples()} of them, "

@@ -25,6 +25,9 @@ internal sealed class SecondReplicaCheck(
     /// <summary>A sample that is further than this from a deletion says nothing about that moment.</summary>
     private static readonly TimeSpan MaxSampleDistance = TimeSpan.FromSeconds(10);
 
+    /// <summary>When etcd began to be restored. Kubernetes then reports an earlier state of the pods.</summary>
+    public IReadOnlyList<DateTimeOffset> EtcdRestores { get; init; } = [];
+
     /// <summary>Counts the deletions before or after which Kafka did not respond.</summary>
     public int CountWithoutKafkaSamples() =>
         deletions.Count(deletion =>
@@ -107,7 +110,8 @@ internal sealed class SecondReplicaCheck(
         ];
 
     private bool WasUnready(int node, DateTimeOffset time) =>
-        WasKnownDown(observations.Pods.All, node, time, pods => !pods.Any(pod => pod.NodeId == node && pod.IsReady));
+        !EtcdRestores.Any(restore => (restore - time).Duration() <= MaxSampleDistance)
+        && WasKnownDown(observations.Pods.All, node, time, pods => !pods.Any(pod => pod.NodeId == node && pod.IsReady));
 
     /// <summary>Uses the faults, because Kafka and Kubernetes need many seconds to notice a lost machine.</summary>
     private bool WasMachineDown(int node, DateTimeOffset time)

@@ -67,6 +67,17 @@ public sealed class SecondReplicaCheckTests
     }
 
     [Fact]
+    public void Pod_that_is_not_ready_in_a_restored_etcd_does_not_count()
+    {
+        var observations = Observe(node: 1, 50, 60, seconds: 20);
+        for (var second = 20; second < 40; second++)
+            observations.Pods.Add(At(second), [new("orders-brokers-0", "node0", IsReady: true, "apache/kafka")]);
+
+        Assert.NotEmpty(new SecondReplicaCheck(observations, [Broker], []).FindViolations());
+        Assert.Empty(new SecondReplicaCheck(observations, [Broker], []) { EtcdRestores = [At(30)] }.FindViolations());
+    }
+
+    [Fact]
     public void Scale_in_of_a_broker_with_replicas_is_reported_unless_a_fault_caused_it()
     {
         var observations = Observe(node: 1, 50, 60);
