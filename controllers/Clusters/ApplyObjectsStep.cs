@@ -1,6 +1,5 @@
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
@@ -32,7 +31,10 @@ internal sealed class ApplyObjectsStep(
             .ToLookup(effect => StartOrder.MustDefer(effect, run.Cluster, snapshot.Nodes));
         if (objects?[false].ToList() is { Count: > 0 } writes)
         {
-            if (await PrepareCertificatesAsync(run, snapshot, writes, cancellationToken) is { } waitingFor)
+            if (
+                await certificates.ReconcileAsync(run.Cluster, snapshot.Observed, cancellationToken) is
+                { Plan.WaitingFor: { } waitingFor }
+            )
                 return new ClusterStepResult.Wait(waitingFor);
             await WriteAsync(run, snapshot.Observed.Find(run.Desired.Manifest.Key), writes, cancellationToken);
             return run.DetectRevertedWrites(writes) is { } wait
@@ -43,28 +45,6 @@ internal sealed class ApplyObjectsStep(
         return objects?[true].Any() == true
             ? new ClusterStepResult.Wait(StartOrder.WaitReason(run.Cluster, snapshot.Nodes)!)
             : new ClusterStepResult.Continue(snapshot);
-    }
-
-    /// <summary>
-    /// Issues the certificates of the new spec before it is stored. A spec that admission denies gets none, because the
-    /// nodes would have to load them.
-    /// </summary>
-    /// <returns>What the certificates wait for, or null.</returns>
-    private async Task<string?> PrepareCertificatesAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        List<Effect> writes,
-        CancellationToken cancellationToken
-    )
-    {
-        if (ClusterCertificates.TlsNodes(run.Cluster).IsEmpty)
-            return null;
-        var update = writes
-            .OfType<Effect.ApplyObject>()
-            .FirstOrDefault(write => write.Exists && write.Desired.Key == run.Desired.Manifest.Key);
-        if (update is not null)
-            await writer.CheckAdmissionAsync(update, cancellationToken);
-        return (await certificates.ReconcileAsync(run.Cluster, snapshot.Observed, cancellationToken))?.Plan.WaitingFor;
     }
 
     /// <summary>

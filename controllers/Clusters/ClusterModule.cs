@@ -31,6 +31,7 @@ internal static class ClusterModule
             .AddSingleton<ClusterSteps>()
             .AddSingleton<DowngradeGuard>()
             .AddSingleton<SettingValidationStep>()
+            .AddSingleton<AdmissionCheckStep>()
             .AddSingleton<ScalingAnnotationStep>()
             .AddSingleton<ApplyObjectsStep>()
             .AddSingleton<QuorumMembershipStep>()

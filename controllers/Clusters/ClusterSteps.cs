@@ -11,6 +11,7 @@ namespace GitOpsKafka.Controllers.Clusters;
 internal sealed class ClusterSteps(
     DowngradeGuard downgradeGuard,
     SettingValidationStep validateSettings,
+    AdmissionCheckStep checkAdmission,
     ScalingAnnotationStep recordScaling,
     ApplyObjectsStep applyObjects,
     QuorumMembershipStep changeVoters,
@@ -30,6 +31,7 @@ internal sealed class ClusterSteps(
         // The checks come before any write, so that a rejected change leaves objects that nodes can start with.
         downgradeGuard,
         validateSettings,
+        checkAdmission,
         // The previous broker count cannot be derived after the StatefulSet has been updated.
         recordScaling,
         // Every later step works toward the written objects. A write restarts no pod.

@@ -69,18 +69,19 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes)
         }
     }
 
-    /// <summary>Tries the write as a dry run, before other writes that only make sense if it is allowed.</summary>
-    /// <inheritdoc cref="ApplyAsync" path="/exception"/>
-    public async Task CheckAdmissionAsync(Effect.ApplyObject effect, CancellationToken cancellationToken)
+    /// <summary>Returns whether admission allows the write of a GitOpsKafka resource as a dry run.</summary>
+    /// <exception cref="KubernetesApiException">The request failed for another reason.</exception>
+    public async Task<bool> IsAdmittedAsync(Effect.ApplyObject effect, CancellationToken cancellationToken)
     {
         try
         {
             var options = new ApplyOptions(effect.FieldManager, DryRun: true) { Live = effect.Live };
             await kubernetes.ApplyAsync(effect.Desired, options, cancellationToken);
+            return true;
         }
         catch (KubernetesApiException rejection) when (IsDenial(rejection, effect))
         {
-            throw new AdmissionDeniedException(rejection);
+            return false;
         }
     }
 

@@ -1,0 +1,35 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Controllers.Clusters;
+
+/// <summary>
+/// Stops an update that admission denies, if other writes would precede that of the resource. Those are the record of a
+/// scaling operation and the certificates, and they would outlast a revert.
+/// </summary>
+internal sealed class AdmissionCheckStep(ObjectWriter writer) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        var update = snapshot
+            .Change?.Effects.OfType<Effect.ApplyObject>()
+            .FirstOrDefault(write => write.Exists && write.Desired.Key == run.Desired.Manifest.Key);
+        if (update is null || !WritesEarlier(run, snapshot) || await writer.IsAdmittedAsync(update, cancellationToken))
+            return new ClusterStepResult.Continue(snapshot);
+
+        // The webhook does not record a dry run in the audit log, so the denial must come from the write itself.
+        await writer.ApplyAsync(update, cancellationToken);
+        run.RecordOnce(update);
+        return new ClusterStepResult.Replan();
+    }
+
+    private static bool WritesEarlier(ClusterRun run, ClusterSnapshot snapshot) =>
+        snapshot.FindEffect<ClusterEffect.MovePartitions>() is { Scaling.IsRecorded: false }
+        || !ClusterCertificates.TlsNodes(run.Cluster).IsEmpty;
+}
