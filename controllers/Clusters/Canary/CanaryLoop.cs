@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Clusters.Canary;
@@ -15,6 +16,7 @@ namespace GitOpsKafka.Controllers.Clusters.Canary;
 /// </summary>
 internal sealed class CanaryLoop(
     WatchCaches caches,
+    IKubernetesApi kubernetes,
     WorkerAssignment assignment,
     CanaryProber prober,
     CanaryTopicReconciler topics,
@@ -23,6 +25,8 @@ internal sealed class CanaryLoop(
 ) : ILoop
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    private static readonly TimeSpan ConfirmationInterval = TimeSpan.FromSeconds(5);
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -69,15 +73,25 @@ internal sealed class CanaryLoop(
         var tasks = new ConcurrentTasks(cancellationToken);
         if (settings is null)
         {
-            Supervise(token => topics.RemoveAsync(cluster, FindTarget, token));
+            Supervise(token => topics.RemoveAsync(cluster, FindTarget, ConfirmAsync, token));
         }
         else
         {
-            Supervise(token => topics.MaintainAsync(cluster, FindTarget, token));
+            Supervise(MaintainTopicAsync);
             Supervise(token => prober.RunAsync(cluster, settings, FindTarget, token));
         }
 
         return tasks;
+
+        Task<bool> ConfirmAsync(CancellationToken token) =>
+            IsConfirmedAsync(live, isEnabled: settings is not null, token);
+
+        async Task MaintainTopicAsync(CancellationToken token)
+        {
+            while (!await ConfirmAsync(token))
+                await Task.Delay(ConfirmationInterval, time, token);
+            await topics.MaintainAsync(cluster, FindTarget, token);
+        }
 
         void Supervise(Func<CancellationToken, Task> loop) =>
             tasks.Start(token => supervisor.RunAsync(nameof(CanaryLoop), loop, token));
@@ -88,6 +102,22 @@ internal sealed class CanaryLoop(
             return observed.Find(live.Key) is { IsTerminating: false } current && current.Uid == live.Uid
                 ? MonitoredClusters.TryRead(current)?.ToCanaryTarget(current, observed)
                 : null;
+        }
+    }
+
+    /// <summary>Reads the cluster from the API server, so that an outdated cache creates or deletes no topic.</summary>
+    private async Task<bool> IsConfirmedAsync(KubeObject cached, bool isEnabled, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await kubernetes.GetAsync(cached.Key, cancellationToken) is { } live
+                && MonitoredClusters.TryRead(live) is { } cluster
+                && (cluster.Canary() is not null) == isEnabled;
+        }
+        catch (KubernetesApiException)
+        {
+            // The watch caches log an outage of the API server, and the caller tries again.
+            return false;
         }
     }
 

@@ -58,10 +58,12 @@ internal sealed class CanaryTopicReconciler(
     }
 
     /// <summary>Deletes the topic whenever it exists, until it is canceled.</summary>
-    /// <inheritdoc cref="MaintainAsync"/>
+    /// <param name="findTarget">Returns the current state of the cluster, or null if it is being deleted.</param>
+    /// <param name="confirm">Returns whether the canary is certainly disabled. It precedes each deletion.</param>
     public async Task RemoveAsync(
         ResourceKey cluster,
         Func<CanaryTarget?> findTarget,
+        Func<CancellationToken, Task<bool>> confirm,
         CancellationToken cancellationToken
     )
     {
@@ -69,7 +71,7 @@ internal sealed class CanaryTopicReconciler(
         {
             var isRemoved =
                 findTarget() is { HasReadyBroker: true, IsSuspended: false, IsExternal: false }
-                && await TryRemoveAsync(cluster, cancellationToken);
+                && await TryRemoveAsync(cluster, confirm, cancellationToken);
             await Task.Delay(isRemoved ? RemovalInterval : RemovalRetryDelay, time, cancellationToken);
         }
     }
@@ -154,13 +156,19 @@ internal sealed class CanaryTopicReconciler(
         }
     }
 
-    private async Task<bool> TryRemoveAsync(ResourceKey cluster, CancellationToken cancellationToken)
+    private async Task<bool> TryRemoveAsync(
+        ResourceKey cluster,
+        Func<CancellationToken, Task<bool>> confirm,
+        CancellationToken cancellationToken
+    )
     {
         var exists = false;
         try
         {
             var admin = kafka.For(cluster);
             exists = await FindTopicAsync(admin, cancellationToken) is not null;
+            if (exists && !await confirm(cancellationToken))
+                return false;
             if (exists && await admin.DeleteTopicAsync(CanaryTopic.Name, cancellationToken))
                 logger.CanaryTopicChanged(cluster, "deleted it, because the canary is disabled");
             return true;

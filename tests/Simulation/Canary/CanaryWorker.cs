@@ -35,6 +35,7 @@ internal sealed class CanaryWorker(SimulationEnvironment environment, string nam
             .AddSingleton<TimeProvider>(environment.Clock)
             .AddSingleton<ILoggerFactory>(logs)
             .AddSingleton(typeof(ILogger<>), typeof(Logger<>))
+            .AddSingleton<IKubernetesApi>(environment.Kubernetes)
             .AddSingleton<IKafkaAdminProvider>(environment.Kafka)
             .AddSingleton<ICanaryClientFactory>(environment.Kafka)
             .AddSingleton<IProbeSink>(this)
