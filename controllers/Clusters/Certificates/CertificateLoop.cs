@@ -93,7 +93,11 @@ internal sealed class CertificateLoop(
     {
         var nodes = ClusterCertificates.TlsNodes(cluster);
         var presented = await servedReader.ProbeAsync(nodes, cancellationToken);
-        if (await reconciler.ReconcileAsync(cluster, observed, presented, cancellationToken) is not { } result)
+        var generation = cluster.Metadata.Generation;
+        if (
+            await reconciler.ReconcileAsync(cluster, generation, observed, presented, cancellationToken)
+            is not { } result
+        )
             return false;
         await reporter.ReportAsync(cluster.Key, result, cancellationToken);
         // Every worker needs the certificates for its metrics, and writes to their Secrets have preconditions. Reloads

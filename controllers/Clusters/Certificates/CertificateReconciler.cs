@@ -51,15 +51,24 @@ internal sealed class CertificateReconciler(
         KafkaCluster cluster,
         ObservedState observed,
         CancellationToken cancellationToken
-    ) => ReconcileAsync(cluster, observed, ImmutableDictionary<string, string>.Empty, cancellationToken);
+    ) =>
+        ReconcileAsync(
+            cluster,
+            generation: null,
+            observed,
+            ImmutableDictionary<string, string>.Empty,
+            cancellationToken
+        );
 
+    /// <param name="generation">The generation of a cached spec, which must still be that of the cluster.</param>
     /// <param name="observed">Contains the Services and pods.</param>
     /// <param name="served">See <see cref="CertificateState.ServedThumbprints"/>.</param>
     /// <returns>
-    /// The resulting state; null if the cluster does not exist yet, cannot be parsed or does not use TLS.
+    /// The resulting state; null if the cluster does not exist yet, has changed, cannot be parsed or does not use TLS.
     /// </returns>
     public async Task<CertificateReconcileResult?> ReconcileAsync(
         KafkaCluster cluster,
+        long? generation,
         ObservedState observed,
         ImmutableDictionary<string, string> served,
         CancellationToken cancellationToken
@@ -70,6 +79,8 @@ internal sealed class CertificateReconciler(
             || await FindAsync(cluster, cancellationToken) is not { IsTerminating: false } live
             || ResourceJson.TryRead<KafkaCluster>(live.Json) is not { } liveCluster
         )
+            return null;
+        if (generation is not null && generation != live.Generation)
             return null;
         // A rotation annotation may exist only on the live resource, and must not be treated as withdrawn.
         var annotatedCluster = cluster with { Metadata = liveCluster.Metadata };

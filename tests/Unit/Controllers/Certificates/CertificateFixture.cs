@@ -120,7 +120,13 @@ internal sealed class CertificateFixture : IKafkaAdminProvider, ITlsProbe, IEven
     public async Task<CertificateReconcileResult?> ReconcileAsync(ServiceProvider worker) =>
         await worker
             .GetRequiredService<CertificateReconciler>()
-            .ReconcileAsync(Cluster(), await ObserveAsync(), ImmutableDictionary<string, string>.Empty, default);
+            .ReconcileAsync(
+                Cluster(),
+                generation: null,
+                await ObserveAsync(),
+                ImmutableDictionary<string, string>.Empty,
+                default
+            );
 
     /// <summary>Makes every broker serve the certificate that its Secret currently contains.</summary>
     public async Task LoadCertificatesAsync()
