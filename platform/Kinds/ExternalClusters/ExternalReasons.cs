@@ -13,6 +13,7 @@ public static class ExternalReasons
     public const string WaitingForKafka = nameof(WaitingForKafka);
     public const string ObserveOnly = nameof(ObserveOnly);
     public const string Observed = nameof(Observed);
+    public const string ObservedFailure = nameof(ObservedFailure);
     public const string TopicNotFound = nameof(TopicNotFound);
 
     public const string PermissionDenied = nameof(PermissionDenied);

@@ -42,7 +42,12 @@ public abstract class ExternalServiceKind<TService>(string plural) : KindDefinit
         ];
 
     internal override ImmutableArray<string> ReadOnlyReasons { get; } =
-    [ExternalReasons.Observed, ServiceReasons.SchemaNotRegistered, ServiceReasons.ConnectorNotFound];
+    [
+        ExternalReasons.Observed,
+        ExternalReasons.ObservedFailure,
+        ServiceReasons.SchemaNotRegistered,
+        ServiceReasons.ConnectorNotFound,
+    ];
 
     internal override bool IsReadOnly(Resource resource) =>
         resource is ExternalService service && service.Common.Mode == ManagementMode.Observe;

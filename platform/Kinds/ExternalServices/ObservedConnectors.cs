@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalServices;
@@ -37,11 +38,16 @@ public static class ObservedConnectors
         var isAffected = status.Conditions.FirstOrDefault(condition => condition.Type == "Ready")?.Reason switch
         {
             ExternalReasons.Observed => view.Failure is not null,
-            ConnectorStatus.ConnectorFailed => status.State is null,
+            ExternalReasons.ObservedFailure => view.Failure is null,
             _ => false,
         };
         return isAffected ? ConnectorStatus.Of(live, HealthOf(connector, view), now) : null;
     }
+
+    internal static bool ReportsFailure(KubeObject? live) =>
+        live is not null
+        && ReconcileProgress.FindTrueCondition(live, "Stalled") is { } stalled
+        && stalled.GetProperty("reason").ValueEquals(ExternalReasons.ObservedFailure);
 
     private static Health HealthOf(KafkaConnector connector, ConnectorView? view)
     {
@@ -53,10 +59,11 @@ public static class ObservedConnectors
             );
         }
 
-        return PreservedConfig.HideInErrors(connector, view).Failure is { } failure
+        // The error is left out, because it may quote a secret in a value that the manifest does not declare.
+        return view.Failure is not null
             ? new Health.Stalled(
-                ConnectorStatus.ConnectorFailed,
-                $"{failure}; restart it in Kafka Connect, because the mode of {connector.ConnectKey} is Observe"
+                ExternalReasons.ObservedFailure,
+                $"connector {connector.ConnectorName} or one of its tasks has failed; see its status in Kafka Connect"
             )
             : new Health.Ready(
                 ExternalReasons.Observed,

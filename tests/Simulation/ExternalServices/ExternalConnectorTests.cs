@@ -190,13 +190,15 @@ public sealed class ExternalConnectorTests : ServiceScenario
         Platform.Run(async () =>
         {
             await WriteDirectlyAsync("manual");
-            await CommitAsync(Service(Legacy, "mode: Observe"), Connector(Export, Preserved));
+            await CommitAsync(Service(Legacy, "mode: Observe"), Connector(Export));
             await AssertReasonAsync(Export, "Ready", "Observed");
+            var requests = EventsOf<PlatformEvent.ChangeRequested>(Export).Count();
 
             Connect.FailTask(Export.Name, $"the login with {Password} was denied");
             await Platform.WaitAsync(minutes: 1);
-            await AssertReasonAsync(Export, "Stalled", "ConnectorFailed");
+            await AssertReasonAsync(Export, "Stalled", "ObservedFailure");
             Assert.DoesNotContain(Password, $"{(await Platform.FindAsync(Export))!.At("status")}");
+            Assert.Equal(requests, EventsOf<PlatformEvent.ChangeRequested>(Export).Count());
 
             await WriteDirectlyAsync("repaired");
             await Platform.WaitAsync(minutes: 1);

@@ -16,6 +16,11 @@ internal static class ServiceReasonRows
             "Create the connector, or set `spec.mode` to `Manage`.",
         ],
         [
+            "ObservedFailure",
+            "A connector has failed while it differs from its manifest, and the mode is `Observe`.",
+            "Read the error in Kafka Connect, and restart the connector there.",
+        ],
+        [
             "PreservedConfigMasked",
             "Kafka Connect returns a mask instead of a value that `spec.preservedConfig` must keep.",
             "Make the change in Kafka Connect, or move the keys to `spec.config` as config provider references.",

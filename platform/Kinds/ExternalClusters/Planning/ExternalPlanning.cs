@@ -113,7 +113,9 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalSe
     }
 
     private bool IsOnlyObserved =>
-        (UnconfirmedStatus.LastKnownReason(difference.Live) ?? ReasonOf("Ready")) == ExternalReasons.Observed;
+        (UnconfirmedStatus.LastKnownReason(difference.Live) ?? ReasonOf("Ready"))
+            is ExternalReasons.Observed
+                or ExternalReasons.ObservedFailure;
 
     /// <summary>
     /// Until a worker has handled the resource in the mode Manage, its manifest may never have been written to the

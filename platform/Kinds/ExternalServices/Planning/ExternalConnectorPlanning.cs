@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -56,7 +57,10 @@ internal static class ExternalConnectorPlanning
         var deltas = ConnectorPlanning
             .PlanEffects(difference, connector, view, restartRequest: null)
             .SelectMany(effect => ConnectorPlanning.DeltasOf(effect, connector, view));
-        return new Comparison([], [.. deltas]) { AccurateStall = ConnectorStatus.ConnectorFailed };
+        var failed = ObservedConnectors.ReportsFailure(difference.Live)
+            ? ExternalReasons.ObservedFailure
+            : ConnectorStatus.ConnectorFailed;
+        return new Comparison([], [.. deltas]) { AccurateStall = failed };
     }
 
     private static Comparison Compare(
