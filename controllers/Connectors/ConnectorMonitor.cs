@@ -145,9 +145,13 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
         var next = isRestarted
             ? ConnectorStatus.Restarted(live, view, restarts, time.GetUtcNow())
             : ConnectorStatus.FromView(live, view, restarts, willRestart, time.GetUtcNow());
-        // A failed write is repeated in the next pass.
-        if (!ApplyRejection.WouldBeHiddenBy(next, live))
+        if (ApplyRejection.WouldBeHiddenBy(next, live))
+            return;
+        // The next pass repeats a write that fails or is outdated, but it could not count the restart.
+        if (isRestarted)
             await _writer.TryWriteAsync(live, next, cancellationToken);
+        else
+            await _writer.TryWriteIfUnchangedAsync(live, next, cancellationToken);
     }
 
     /// <returns>
