@@ -26,6 +26,9 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
     /// <summary>Whether a process misses events for longer than a server waits for its dependents.</summary>
     public bool HasOutdatedView { get; init; }
 
+    /// <summary>Whether a broker may still report removed ACLs, so that they are added in two requests.</summary>
+    public bool HasOldMetadata { get; init; }
+
     /// <summary>Whether the next commit interrupts the operation.</summary>
     private bool IsInterrupted => References.Length > 1;
 
@@ -72,7 +75,8 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
             var expected = References.Select(reference => reference.Counts.GetValueOrDefault(lifecycle)).ToList();
             var count = outcome.Counts.GetValueOrDefault(lifecycle);
             var sort = ObjectName.Parse(lifecycle.Name).Sort;
-            var limit = expected.Max() * (sort == "Pod" ? RestartFactor : 1);
+            var isSplit = HasOldMetadata && lifecycle.Verb == "add-acls";
+            var limit = expected.Max() * (sort == "Pod" ? RestartFactor : 1) * (isSplit ? 2 : 1);
             var fewest = IsOptional(lifecycle) ? 0 : expected.Min();
             if (count >= fewest && count <= limit)
                 continue;

@@ -1,4 +1,5 @@
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 
@@ -98,5 +99,6 @@ internal static class FaultPoints
 
     private static bool IsWatched(ProcessWrite write) =>
         write.Channel == WriteChannel.Kubernetes
+        && !(write.IsDeletion && ReportingWrites.IsReport($"kubernetes/{write.Target}"))
         && Adapters.Kubernetes.WatchScope.All(null).Any(scope => scope.Type.Kind == write.TargetKind);
 }

@@ -101,6 +101,7 @@ internal sealed class WorkloadSweep
         ) with
         {
             HasOutdatedView = fault is Fault.HiddenEvents,
+            HasOldMetadata = fault is Fault.KafkaLagsAtNextCommit,
         };
         return fault.NextCommit == NextCommit.DuringFault
             ? expectation.Or(ReferenceOf(reference with { HasStep = false }).Outcome)
