@@ -32,14 +32,16 @@ internal static class Facts
     public static IEnumerable<string> Of(IReadOnlyList<PlatformEvent> events, IEnumerable<PlatformEvent> earlier)
     {
         var blocked = earlier.OfType<PlatformEvent.ChangeBlocked>().Select(block => block.ChangeId).ToHashSet();
-        var failed = earlier.OfType<PlatformEvent.ChangeFailed>().Select(failure => failure.ChangeId).ToHashSet();
+        var failed = earlier
+            .OfType<PlatformEvent.ChangeFailed>()
+            .ToLookup(failure => failure.ChangeId, failure => failure.Reason);
         var news = events
             .Where(data =>
                 data switch
                 {
                     PlatformEvent.ChangeBlocked block => !blocked.Contains(block.ChangeId),
                     PlatformEvent.ChangeRequested request => !failed.Contains(request.ChangeId),
-                    PlatformEvent.ChangeFailed failure => !failed.Contains(failure.ChangeId),
+                    PlatformEvent.ChangeFailed failure => !failed[failure.ChangeId].Contains(failure.Reason),
                     _ => true,
                 }
             )
