@@ -112,6 +112,13 @@ internal sealed class ChaosRun
                     .Faults.Where(injected => injected.Fault.Kind == FaultKind.EtcdRestore)
                     .Select(injected => injected.From),
             ],
+            FullDisks =
+            [
+                .. from injected in _driver.Faults
+                where injected.Fault.Kind == FaultKind.FullBrokerDisk
+                from pod in injected.Fault.Impact.Pods
+                select (pod, injected.Injected, injected.Until),
+            ],
         };
         _timeline.Add(
             "result",

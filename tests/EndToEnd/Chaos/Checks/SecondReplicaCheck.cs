@@ -28,6 +28,9 @@ internal sealed class SecondReplicaCheck(
     /// <summary>When etcd began to be restored. Kubernetes then reports an earlier state of the pods.</summary>
     public IReadOnlyList<DateTimeOffset> EtcdRestores { get; init; } = [];
 
+    /// <summary>When a broker could not run because its disk was full. Kafka needs seconds to notice that.</summary>
+    public IReadOnlyList<(string Pod, DateTimeOffset From, DateTimeOffset Until)> FullDisks { get; init; } = [];
+
     /// <summary>Counts the deletions before or after which Kafka did not respond.</summary>
     public int CountWithoutKafkaSamples() =>
         deletions.Count(deletion =>
@@ -66,7 +69,8 @@ internal sealed class SecondReplicaCheck(
             yield break;
         }
 
-        if (WasMachineDown(node, time))
+        var hadFullDisk = FullDisks.Any(disk => disk.Pod == deletion.Pod && disk.From <= time && time <= disk.Until);
+        if (WasMachineDown(node, time) || (hadFullDisk && !wasReady))
             yield break;
         foreach (var partition in LastBefore(observations.Partitions.All, time) ?? [])
         {

@@ -47,6 +47,17 @@ public sealed class SecondReplicaCheckTests
         Assert.Empty(new SecondReplicaCheck(Observe(node: 0, 10, 40), [Broker], []).FindViolations());
 
     [Fact]
+    public void Broker_that_a_full_disk_has_stopped_may_be_deleted_before_Kafka_notices_it()
+    {
+        var observations = Observe(node: 1, 10, 40, seconds: 28);
+        observations.Pods.Add(At(28), [new(Broker.Pod, "node0", IsReady: false, "apache/kafka")]);
+        var check = new SecondReplicaCheck(observations, [Broker], []) { FullDisks = [(Broker.Pod, At(27), At(60))] };
+
+        Assert.NotEmpty(new SecondReplicaCheck(observations, [Broker], []).FindViolations());
+        Assert.Empty(check.FindViolations());
+    }
+
+    [Fact]
     public void Second_voter_is_reported()
     {
         PodDeletion controller = new("orders-controllers-0", At(30));
