@@ -74,7 +74,9 @@ public abstract class UnmanagedResourceTests(LivePlatform platform, ITestOutputH
             $"the change of {name}",
             TimeSpan.FromSeconds(60)
         );
-        Assert.Equal([delta], request.Deltas.Select(change => change.ToString()));
+        // The request also lists the values in Kafka, if the reconciler has polled it since the topic was created.
+        var edits = request.Deltas.Where(change => !change.Path.StartsWith("kafka.", StringComparison.Ordinal));
+        Assert.Equal([delta], edits.Select(change => change.ToString()));
         await WaitForAppliedAsync(eventsBefore, request.ChangeId);
         await WaitForReadyAsync(kind, name);
         Output.WriteLine($"{kind} by {string.Join(", ", request.Cause.Managers)}: {delta}");
