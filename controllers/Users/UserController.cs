@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Users.Rotations;
@@ -5,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -53,10 +55,13 @@ internal sealed class UserController(
         if (user.ClusterKey.IsExternalCluster())
             return await external.ObserveAsync(run, cancellationToken);
 
-        var views = await kafka.For(user.ClusterKey).DescribeUsersAsync(user.UserName, cancellationToken);
+        var admin = kafka.For(user.ClusterKey);
+        var views = await admin.DescribeUsersAsync(user.UserName, cancellationToken);
         var names = RotationNames.Managed(user, CredentialsStatus.Read(run.Resource.Live));
         foreach (var name in names.Remove(user.UserName))
-            views = views.SetItems(await kafka.For(user.ClusterKey).DescribeUsersAsync(name, cancellationToken));
+            views = views.SetItems(await admin.DescribeUsersAsync(name, cancellationToken));
+        if (run.Request.Deltas.Any(delta => delta is { Path: UserView.IterationsPath, Before: null }))
+            views = await RemoveLostPasswordsAsync(admin, views, cancellationToken);
         return run.Resource.ToObservedState().WithView(user.ClusterKey, views);
     }
 
@@ -107,5 +112,26 @@ internal sealed class UserController(
         if (credential is not null)
             reconciled.Record(live, access, credential);
         return run.Complete(observed);
+    }
+
+    /// <summary>
+    /// Returns the users without the passwords that a broker lacks. A restarted broker can lose them, and the broker
+    /// that described the users is usually another one.
+    /// </summary>
+    private static async Task<ImmutableSortedDictionary<string, UserView>> RemoveLostPasswordsAsync(
+        IKafkaAdmin admin,
+        ImmutableSortedDictionary<string, UserView> views,
+        CancellationToken cancellationToken
+    )
+    {
+        var confirmed = views;
+        foreach (var (name, view) in views.Where(user => user.Value.Iterations is not null))
+        {
+            var brokers = await admin.DescribeUserPerBrokerAsync(name, cancellationToken);
+            if (brokers.Values.Any(broker => !broker.HasPassword))
+                confirmed = confirmed.SetItem(name, view with { Iterations = null });
+        }
+
+        return confirmed;
     }
 }

@@ -8,6 +8,9 @@ namespace GitOpsKafka.Platform.Observation;
 /// <param name="Quotas">The quotas of the user that apply to all client ids.</param>
 public sealed record UserView(int? Iterations, ImmutableHashSet<AclBinding> Acls, QuotaLimits Quotas)
 {
+    /// <summary>The path under which drift of <see cref="Iterations"/> is reported.</summary>
+    public const string IterationsPath = "kafka.scram.iterations";
+
     /// <summary>A user without a password, ACLs or quotas.</summary>
     public static UserView None { get; } = new(null, [], QuotaLimits.None);
 

@@ -18,5 +18,11 @@ public interface IServerConfigEffect;
 /// </summary>
 public interface IUnreportedFailureEffect;
 
+/// <summary>
+/// An effect that repairs drift which locks clients out. If the same drift occurs again, the reconciler requests the
+/// effect without its usual pause.
+/// </summary>
+public interface IUrgentRepairEffect;
+
 /// <summary>An effect that states that a deletion leaves the object in its server, so that no data is lost.</summary>
 public interface IRetainEffect;

@@ -20,6 +20,9 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
     /// <summary>The time that a waiting worker gets to finish a change after its dependency has recovered.</summary>
     private static readonly TimeSpan WorkerGrace = TimeSpan.FromSeconds(5);
 
+    /// <summary>The minimum time between two requests of an <see cref="IUrgentRepairEffect"/>.</summary>
+    private static readonly TimeSpan UrgentRepairPause = TimeSpan.FromSeconds(15);
+
     /// <summary>The time after a request within which its worker has succeeded or given up.</summary>
     public static TimeSpan WorkerDeadline => WorkerTimeout + WorkerGrace;
 
@@ -124,6 +127,8 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
             return true;
         if (change.Blocked is not null)
             return change.IsBlockUnreported && time.GetElapsedTime(requestedAt) >= repeatAfter;
+        if (IsUrgentRepair(change) && time.GetElapsedTime(requestedAt) >= UrgentRepairPause)
+            return true;
         return time.GetElapsedTime(requestedAt) >= repeatAfter || MayNowSucceed(change, requestedAt);
     }
 
@@ -157,6 +162,11 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
             && recoveredAt > requestedAt
             && time.GetElapsedTime(recoveredAt) >= WorkerGrace;
     }
+
+    /// <summary>Each broker of a rolling restart can lose the same password, and that drift keeps its ID.</summary>
+    private static bool IsUrgentRepair(Change change) =>
+        change is { Cause: Cause.FromDrift, Failure: null, IsInProgress: false }
+        && change.Effects.Any(effect => effect is IUrgentRepairEffect);
 
     private static string IdOf(ReportedBlock ended) => $"{ended.Key} {ended.Since:O}";
 }

@@ -85,6 +85,13 @@ public sealed class SimulatedKafkaCluster
     /// <summary>Returns whether a client can authenticate with this user name and password.</summary>
     public bool Accepts(string user, string password) => Read(() => Users.Accepts(user, password));
 
+    /// <summary>Makes the broker with the highest ID lose its SCRAM passwords, as a restart can.</summary>
+    public void LosePasswords()
+    {
+        lock (_lock)
+            Users.LosePasswords();
+    }
+
     /// <summary>Simulates producers that write to a topic at a constant rate, whenever that topic exists.</summary>
     /// <param name="recordsPerSecond">The rate of the least busy partition.</param>
     /// <param name="since">When the producers started, which may be before the topic was created.</param>

@@ -16,21 +16,31 @@ internal sealed class SimulatedUsers(SimulatedQuotas quotas)
         string,
         ImmutableHashSet<AclBinding>
     >(StringComparer.Ordinal);
+    private ImmutableHashSet<string> _lostPasswords = [];
 
     /// <summary>Whether the brokers enforce ACLs. Without an authorizer, they reject requests to create ACLs.</summary>
     public bool HasAuthorizer { get; set; }
 
-    /// <param name="name">The user name; null for all users.</param>
+    /// <param name="name">The user name; null for all users, without the passwords that one broker has lost.</param>
     public ImmutableSortedDictionary<string, UserView> View(string? name) =>
         _passwords
             .Keys.Concat(_acls.Keys)
             .Concat(quotas.Users)
             .Distinct(StringComparer.Ordinal)
             .Where(user => name is null || user == name)
-            .ToImmutableSortedDictionary(user => user, ViewOf, StringComparer.Ordinal);
+            .ToImmutableSortedDictionary(
+                user => user,
+                user => name is null && IsLost(user) ? ViewOf(user) with { Iterations = null } : ViewOf(user),
+                StringComparer.Ordinal
+            );
 
     public bool Accepts(string user, string password) =>
-        _passwords.TryGetValue(user, out var credential) && credential.Text == password;
+        _passwords.TryGetValue(user, out var credential) && credential.Text == password && !IsLost(user);
+
+    /// <summary>Makes one broker lose every password until that password is set again.</summary>
+    public void LosePasswords() => _lostPasswords = [.. _passwords.Keys];
+
+    public bool IsLost(string user) => _lostPasswords.Contains(user);
 
     public string? PasswordOf(string user) => _passwords.TryGetValue(user, out var credential) ? credential.Text : null;
 
@@ -39,6 +49,7 @@ internal sealed class SimulatedUsers(SimulatedQuotas quotas)
         if (iterations is < 4096 or > 16_384)
             throw TopicRules.Rejection("Too few or too many iterations");
         _passwords = _passwords.SetItem(user, (password.Reveal(), iterations));
+        _lostPasswords = _lostPasswords.Remove(user);
         return true;
     }
 

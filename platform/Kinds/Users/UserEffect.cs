@@ -25,7 +25,7 @@ public abstract record UserEffect : Effect
     /// Ensures that the generated Secret of a user contains a password or a certificate. A new credential is issued
     /// only if there is none or a rotation was requested.
     /// </summary>
-    public sealed record GiveCredential(string User, ListenerAuthenticationType Type) : UserEffect
+    public sealed record GiveCredential(string User, ListenerAuthenticationType Type) : UserEffect, IUrgentRepairEffect
     {
         public override string Describe() =>
             $"issue a {(Type == ListenerAuthenticationType.Mtls ? "certificate" : "password")} for user {User}";

@@ -188,7 +188,7 @@ internal static class UserPlanning
                 ToJson("recreated because it was deleted")
             ),
             UserEffect.GiveCredential or UserEffect.TakePassword => new FieldDelta(
-                "kafka.scram.iterations",
+                UserView.IterationsPath,
                 ToJson(view.Iterations),
                 effect is UserEffect.TakePassword
                     ? null

@@ -191,7 +191,7 @@ internal static class ExternalUserPlanning
         return effect switch
         {
             UserEffect.GiveCredential or UserEffect.TakePassword when iterations != view.Iterations => new FieldDelta(
-                "kafka.scram.iterations",
+                UserView.IterationsPath,
                 ToJson(view.Iterations),
                 ToJson(iterations)
             ),
