@@ -14,6 +14,9 @@ namespace GitOpsKafka.Tests.EndToEnd.Chaos;
 /// </summary>
 internal sealed class ChaosRun
 {
+    /// <summary>No fault takes down two replicas, so only a missing or late repair stalls a client this long.</summary>
+    private static readonly TimeSpan StallLimit = TimeSpan.FromSeconds(90);
+
     private readonly EmptyCluster _cluster;
     private readonly ChaosSchedule _schedule;
     private readonly string _folder;
@@ -90,6 +93,8 @@ internal sealed class ChaosRun
         await load.WaitForNewProducerAsync();
         violations.AddRange(await load.StopAndVerifyAsync());
         Summarize(load.Ledger);
+        if (load.Ledger.LongestStall > StallLimit)
+            violations.Add($"the client could not commit for {Timeline.Format(load.Ledger.LongestStall)}");
         violations.AddRange(FindMissedRotations(credentials, kubernetes.Credentials));
         var auditLog = new AuditLogCheck(_cluster, _driver.Faults, Path.Combine(_folder, "audit.jsonl"), _timeline);
         violations.AddRange(await auditLog.FindViolationsAsync(deletions));
