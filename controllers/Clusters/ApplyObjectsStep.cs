@@ -32,8 +32,8 @@ internal sealed class ApplyObjectsStep(
         if (objects?[false].ToList() is { Count: > 0 } writes)
         {
             if (
-                await certificates.ReconcileAsync(run.Cluster, snapshot.Observed, cancellationToken) is
-                { Plan.WaitingFor: { } waitingFor }
+                await certificates.PrepareChangeAsync(run.Cluster, snapshot.Observed, cancellationToken) is
+                { } waitingFor
             )
                 return new ClusterStepResult.Wait(waitingFor);
             await WriteAsync(run, snapshot.Observed.Find(run.Desired.Manifest.Key), writes, cancellationToken);

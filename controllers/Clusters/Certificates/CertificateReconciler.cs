@@ -43,6 +43,8 @@ internal sealed class CertificateReconciler(
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
+    private static readonly ImmutableDictionary<string, string> NothingServed = [];
+
     /// <summary>
     /// Performs the steps that do not depend on the certificates that the nodes serve. Does nothing if the cluster does
     /// not exist yet or does not use TLS.
@@ -51,14 +53,33 @@ internal sealed class CertificateReconciler(
         KafkaCluster cluster,
         ObservedState observed,
         CancellationToken cancellationToken
-    ) =>
-        ReconcileAsync(
-            cluster,
-            generation: null,
-            observed,
-            ImmutableDictionary<string, string>.Empty,
-            cancellationToken
-        );
+    ) => ReconcileAsync(cluster, generation: null, observed, NothingServed, cancellationToken);
+
+    /// <summary>
+    /// Issues the certificates for a spec that may not be stored yet. It writes nothing while a listener's Secret is
+    /// missing, because the nodes keep running with the stored spec, which needs its own names and keystores.
+    /// </summary>
+    /// <returns>What the user must provide first; null if nothing is missing.</returns>
+    public async Task<string?> PrepareChangeAsync(
+        KafkaCluster cluster,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await ReadLiveAsync(cluster, cancellationToken) is not var (live, annotatedCluster))
+            return null;
+        var desired = ClusterCertificates.Desired(annotatedCluster, observed, times)!;
+        if (desired.Nodes.Any(nodes => !nodes.Listeners.IsEmpty))
+        {
+            var secrets = await ReadSecretsAsync(desired, live.Uid, cancellationToken);
+            var state = CertificateState.Of(desired, secrets, NothingServed, time.GetUtcNow());
+            if (CertificatePlan.Next(desired, state, time.GetUtcNow()).WaitingFor is { } missing)
+                return missing;
+        }
+
+        var result = await RunStepsAsync(live, annotatedCluster, observed, NothingServed, cancellationToken);
+        return result.Plan.WaitingFor;
+    }
 
     /// <param name="generation">The generation of a cached spec, which must still be that of the cluster.</param>
     /// <param name="observed">Contains the Services and pods.</param>
@@ -74,19 +95,42 @@ internal sealed class CertificateReconciler(
         CancellationToken cancellationToken
     )
     {
+        if (await ReadLiveAsync(cluster, cancellationToken) is not var (live, annotatedCluster))
+            return null;
+        if (generation is not null && generation != live.Generation)
+            return null;
+        return await RunStepsAsync(live, annotatedCluster, observed, served, cancellationToken);
+    }
+
+    /// <returns>
+    /// The live resource, and the given spec with the live metadata. Null if there are no certificates to reconcile.
+    /// </returns>
+    private async Task<(KubeObject Live, KafkaCluster Cluster)?> ReadLiveAsync(
+        KafkaCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
         if (
             ClusterCertificates.TlsNodes(cluster).IsEmpty
             || await FindAsync(cluster, cancellationToken) is not { IsTerminating: false } live
             || ResourceJson.TryRead<KafkaCluster>(live.Json) is not { } liveCluster
         )
             return null;
-        if (generation is not null && generation != live.Generation)
-            return null;
         // A rotation annotation may exist only on the live resource, and must not be treated as withdrawn.
-        var annotatedCluster = cluster with { Metadata = liveCluster.Metadata };
-        var desired = ClusterCertificates.Desired(annotatedCluster, observed, times)!;
-        var writeBuilder = new CertificateSecretRenderer(annotatedCluster, live.Uid, desired);
-        var started = ClusterCertificates.StartTimes(annotatedCluster, observed);
+        return (live, cluster with { Metadata = liveCluster.Metadata });
+    }
+
+    private async Task<CertificateReconcileResult> RunStepsAsync(
+        KubeObject live,
+        KafkaCluster cluster,
+        ObservedState observed,
+        ImmutableDictionary<string, string> served,
+        CancellationToken cancellationToken
+    )
+    {
+        var desired = ClusterCertificates.Desired(cluster, observed, times)!;
+        var writeBuilder = new CertificateSecretRenderer(cluster, live.Uid, desired);
+        var started = ClusterCertificates.StartTimes(cluster, observed);
         var secrets = await ReadSecretsAsync(desired, live.Uid, cancellationToken);
         for (var steps = 0; ; steps++)
         {
