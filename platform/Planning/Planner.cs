@@ -119,6 +119,19 @@ public static class Planner
         string? changeId = null
     ) => PlanOne(ResourceDifference.Of(desired, commit, observed) with { ChangeId = changeId }, observed);
 
+    /// <summary>
+    /// Returns a change without effects for a resource that already has its manifest. Requesting it stops a worker
+    /// that is still trying to apply another manifest. Returns null if the resource has another manifest or source.
+    /// </summary>
+    public static Change? PlanConfirmation(DesiredResource desired, Commit commit, ObservedState observed)
+    {
+        var scaled = Autoscaling.AdoptLiveReplicas(desired, observed.Find(desired.Manifest.Key));
+        var difference = ResourceDifference.Of(scaled, commit, observed);
+        return difference is { Live.IsTerminating: false, MustApply: false }
+            ? difference.ToChange([], ExternalDifferences.None, blocked: null)
+            : null;
+    }
+
     /// <summary>Returns the deletion of a resource that is no longer desired, or null if it no longer exists.</summary>
     public static Change? PlanDelete(ResourceKey key, Commit commit, ObservedState observed) =>
         Pruning.PlanOne(key, commit, observed);

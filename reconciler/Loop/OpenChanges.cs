@@ -22,14 +22,22 @@ internal sealed class OpenChanges(TimeProvider time)
     private static readonly TimeSpan PropagationTime = TimeSpan.FromSeconds(5);
 
     private readonly Dictionary<ResourceKey, OpenChange> _changes = [];
+    private readonly List<Change> _withdrawals = [];
     private readonly CommitOrigins _origins = new();
     private ObservedState _observed = ObservedState.Unknown;
+
+    /// <summary>
+    /// The changes that stop a worker whose manifest Git has reverted before it was applied. The plan does not have
+    /// them, because the live resource matches Git.
+    /// </summary>
+    public IReadOnlyList<Change> Withdrawals => _withdrawals;
 
     /// <summary>Updates the changes from the plan of a pass. Call it before the other methods.</summary>
     public void Update(Plan plan, Revision revision, ObservedState observed)
     {
         _observed = observed;
         _origins.Update(revision, observed);
+        _withdrawals.Clear();
         if (_changes.Count == 0)
             return;
 
@@ -40,6 +48,13 @@ internal sealed class OpenChanges(TimeProvider time)
             if (planned.Contains(key))
                 continue;
             var isReverted = !open.IsUnmanaged && revision.Resources.GetValueOrDefault(key)?.Hash != open.DesiredHash;
+            if (isReverted && FindWithdrawal(open, revision.Resources.GetValueOrDefault(key), revision) is { } stop)
+            {
+                // The entry stays until the withdrawal is published, which replaces it.
+                _withdrawals.Add(stop);
+                continue;
+            }
+
             if (open.EndedAt is null && !ReportsRemainingWork(FindLive(key)))
             {
                 open.EndedAt = now;
@@ -139,6 +154,11 @@ internal sealed class OpenChanges(TimeProvider time)
         foreach (var attempt in attempts)
             _changes[attempt.Change.Key] = new OpenChange(attempt, FindLive(attempt.Change.Key), now);
     }
+
+    private Change? FindWithdrawal(OpenChange open, DesiredResource? desired, Revision revision) =>
+        desired is not null && open is { Blocked: null, DesiredHash: not null }
+            ? Planner.PlanConfirmation(desired, revision.Commit, _observed)
+            : null;
 
     private OpenChange? FindContinued(Change change) =>
         _changes.TryGetValue(change.Key, out var open) && open.IsContinuedBy(change, FindLive(change.Key))
