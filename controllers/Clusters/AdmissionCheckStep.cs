@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
@@ -9,7 +10,7 @@ namespace GitOpsKafka.Controllers.Clusters;
 /// Stops an update that admission denies, if other writes would precede that of the resource. Those are the record of a
 /// scaling operation and the certificates, and they would outlast a revert.
 /// </summary>
-internal sealed class AdmissionCheckStep(ObjectWriter writer) : IClusterStep
+internal sealed class AdmissionCheckStep(ObjectWriter writer, ScalingAnnotationStep recordScaling) : IClusterStep
 {
     public async Task<ClusterStepResult> ExecuteAsync(
         ClusterRun run,
@@ -26,6 +27,8 @@ internal sealed class AdmissionCheckStep(ObjectWriter writer) : IClusterStep
         // The webhook does not record a dry run in the audit log, so the denial must come from the write itself.
         await writer.ApplyAsync(update, cancellationToken);
         run.RecordOnce(update);
+        // The denial has ended in between. The next plan no longer knows the previous number of brokers.
+        await recordScaling.ExecuteAsync(run, snapshot, cancellationToken);
         return new ClusterStepResult.Replan();
     }
 
