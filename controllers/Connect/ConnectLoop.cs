@@ -88,7 +88,7 @@ internal sealed class ConnectLoop(
 
         try
         {
-            await status.WriteAsync(
+            await status.WriteIfUnchangedAsync(
                 live,
                 ConnectStatus.Of(
                     live,
