@@ -59,6 +59,8 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
             var view = views.GetValueOrDefault(connector.ConnectorName);
             if (view is not null && ConnectorConfig.IsApplied(connector, view) && Hold.ReportedBy(live) is null)
                 await ReconcileAsync(live, WithAllowedRestarts(connector, external), view, api, cancellationToken);
+            else if (UnconfirmedStatus.End(live, time.GetUtcNow()) is { } confirmed)
+                await _writer.TryWriteIfUnchangedAsync(live, confirmed, cancellationToken);
             else if (isObserved && ObservedConnectors.Refresh(live, connector, view, time.GetUtcNow()) is { } refreshed)
                 await _writer.TryWriteIfUnchangedAsync(live, refreshed, cancellationToken);
             else if (ConnectorOutages.After(live, connector, view, time.GetUtcNow()) is { } recovered)
@@ -78,6 +80,9 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
         {
             if (ConnectorOutages.During(live, connector, cause, time.GetUtcNow()) is { } unknown)
                 await _writer.TryWriteIfUnchangedAsync(live, unknown, cancellationToken);
+            // An observed connector that differs from its manifest is Ready without a state.
+            else if (UnconfirmedStatus.Begin(live, connect, time.GetUtcNow()) is { } unconfirmed)
+                await _writer.TryWriteIfUnchangedAsync(live, unconfirmed, cancellationToken);
         }
     }
 

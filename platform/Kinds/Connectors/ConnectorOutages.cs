@@ -63,7 +63,8 @@ public static class ConnectorOutages
             return ReportsOnlyState(live, previous) ? ConnectorStatus.Of(live, missing, now) with { Tasks = [] } : null;
         }
 
-        var current = ConnectorStatus.FromView(live, view, previous.Restarts, willRestart: false, now);
+        var reportable = ConnectorConfig.IsApplied(connector, view) ? view : WithoutErrors(view);
+        var current = ConnectorStatus.FromView(live, reportable, previous.Restarts, willRestart: false, now);
         return ReportsOnlyState(live, previous)
             ? current
             : WithOwnConditions(previous) with
@@ -80,6 +81,17 @@ public static class ConnectorOutages
             State = status.State is null ? null : UnknownState,
             Tasks = [.. status.Tasks.Select(task => new ConnectorTask { Id = task.Id, State = UnknownState })],
         };
+
+    /// <summary>An error may quote a secret in a value that the manifest does not declare.</summary>
+    private static ConnectorView WithoutErrors(ConnectorView view)
+    {
+        const string Hint = "see the error in Kafka Connect";
+        return view with
+        {
+            Error = view.Error is null ? null : Hint,
+            Tasks = [.. view.Tasks.Select(task => task.Error is null ? task : task with { Error = Hint })],
+        };
+    }
 
     /// <summary>Returns whether the conditions describe the tasks of the current spec, and not a change.</summary>
     private static bool ReportsOnlyState(KubeObject live, KafkaConnectorStatus status) =>

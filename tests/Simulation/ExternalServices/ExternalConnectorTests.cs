@@ -206,6 +206,39 @@ public sealed class ExternalConnectorTests : ServiceScenario
             Assert.Null((await Platform.FindAsync(Export))!.At("status", "state"));
         });
 
+    [Fact]
+    public void Observed_connector_that_never_matched_its_manifest_is_unknown_during_an_outage() =>
+        Platform.Run(async () =>
+        {
+            await WriteDirectlyAsync("manual");
+            await CommitAsync(Service(Legacy, "mode: Observe"), Connector(Export));
+
+            Connect.IsUnreachable = true;
+            await Platform.WaitAsync(seconds: 45);
+            await AssertReasonAsync(Export, "Ready", "ClusterUnreachable");
+
+            Connect.IsUnreachable = false;
+            await Platform.WaitAsync(minutes: 1);
+            await AssertReasonAsync(Export, "Ready", "Observed");
+        });
+
+    [Fact]
+    public void Error_of_a_drifted_connector_is_left_out_because_it_may_quote_an_undeclared_secret() =>
+        Platform.Run(async () =>
+        {
+            const string Token = "tiger-0815";
+            await WriteDirectlyAsync("orders");
+            await CommitAsync(Service(Legacy, "mode: Observe"), Connector(Export, Preserved));
+            await WriteDirectlyAsync("orders", extra: Token);
+            await Platform.WaitAsync(minutes: 1);
+
+            Connect.FailTask(Export.Name, $"the token {Token} was denied");
+            await Platform.WaitAsync(minutes: 1);
+
+            await AssertReasonAsync(Export, "Stalled", "ConnectorFailed");
+            Assert.DoesNotContain(Token, $"{(await Platform.FindAsync(Export))!.At("status")}");
+        });
+
     /// <summary>No change refreshes the status of a connector whose drift is only reported.</summary>
     [Fact]
     public void Status_is_unknown_during_an_outage_and_recovers_even_with_drift() =>

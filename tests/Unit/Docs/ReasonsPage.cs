@@ -100,7 +100,8 @@ internal static class ReasonsPage
         ],
         [
             "ClusterUnreachable",
-            "`Ready` of a topic or a user is `Unknown`, because its cluster has been unreachable for 2 minutes.",
+            "`Ready` of a topic, a user or an observed connector is `Unknown`, because its cluster is unreachable. "
+                + "Topics and users report it after 2 minutes.",
             "Run `gitopskafka status` for the cluster. The condition returns to its last value "
                 + "when the cluster responds.",
         ],
