@@ -60,9 +60,7 @@ internal sealed class UserController(
         var names = RotationNames.Managed(user, CredentialsStatus.Read(run.Resource.Live));
         foreach (var name in names.Remove(user.UserName))
             views = views.SetItems(await admin.DescribeUsersAsync(name, cancellationToken));
-        if (run.Request.Deltas.Any(delta => delta is { Path: UserView.IterationsPath, Before: null }))
-            views = await RemoveLostPasswordsAsync(admin, views, cancellationToken);
-        return run.Resource.ToObservedState().WithView(user.ClusterKey, views);
+        return run.Resource.ToObservedState().WithView(user.ClusterKey, WithoutLostPasswords(views, run));
     }
 
     protected override async Task<StepResult> ReconcileAsync(
@@ -115,23 +113,22 @@ internal sealed class UserController(
     }
 
     /// <summary>
-    /// Returns the users without the passwords that a broker lacks. A restarted broker can lose them, and the broker
-    /// that described the users is usually another one.
+    /// Returns the users without the passwords that the reconciler has found missing. It checks every broker, because a
+    /// restart can make one lose them. The broker that responded here is usually another one, and setting the same
+    /// password again is harmless.
     /// </summary>
-    private static async Task<ImmutableSortedDictionary<string, UserView>> RemoveLostPasswordsAsync(
-        IKafkaAdmin admin,
+    private static ImmutableSortedDictionary<string, UserView> WithoutLostPasswords(
         ImmutableSortedDictionary<string, UserView> views,
-        CancellationToken cancellationToken
+        ChangeRun run
     )
     {
-        var confirmed = views;
-        foreach (var (name, view) in views.Where(user => user.Value.Iterations is not null))
-        {
-            var brokers = await admin.DescribeUserPerBrokerAsync(name, cancellationToken);
-            if (brokers.Values.Any(broker => !broker.HasPassword))
-                confirmed = confirmed.SetItem(name, view with { Iterations = null });
-        }
-
-        return confirmed;
+        if (!run.Request.Deltas.Any(delta => delta is { Path: UserView.IterationsPath, Before: null }))
+            return views;
+        return views.SetItems(
+            from user in views
+            let repair = new UserEffect.GiveCredential(user.Key, ListenerAuthenticationType.ScramSha512)
+            where run.Request.Effects.Any(requested => requested.Describes(repair))
+            select KeyValuePair.Create(user.Key, user.Value with { Iterations = null })
+        );
     }
 }

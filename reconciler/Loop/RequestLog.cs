@@ -14,6 +14,9 @@ namespace GitOpsKafka.Reconciler.Loop;
 /// <param name="dependencies">The availability of Kafka, Connect and registries; null if they are not probed.</param>
 internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, DependencyStates? dependencies = null)
 {
+    /// <summary>An urgent repair that has been requested this often does not help, so it gets the usual pause.</summary>
+    private const int MaxUrgentRepairs = 20;
+
     /// <summary>The default time that a worker waits for a dependency.</summary>
     private static readonly TimeSpan WorkerTimeout = TimeSpan.FromMinutes(2);
 
@@ -26,7 +29,7 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
     /// <summary>The time after a request within which its worker has succeeded or given up.</summary>
     public static TimeSpan WorkerDeadline => WorkerTimeout + WorkerGrace;
 
-    private readonly Dictionary<string, (long At, string? Blocked)> _requested = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Request> _requested = new(StringComparer.Ordinal);
 
     /// <summary>The ID of the last blocked change or ended block that was published for each resource.</summary>
     private readonly Dictionary<ResourceKey, string> _lastBlockEvents = [];
@@ -54,7 +57,9 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
                 return false;
         }
 
-        return !_requested.TryGetValue(change.Id, out var last) || IsDueAgain(change, last.At, last.Blocked);
+        return !_requested.TryGetValue(change.Id, out var last)
+            || IsUrgent(change, last)
+            || IsDueAgain(change, last.At, last.Blocked);
     }
 
     /// <summary>
@@ -73,7 +78,7 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
         foreach (var block in ended)
         {
             ReplaceBlockEvent(block.Key, IdOf(block));
-            _requested[IdOf(block)] = (now, null);
+            _requested[IdOf(block)] = new Request(now, Blocked: null, Count: 1);
         }
 
         foreach (var change in published)
@@ -82,7 +87,8 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
                 ReplaceBlockEvent(change.Key, change.Id);
             else if (_lastBlockEvents.GetValueOrDefault(change.Key) == change.Id)
                 _lastBlockEvents.Remove(change.Key);
-            _requested[change.Id] = (now, change.Blocked?.Code);
+            var count = _requested.GetValueOrDefault(change.Id).Count + 1;
+            _requested[change.Id] = new Request(now, change.Blocked?.Code, count);
             _watchdog.RecordRequest(change.Key);
             _retries.RecordRequest(change);
         }
@@ -127,8 +133,6 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
             return true;
         if (change.Blocked is not null)
             return change.IsBlockUnreported && time.GetElapsedTime(requestedAt) >= repeatAfter;
-        if (IsUrgentRepair(change) && time.GetElapsedTime(requestedAt) >= UrgentRepairPause)
-            return true;
         return time.GetElapsedTime(requestedAt) >= repeatAfter || MayNowSucceed(change, requestedAt);
     }
 
@@ -164,9 +168,15 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
     }
 
     /// <summary>Each broker of a rolling restart can lose the same password, and that drift keeps its ID.</summary>
-    private static bool IsUrgentRepair(Change change) =>
-        change is { Cause: Cause.FromDrift, Failure: null, IsInProgress: false }
+    private bool IsUrgent(Change change, Request last) =>
+        change is { Cause: Cause.FromDrift, Blocked: null, Failure: null, IsInProgress: false }
+        && last.Count < MaxUrgentRepairs
+        && time.GetElapsedTime(last.At) >= UrgentRepairPause
         && change.Effects.Any(effect => effect is IUrgentRepairEffect);
 
     private static string IdOf(ReportedBlock ended) => $"{ended.Key} {ended.Since:O}";
+
+    /// <param name="Blocked">The reason for which the change was blocked; null if it was requested.</param>
+    /// <param name="Count">The number of publications with the same ID.</param>
+    private readonly record struct Request(long At, string? Blocked, int Count);
 }

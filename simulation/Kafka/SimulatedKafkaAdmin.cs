@@ -248,10 +248,7 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
             {
                 var user = cluster.Users.View(name).GetValueOrDefault(name, UserView.None);
                 var view = new BrokerUserView(user.Iterations is not null, user.Acls);
-                var views = cluster.Brokers.Live.ToImmutableSortedDictionary(broker => broker.Id, _ => view);
-                return cluster.Users.IsLost(name) && !views.IsEmpty
-                    ? views.SetItem(views.Keys.Max(), view with { HasPassword = false })
-                    : views;
+                return cluster.Brokers.Live.ToImmutableSortedDictionary(broker => broker.Id, _ => view);
             },
             cancellationToken
         );

@@ -85,7 +85,7 @@ public sealed class SimulatedKafkaCluster
     /// <summary>Returns whether a client can authenticate with this user name and password.</summary>
     public bool Accepts(string user, string password) => Read(() => Users.Accepts(user, password));
 
-    /// <summary>Makes the broker with the highest ID lose its SCRAM passwords, as a restart can.</summary>
+    /// <summary>Makes one broker lose its SCRAM passwords, as a restart can.</summary>
     public void LosePasswords()
     {
         lock (_lock)

@@ -40,8 +40,6 @@ internal sealed class SimulatedUsers(SimulatedQuotas quotas)
     /// <summary>Makes one broker lose every password until that password is set again.</summary>
     public void LosePasswords() => _lostPasswords = [.. _passwords.Keys];
 
-    public bool IsLost(string user) => _lostPasswords.Contains(user);
-
     public string? PasswordOf(string user) => _passwords.TryGetValue(user, out var credential) ? credential.Text : null;
 
     public bool SetPassword(string user, Password password, int iterations)
@@ -77,6 +75,8 @@ internal sealed class SimulatedUsers(SimulatedQuotas quotas)
 
     /// <summary>Discards the state when the cluster and its metadata are deleted.</summary>
     public void Reset() => (_passwords, _acls) = (_passwords.Clear(), _acls.Clear());
+
+    private bool IsLost(string user) => _lostPasswords.Contains(user);
 
     private UserView ViewOf(string user) =>
         new(
