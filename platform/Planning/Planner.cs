@@ -121,15 +121,26 @@ public static class Planner
 
     /// <summary>
     /// Returns a change without effects for a resource that already has its manifest. Requesting it stops a worker
-    /// that is still trying to apply another manifest. Returns null if the resource has another manifest or source.
+    /// that is still trying to apply another manifest. Returns null if the resource has another manifest or source, or
+    /// if nothing may be written for it, because the worker also repairs whatever differs.
     /// </summary>
-    public static Change? PlanConfirmation(DesiredResource desired, Commit commit, ObservedState observed)
+    public static Change? PlanConfirmation(
+        DesiredResource desired,
+        Commit commit,
+        ObservedState observed,
+        PlanPolicy policy
+    )
     {
         var scaled = Autoscaling.AdoptLiveReplicas(desired, observed.Find(desired.Manifest.Key));
         var difference = ResourceDifference.Of(scaled, commit, observed);
-        return difference is { Live.IsTerminating: false, MustApply: false }
-            ? difference.ToChange([], ExternalDifferences.None, blocked: null)
-            : null;
+        if (
+            difference is not { Live.IsTerminating: false, MustApply: false }
+            || Hold.ReportedBy(difference.Live) is not null
+        )
+            return null;
+        var change = difference.ToChange([], ExternalDifferences.None, blocked: null);
+        change = Suspension.Apply(change, Suspension.CheckSource(commit.Source, observed), observed);
+        return PolicyGate.Apply(change, policy).Blocked is null ? change : null;
     }
 
     /// <summary>Returns the deletion of a resource that is no longer desired, or null if it no longer exists.</summary>

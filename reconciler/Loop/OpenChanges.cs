@@ -10,7 +10,7 @@ namespace GitOpsKafka.Reconciler.Loop;
 /// first change. <see cref="RequestLog"/> decides when, from the ids of the planner. The state is only in memory: after
 /// a restart, remaining work becomes a new change of the same commit. Not thread-safe.
 /// </summary>
-internal sealed class OpenChanges(TimeProvider time)
+internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
 {
     /// <summary>
     /// The time for which a change is kept after it has left the plan. A request discards the view that shows its
@@ -157,7 +157,7 @@ internal sealed class OpenChanges(TimeProvider time)
 
     private Change? FindWithdrawal(OpenChange open, DesiredResource? desired, Revision revision) =>
         desired is not null && open is { Blocked: null, DesiredHash: not null }
-            ? Planner.PlanConfirmation(desired, revision.Commit, _observed)
+            ? Planner.PlanConfirmation(desired, revision.Commit, _observed, policy)
             : null;
 
     private OpenChange? FindContinued(Change change) =>

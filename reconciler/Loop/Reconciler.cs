@@ -42,7 +42,7 @@ internal sealed class Reconciler(
     private static readonly TimeSpan FullPlanInterval = TimeSpan.FromMinutes(10);
 
     private readonly PlanCache _plans = new(policy);
-    private readonly OpenChanges _open = new(time);
+    private readonly OpenChanges _open = new(time, policy);
     private readonly List<Change> _requested = [];
     private readonly HashSet<RiskClass> _newRisks = [];
     private readonly Dictionary<ResourceKey, ImmutableArray<Violation>> _newViolations = [];

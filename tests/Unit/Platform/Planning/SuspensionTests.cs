@@ -41,6 +41,16 @@ public sealed class SuspensionTests
     }
 
     [Fact]
+    public void Revert_of_an_unapplied_manifest_requests_nothing_for_a_suspended_resource()
+    {
+        Assert.NotNull(Confirm(Platform.Has(World.Topic())));
+        Assert.Null(Confirm(Platform.Has(World.Topic(), Suspend)));
+
+        static Change? Confirm(World world) =>
+            Planner.PlanConfirmation(World.Topic(), World.Commit, world.Observed, PlanPolicy.Default);
+    }
+
+    [Fact]
     public void Drift_of_a_suspended_resource_is_not_reverted()
     {
         var world = Platform
