@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Simulation.Generated;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Generated;
@@ -16,54 +12,41 @@ namespace GitOpsKafka.Tests.Integration.Generated;
 public sealed class ReplayTests(ReplayServers servers, ITestOutputHelper output) : IClassFixture<ReplayServers>
 {
     private const int SoakSeeds = 50;
+    private const int SoakParts = 5;
 
     /// <summary>The odd seeds run on the oldest version of Kubernetes, and the even seeds on the newest.</summary>
-    public static TheoryData<int> Seeds =>
-        CampaignSettings.Seed is { } seed
-            ? [seed]
-            : [.. Enumerable.Range(1, CampaignSettings.Count ?? (CampaignSettings.IsSoak ? SoakSeeds : 2))];
-
-    /// <summary>Kubernetes 1.20 turns an object whose last field server-side apply removes into null.</summary>
-    [SkippableFact]
-    public Task Removing_an_object_and_emptying_a_map_match_the_simulator()
+    public static TheoryData<string, int> Seeds
     {
-        var cluster = ResourceKey.Of("ExternalKafkaCluster", "streaming", "legacy");
-        var topic = ResourceKey.Of("KafkaTopic", "streaming", "legacy.orders");
-        var baseline = Baselines.Get("external-manage").Manifests;
-        var installed = With(baseline, cluster, "ownership", """{"topicPrefixes": ["legacy."]}""");
-        ImmutableArray<HistoryStep> steps =
-        [
-            new("Install", installed.ToFiles()),
-            new("Remove spec.ownership and empty spec.config", With(baseline, topic, "config", "{}").ToFiles()),
-        ];
-
-        return ReplayAsync(
-            new GeneratedHistory("removals", Prerequisites.For(steps), steps),
-            seed: 1,
-            externalBrokers: 1
-        );
-
-        static ManifestSet With(ManifestSet manifests, ResourceKey key, string field, string json)
+        get
         {
-            var manifest = manifests.Get(key);
-            manifest["spec"]![field] = JsonNode.Parse(json);
-            return manifests.With(manifest);
+            var count = CampaignSettings.Count ?? (CampaignSettings.IsSoak ? SoakSeeds : 2);
+            var cases = new TheoryData<string, int>();
+            foreach (var seed in CampaignSettings.Seed is { } replayed ? [replayed] : Enumerable.Range(1, count))
+                cases.Add($"{(seed % SoakParts) + 1}/{SoakParts}", seed);
+            return cases;
         }
     }
 
     [SkippableTheory]
     [Trait("Category", "Soak")]
-    [MemberData(nameof(Seeds), DisableDiscoveryEnumeration = true)]
-    public Task Generated_history_matches_the_simulator(int seed)
+    [MemberData(nameof(Seeds))]
+    public Task Generated_history_matches_the_simulator(string part, int seed)
     {
+        output.WriteLine($"part {part} of the soak tier");
         if (CampaignSettings.Names is not { } names)
-            return ReplayAsync(ReplaySample.Pick(seed), seed);
+            return ReplayAsync(servers, output, ReplaySample.Pick(seed), seed);
         var named = ReplaySample.All.Where(history => names.IsMatch(history.Name)).ToList();
         Assert.True(named.Count > 0, $"No history that can be replayed matches {names}.");
-        return ReplayAsync(named[seed % named.Count], seed);
+        return ReplayAsync(servers, output, named[seed % named.Count], seed);
     }
 
-    private async Task ReplayAsync(GeneratedHistory history, int seed, int externalBrokers = ExternalHosts.Brokers)
+    internal static async Task ReplayAsync(
+        ReplayServers servers,
+        ITestOutputHelper output,
+        GeneratedHistory history,
+        int seed,
+        int externalBrokers = ExternalHosts.Brokers
+    )
     {
         var required = RequiredServers.Of(history);
         required.ExternalBrokers = externalBrokers;

@@ -14,7 +14,8 @@ public sealed class SoakShardTests : IDisposable
             GitOpsKafka.Tests.Integration.ScalingTests.Broker_is_removed
             GitOpsKafka.Tests.Integration.Backups.NewTests.Is_not_measured_yet
             GitOpsKafka.Tests.Simulation.ChainTests.Chains_pass(part: "1/2")
-            GitOpsKafka.Tests.Simulation.ChainTests.Chains_pass(part: "2/2")
+            GitOpsKafka.Tests.Simulation.ChainTests.Chains_pass(part: "2/2", seed: 1)
+            GitOpsKafka.Tests.Simulation.ChainTests.Chains_pass(part: "2/2", seed: 2)
             GitOpsKafka.Tests.EndToEnd.UpgradeTests.Cluster_is_upgraded
 
         """;
