@@ -26,25 +26,39 @@ internal sealed class EventTopicProbe(IOptions<BusOptions> options, ILogger<Even
         if (!endpoint.IsSameAs(_endpoint))
             Dispose();
         _endpoint = endpoint;
+        Task<DescribeTopicsResult>? request = null;
         try
         {
             _admin ??= CreateAdminClient(endpoint);
-            var request = _admin.DescribeTopicsAsync(
+            request = _admin.DescribeTopicsAsync(
                 TopicCollection.OfTopicNames([bus.Topic]),
                 new DescribeTopicsOptions { RequestTimeout = bus.RequestTimeout }
             );
-            var described = await request.WaitAsync(cancellationToken);
+            // The call never completes if a partition has no in-sync replica, as after an outage of all brokers
+            // (confluent-kafka-dotnet issue 2471).
+            var described = await request.WaitAsync(2 * bus.RequestTimeout, cancellationToken);
             return described.TopicDescriptions[0].TopicId.ToString();
         }
         catch (DescribeTopicsException failure)
         {
             throw new KafkaException(failure.Results.TopicDescriptions[0].Error, failure);
         }
+        catch (TimeoutException failure)
+        {
+            var reason = $"the description of topic {bus.Topic} timed out; a partition may have no in-sync replica";
+            throw new KafkaException(new Error(ErrorCode.Local_TimedOut, reason), failure);
+        }
         catch (KafkaException)
         {
             // The client would keep sending its requests to a broker that has stopped.
             _endpoint = null;
             throw;
+        }
+        finally
+        {
+            // A client that drops a request releases itself, and disposing it would free its native queue again.
+            if (request is { IsCompleted: false })
+                _admin = null;
         }
     }
 

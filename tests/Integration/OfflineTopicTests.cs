@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration;
 
@@ -38,6 +40,25 @@ public sealed class OfflineTopicTests
             TimeSpan.FromMinutes(1)
         );
         Assert.Equal(3, (await admin.DescribeTopicsAsync(null, None))["single.v1"].Partitions.Length);
+        await AssertProbeTimesOutAsync(brokers.Nodes[0].BootstrapServers, "single.v1");
+    }
+
+    /// <summary>A probe that hangs would keep a process from ever loading a renewed certificate.</summary>
+    private static async Task AssertProbeTimesOutAsync(string bootstrap, string topic)
+    {
+        var options = new BusOptions { Topic = topic, RequestTimeout = TimeSpan.FromSeconds(2) };
+        using var probe = new EventTopicProbe(Options.Create(options), NullLogger<EventTopicProbe>.Instance);
+        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        var endpoint = new BusEndpoint(bootstrap, ImmutableDictionary<string, string>.Empty);
+        await Eventually.TrueAsync(
+            async () =>
+            {
+                // A broker that is slow or does not know of the failure yet gives another result.
+                var failure = await Record.ExceptionAsync(() => probe.ReadTopicIdAsync(endpoint, limit.Token));
+                return failure?.Message.Contains("no in-sync replica", StringComparison.Ordinal) == true;
+            },
+            "the probe of the event topic to time out"
+        );
     }
 
     private static async Task<bool> HasEmptyIsrAsync(KafkaAdmin admin)
