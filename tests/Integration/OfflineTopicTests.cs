@@ -46,7 +46,12 @@ public sealed class OfflineTopicTests
     /// <summary>A probe that hangs would keep a process from ever loading a renewed certificate.</summary>
     private static async Task AssertProbeTimesOutAsync(string bootstrap, string topic)
     {
-        var options = new BusOptions { Topic = topic, RequestTimeout = TimeSpan.FromSeconds(2) };
+        var options = new BusOptions
+        {
+            BootstrapServers = bootstrap,
+            Topic = topic,
+            RequestTimeout = TimeSpan.FromSeconds(2),
+        };
         using var probe = new EventTopicProbe(Options.Create(options), NullLogger<EventTopicProbe>.Instance);
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         var endpoint = new BusEndpoint(bootstrap, ImmutableDictionary<string, string>.Empty);
