@@ -104,10 +104,7 @@ internal sealed class ExternalTopicReconciler(
         {
             // A topic that was failing stays so, because its backoff counts from the first failure.
             var isFailing = run.Resource.Live?.IsCondition("Ready", "False") == true;
-            return new StepResult.Requeue(ExternalReasons.WaitingForKafka, "waiting for Kafka to report the change")
-            {
-                Progress = isFailing ? "" : "written",
-            };
+            return isFailing ? TopicWriter.WaitForReport with { Progress = "" } : TopicWriter.WaitForReport;
         }
 
         foreach (var effect in effects)

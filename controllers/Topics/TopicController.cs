@@ -80,9 +80,11 @@ internal sealed class TopicController(
         // The status shows only the size of the topic, and only after a broker has reported it. The reconciler takes a
         // topic that has a size in its status and is missing in Kafka for a deleted one.
         var isResized = effects.Any(effect => effect is TopicEffect.CreateTopic or TopicEffect.AddPartitions);
-        var current = isResized ? await ObserveAsync(run, cancellationToken) : observed;
+        var view = ViewOf(topic, isResized ? await ObserveAsync(run, cancellationToken) : observed);
+        if (view is null || view.Partitions.Length < topic.Spec.Partitions)
+            return TopicWriter.WaitForReport;
         var ready = new Health.Ready("TopicReady", $"topic {topic.TopicName} is up to date");
-        await WriteStatusAsync(run, ViewOf(topic, current), ready, cancellationToken);
+        await WriteStatusAsync(run, view, ready, cancellationToken);
         return run.Complete(observed);
     }
 

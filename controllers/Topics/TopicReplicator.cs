@@ -64,6 +64,8 @@ internal sealed class TopicReplicator(
             case ReplicationStep.RemoveThrottle:
                 await RemoveThrottleAsync(kafka, topic, placement, cancellationToken);
                 return new StepResult.Replan();
+            case ReplicationStep.Unreported:
+                return TopicWriter.WaitForReport;
             case ReplicationStep.Wait wait:
                 return new StepResult.Requeue(wait.Reason, wait.Explanation);
             case ReplicationStep.OtherMovesInProgress when mustWaitForMoves:

@@ -1,3 +1,5 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -8,6 +10,10 @@ namespace GitOpsKafka.Controllers.Topics;
 /// <summary>Applies the topic effects of a plan to Kafka.</summary>
 internal sealed class TopicWriter(IKafkaAdminProvider kafka)
 {
+    /// <summary>The result of a step in which a broker did not report a write that the controller accepted.</summary>
+    public static StepResult.Requeue WaitForReport { get; } =
+        new(ExternalReasons.WaitingForKafka, "waiting for Kafka to report the change") { Progress = "written" };
+
     /// <returns>False if the effect is not a topic effect.</returns>
     public async Task<bool> WriteAsync(ResourceKey cluster, Effect effect, CancellationToken cancellationToken)
     {

@@ -43,6 +43,7 @@ public abstract record ReplicationStep
         if (plan is { IsEmpty: true, Blocked.IsEmpty: true } && !reassignments.Any(ChangesReplicaCount))
             return !reassignments.IsEmpty ? new OtherMovesInProgress()
                 : TopicReplicas.AreMoving(view) ? new RemoveThrottle()
+                : TopicReplicas.FindMismatchedCount(topic, view) is not null ? new Unreported()
                 : new Done();
         return reassignments.IsEmpty && CheckPreconditions(plan, cluster, view, placement, lostBrokers) is { } wait
             ? wait
@@ -106,6 +107,9 @@ public abstract record ReplicationStep
 
     /// <summary>The topic has the desired replication factor.</summary>
     public sealed record Done : ReplicationStep;
+
+    /// <summary>All moves are complete, but the broker that described the topic has not seen that yet.</summary>
+    public sealed record Unreported : ReplicationStep;
 
     /// <summary>All moves are complete, but the throttle configuration of the topic still lists the replicas.</summary>
     public sealed record RemoveThrottle : ReplicationStep;

@@ -1,0 +1,48 @@
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Tests.Simulation.Generated.Crashes;
+using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
+
+public sealed class TopicSizeTests
+{
+    private static readonly Baseline ThreeBrokers = Baselines.Get("three-brokers");
+
+    [Fact]
+    public void Status_shows_the_size_of_a_new_topic_that_a_lagging_broker_does_not_report() =>
+        AssertStatusIsCurrent(
+            ThreeBrokers.Manifests.Without(ThreeBrokers.SubjectOf(KafkaTopic.KindName)!),
+            ThreeBrokers.Manifests,
+            "create-topic"
+        );
+
+    [Theory]
+    [InlineData("partitions", 4, 5, "add-partitions")]
+    [InlineData("replicationFactor", 3, 2, "reassign")]
+    public void Status_shows_a_new_size_that_a_lagging_broker_does_not_report(
+        string field,
+        int from,
+        int to,
+        string operation
+    ) => AssertStatusIsCurrent(WithTopicField(field, from), WithTopicField(field, to), operation);
+
+    private static ManifestSet WithTopicField(string field, int value)
+    {
+        var topic = ThreeBrokers.Manifests.Get(ThreeBrokers.SubjectOf(KafkaTopic.KindName)!);
+        topic["spec"]![field] = value;
+        return ThreeBrokers.Manifests.With(topic);
+    }
+
+    private static void AssertStatusIsCurrent(ManifestSet before, ManifestSet after, string operation)
+    {
+        HistoryStep[] steps = [new("install", before.ToFiles()), new("resize", after.ToFiles())];
+        var sweep = new WorkloadSweep(new Workload("resize", Prerequisites.For(steps), [steps[0]], steps[1], null));
+        var write = sweep.Writes.First(recorded => recorded.Write.Operation == operation).Write;
+
+        var (failures, _) = sweep.Run(new Fault.KafkaLags(write));
+
+        Assert.Empty(failures);
+    }
+}
