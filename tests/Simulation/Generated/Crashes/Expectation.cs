@@ -64,6 +64,7 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
 
         return differences
             .Where(difference => !TimingDifferences.Contains(difference, References[0].Snapshot, IsInterrupted))
+            .Where(difference => !(IsInterrupted && TimingDifferences.ReportsDeletedSource(difference, outcome)))
             .Select(difference => new Failure($"the final state differs in {difference.Category}", $"{difference}"));
     }
 

@@ -58,6 +58,23 @@ internal static partial class TimingDifferences
             && $"{server.Scope}.{server.Name}" == ObjectName.Parse(lifecycle.Name).Scope
         );
 
+    /// <summary>
+    /// Returns whether a mirror reports the gaps of topics that the run has deleted. A removal that is reverted halfway
+    /// can delete a source topic and keep the mirror's position in it, so the mirror does skip the new records.
+    /// </summary>
+    public static bool ReportsDeletedSource(SnapshotDifference difference, RunOutcome outcome)
+    {
+        if (!GapReport().IsMatch(difference.Path))
+            return false;
+        var deletedTopics = outcome
+            .Counts.Keys.Where(lifecycle => lifecycle.Verb == "delete")
+            .Select(lifecycle => ObjectName.Parse(lifecycle.Name))
+            .Where(name => name.Sort == "topic")
+            .Select(name => name.Name);
+        var gaps = outcome.Snapshot.Get(difference.Name).Items("status", "gaps");
+        return gaps.Count > 0 && gaps.TrueForAll(gap => deletedTopics.Contains(gap.Text("topic")));
+    }
+
     /// <summary>A duplicate is denied once its cluster ID is known. Before that, it is created and blocked.</summary>
     public static bool IsDuplicate(string name, PlatformSnapshot reference) =>
         reference.Get(name).Condition("Blocked").Text("reason") == "DeclaredTwice";
@@ -70,4 +87,7 @@ internal static partial class TimingDifferences
 
     [GeneratedRegex(@"^status\.conditions\[(Ready|Stalled|Reconciling|RetryPending)\]")]
     private static partial Regex ProgressCondition();
+
+    [GeneratedRegex(@"^status\.(gap|conditions\[CaughtUp\])")]
+    private static partial Regex GapReport();
 }
