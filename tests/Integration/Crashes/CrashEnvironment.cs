@@ -3,6 +3,7 @@ using System.Net;
 using System.Text.Json;
 using Confluent.Kafka;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 
@@ -153,14 +154,22 @@ internal sealed class CrashEnvironment : IAsyncDisposable
                 continue;
             // A restarted worker leaves a deletion to the reconciler, which must request it again.
             Assert.True(failed.Reason == "DeletionUnconfirmed", $"{failed.Resource} failed: {failed.Message}");
-            var later = events.Skip(index).Select(next => next.Data).OfType<PlatformEvent.ChangeApplied>();
-            if (!later.Any(applied => applied.Resource == failed.Resource))
+            if (!events.Skip(index).Any(later => CompletedResourceOf(later.Data) == failed.Resource))
                 return $"the repeated deletion of {failed.Resource}";
         }
 
         var open = AuditLogProjection.Of(events).Open;
         return open.IsEmpty ? null : $"the outcome of {open[0].Resource} ({open[0].ChangeId})";
     }
+
+    /// <summary>A worker that is killed after its last write leaves nothing to do for the next one.</summary>
+    private static ResourceKey? CompletedResourceOf(PlatformEvent? data) =>
+        data switch
+        {
+            PlatformEvent.ChangeApplied applied => applied.Resource,
+            PlatformEvent.ChangeUnchanged unchanged => unchanged.Resource,
+            _ => null,
+        };
 
     /// <summary>Returns the logs of all processes that were created.</summary>
     public string ReadLogs() => string.Join('\n', _processes.Select(process => $"--- {process.Name}\n{process.Log}"));
