@@ -124,6 +124,5 @@ internal static class ExternalReasonRows
             "The ExternalKafkaCluster is not Ready for its current spec.",
             "If this persists, check the `Ready` condition of the cluster.",
         ],
-        ["WaitingForKafka", "Kafka accepted a change of the topic and does not report it yet.", "None."],
     ];
 }

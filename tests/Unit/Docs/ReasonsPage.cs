@@ -35,6 +35,7 @@ internal static class ReasonsPage
         ["TopicReady", "The topic is up to date."],
         ["UserReady", "The user is up to date."],
         ["VolumesGrowing", "Volumes are being expanded."],
+        ["WaitingForKafka", "Kafka accepted a change of the topic and does not report it yet."],
     ];
 
     private static readonly string[][] Failures =
