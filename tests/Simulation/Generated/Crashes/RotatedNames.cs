@@ -33,6 +33,12 @@ internal static partial class RotatedNames
         string Rename(string name) => Suffix().Replace(name, $"_{names.IndexOf(name)}");
     }
 
+    /// <summary>Returns a name for the target of a request to Kafka that is the same in every run.</summary>
+    public static string Generalize(string target) => AnySuffix().Replace(target, "_rotated");
+
+    [GeneratedRegex("_[0-9a-f]{8}$")]
+    private static partial Regex AnySuffix();
+
     [GeneratedRegex("(?<=/principal/.*)_[0-9a-f]{8}$")]
     private static partial Regex Suffix();
 }

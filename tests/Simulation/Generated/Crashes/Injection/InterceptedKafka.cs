@@ -24,7 +24,7 @@ internal sealed class InterceptedKafka(IKafkaAdminProvider inner, CallIntercepto
             if (call.IsWrite)
             {
                 broker.NoteWriteTo(cluster, inner);
-                var target = $"{cluster}/{call.Target}";
+                var target = $"{cluster}/{RotatedNames.Generalize(call.Target)}";
                 return await calls.WriteAsync(WriteChannel.Kafka, call.Operation, target, () => invoke(inner));
             }
 
