@@ -11,7 +11,8 @@ namespace GitOpsKafka.Tests.Integration.Crashes;
 [Trait("Category", "Soak")]
 public sealed class VolumeKillTests(CrashServers servers, ITestOutputHelper output)
 {
-    private static readonly TimeSpan ConvergenceTimeout = TimeSpan.FromMinutes(2);
+    /// <summary>The expansion needs eight starts of the worker, and each takes up to 20 s on a busy machine.</summary>
+    private static readonly TimeSpan ConvergenceTimeout = TimeSpan.FromMinutes(6);
 
     private static readonly string[] ExpectedKills =
     [
