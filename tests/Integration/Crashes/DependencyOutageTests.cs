@@ -57,8 +57,7 @@ public sealed class DependencyOutageTests(CrashServers servers, ITestOutputHelpe
         string[] names = ["first", "second"];
         var paths = names.Select(name => $"kafkaconnectors/{name}").ToArray();
         var kafka = servers.Kafka.Distribution;
-        var files = names.ToDictionary(name => $"{name}.yaml", name => (string?)Connector(environment, name));
-        files["connect.yaml"] = Manifest(
+        var parent = Manifest(
             environment,
             "KafkaConnect",
             "shop",
@@ -68,6 +67,13 @@ public sealed class DependencyOutageTests(CrashServers servers, ITestOutputHelpe
             """
         );
         var processes = StartProcesses(environment);
+        // A connector whose short timeout ends before its parent exists would not count as a failed change.
+        await environment.PushAsync(new Dictionary<string, string?> { ["connect.yaml"] = parent }, "Add Connect");
+        await environment.ConvergeAsync(
+            async () => await environment.GetAsync("apis/apps/v1 statefulsets/shop-connect") is null ? "Connect" : null,
+            FailureLimit
+        );
+        var files = names.ToDictionary(name => $"{name}.yaml", name => (string?)Connector(environment, name));
         await environment.PushAsync(files, "Add connectors while Connect is down");
 
         await WaitForFailuresAsync(environment, processes, restartsProcesses, paths);
