@@ -1,13 +1,4 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Registries;
-using GitOpsKafka.Platform.Kinds.RestProxies;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Tests.Unit.Platform.Rules;
@@ -38,15 +29,8 @@ internal sealed partial record RuleExample(RuleCase Case, bool IsBad)
     private RuleInput Input => IsBad ? Case.Bad : Case.Good;
 
     private IEnumerable<Resource> RelatedResources =>
-        Input
-            .Related.Clusters.Concat<Resource>(Input.Related.InAllNamespaces<KafkaTopic>())
-            .Concat(Input.Related.OfKind<KafkaUser>(Input.Subject.Metadata.Namespace))
-            .Concat(Input.Related.OfKind<SchemaRegistry>(Input.Subject.Metadata.Namespace))
-            .Concat(Input.Related.OfKind<Schema>(Input.Subject.Metadata.Namespace))
-            .Concat(Input.Related.OfKind<KafkaConnect>(Input.Subject.Metadata.Namespace))
-            .Concat(Input.Related.OfKind<KafkaConnector>(Input.Subject.Metadata.Namespace))
-            .Concat(Input.Related.OfKind<RestProxy>(Input.Subject.Metadata.Namespace))
-            .Concat(Input.Related.OfKind<KafkaBackup>(Input.Subject.Metadata.Namespace))
+        ResourceKinds
+            .All.SelectMany(kind => Input.Related.InAllNamespaces(kind.Name))
             .Where(other => other.Metadata.DeletionTimestamp is null && other.Key != Input.Subject.Key);
 
     /// <summary>Compares a response with what the rule requires.</summary>
