@@ -3,6 +3,7 @@ using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
@@ -159,6 +160,7 @@ internal sealed class CertificateEnvironment : IAsyncDisposable
             .AddSingleton<IEventPublisher>(new SimulatedBus(TimeProvider.System, new Random(1)))
             .AddSingleton(new WorkerName("worker-0"))
             .AddSingleton<KubernetesEventRecorder>()
+            .AddSingleton<WriteRecorder>()
             .AddSingleton<WorkerAssignment>()
             .AddSingleton(
                 new WatchCaches(_cluster.Api, null, TimeProvider.System, new Random(1), NullLoggerFactory.Instance)
