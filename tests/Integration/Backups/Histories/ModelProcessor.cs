@@ -31,11 +31,7 @@ internal sealed class ModelProcessor(
             if (_isAfterFailover == isAfterFailover)
                 return;
             _isAfterFailover = isAfterFailover;
-            _producer?.Dispose();
-            _producer = new ModelProducer(kafka, codec, log, group);
-            using var consumer = kafka.CreateConsumer(new ConsumerConfig { GroupId = group });
-            _metadata = consumer.ConsumerGroupMetadata;
-            _producer.Client.InitTransactions(ClientCalls.Timeout);
+            ReplaceProducer();
         });
 
     /// <summary>Processes the next stable inputs, if there are any, and leaves the transaction open.</summary>
@@ -82,6 +78,12 @@ internal sealed class ModelProcessor(
             log.Write($"{group} must abort: {failure.Message}");
             return await EndAsync(commit: false);
         }
+        catch (KafkaException failure) when (!commit && failure.Error.IsFatal)
+        {
+            // A new leader can reject the producer's sequence number, after which librdkafka cannot even abort.
+            log.Write($"{group} must restart: {failure.Message}");
+            await ClientCalls.BlockAsync(ReplaceProducer);
+        }
 
         _open = null;
         transaction.IsCommitted = commit;
@@ -93,4 +95,14 @@ internal sealed class ModelProcessor(
     }
 
     public void Dispose() => _producer?.Dispose();
+
+    /// <summary>Kafka aborts the open transaction of the previous producer.</summary>
+    private void ReplaceProducer()
+    {
+        _producer?.Dispose();
+        _producer = new ModelProducer(kafka, codec, log, group);
+        using var consumer = kafka.CreateConsumer(new ConsumerConfig { GroupId = group });
+        _metadata = consumer.ConsumerGroupMetadata;
+        _producer.Client.InitTransactions(ClientCalls.Timeout);
+    }
 }
