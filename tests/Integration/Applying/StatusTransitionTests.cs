@@ -50,6 +50,11 @@ public sealed class StatusTransitionTests(BareApiServers servers, ITestOutputHel
     [SkippableFact]
     public async Task Server_side_apply_alone_cannot_remove_a_condition_on_the_oldest_version()
     {
+        var dependencies = TestDependencies.Current;
+        Skip.If(
+            dependencies.HasModernKubernetes && dependencies.KubeBin == dependencies.Modern.KubeBin,
+            "Kubernetes 1.20 is not available; set KUBE_BIN to enable this test"
+        );
         var (plane, api) = await servers.GetAsync(isModern: false);
         var transitions = TransitionsOf(ResourceKinds.Get("GitSource"))
             .Where(transition => transition is { Path: ["conditions"], HasSiblings: false })
