@@ -75,16 +75,22 @@ internal sealed class TopicController(
         }
 
         var effects = change?.Effects ?? [];
+        var resizes = effects.Where(effect => effect is TopicEffect.CreateTopic or TopicEffect.AddPartitions).ToList();
+        // A lagging broker described the topic. Kafka would reject a repeated request.
+        if (resizes.Exists(resize => run.CompletedSteps.Contains(resize.Describe())))
+            return TopicWriter.WaitForReport;
         if (await AlterInKafkaAsync(run, effects, observed, cancellationToken) is { } unfinished)
             return unfinished;
         // The status shows only the size of the topic, and only after a broker has reported it. The reconciler takes a
         // topic that has a size in its status and is missing in Kafka for a deleted one.
-        var isResized = effects.Any(effect => effect is TopicEffect.CreateTopic or TopicEffect.AddPartitions);
-        var view = ViewOf(topic, isResized ? await ObserveAsync(run, cancellationToken) : observed);
+        var view = ViewOf(topic, resizes.Count > 0 ? await ObserveAsync(run, cancellationToken) : observed);
         if (view is null || view.Partitions.Length < topic.Spec.Partitions)
             return TopicWriter.WaitForReport;
-        var ready = new Health.Ready("TopicReady", $"topic {topic.TopicName} is up to date");
-        await WriteStatusAsync(run, view, ready, cancellationToken);
+        await status.WriteAsync(
+            run.Resource,
+            live => TopicStatus.UpToDate(live, topic, view, status.Now),
+            cancellationToken
+        );
         return run.Complete(observed);
     }
 

@@ -25,6 +25,26 @@ public static class TopicStatus
     }
 
     /// <summary>
+    /// Returns the status of a topic in a managed cluster that matches its manifest. While a rebalance moves the topic,
+    /// Kafka lists old and new replicas together, so their number is not the replication factor.
+    /// </summary>
+    public static KafkaTopicStatus UpToDate(KubeObject live, KafkaTopic topic, TopicView view, DateTimeOffset now)
+    {
+        var status = Of(
+            live,
+            view: null,
+            new Health.Ready("TopicReady", $"topic {topic.TopicName} is up to date"),
+            now
+        );
+        var observedFactor = TopicReplicas.AreMoving(view) ? status.ReplicationFactor : view.ReplicationFactor;
+        return status with
+        {
+            Partitions = view.Partitions.Length,
+            ReplicationFactor = topic.Spec.ReplicationFactor ?? observedFactor,
+        };
+    }
+
+    /// <summary>
     /// Returns the status of a topic whose cluster does not exist or is being deleted. Returns null if the cluster
     /// exists, or if the topic cannot be deserialized, because its previous status is then unknown.
     /// </summary>

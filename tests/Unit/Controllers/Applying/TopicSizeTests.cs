@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -69,6 +70,17 @@ public sealed class TopicSizeTests
             Assert.Equal(12, (await DescribeTopicAsync()).Partitions.Length);
         });
 
+    [Fact]
+    public void Creation_is_not_repeated_while_a_broker_lags() =>
+        Run(async () =>
+        {
+            var kafka = new LaggingKafka(_platform.Orders);
+
+            Assert.IsType<Outcome.Applied>(await ApplyAsync(World.Topic(), kafka));
+
+            Assert.Equal(1, kafka.Writes);
+        });
+
     private void Run(Func<Task> test) =>
         _platform.Run(async () =>
         {
@@ -88,6 +100,32 @@ public sealed class TopicSizeTests
 
     private async Task<TopicView> DescribeTopicAsync() =>
         (await _platform.Orders.DescribeTopicsAsync(["orders.v1"], default))["orders.v1"];
+
+    /// <summary>Reports no topics in its first four descriptions.</summary>
+    private sealed class LaggingKafka(IKafkaAdmin admin) : DelegatingKafkaAdmin, IKafkaAdminProvider
+    {
+        private int _descriptions;
+
+        public int Writes { get; private set; }
+
+        public IKafkaAdmin For(ResourceKey cluster) => this;
+
+        public override Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
+            IReadOnlyCollection<string>? names,
+            CancellationToken cancellationToken
+        ) => base.DescribeTopicsAsync(++_descriptions <= 4 ? ["other"] : names, cancellationToken);
+
+        protected override Task<T> CallAsync<T>(
+            KafkaCall call,
+            Func<IKafkaAdmin, Task<T>> invoke,
+            CancellationToken cancellationToken
+        )
+        {
+            if (call.IsWrite)
+                Writes++;
+            return invoke(admin);
+        }
+    }
 
     /// <summary>Sends each write twice, like a client that lost the first response.</summary>
     private sealed class ResendingKafka(IKafkaAdmin admin) : DelegatingKafkaAdmin, IKafkaAdminProvider

@@ -144,6 +144,26 @@ public sealed class ReplicationFactorTests
             Assert.InRange(_platform.Clock.Elapsed - startedAt, TimeSpan.Zero, TimeSpan.FromSeconds(5));
         });
 
+    [Fact]
+    public void Status_does_not_count_the_extra_replica_of_a_partition_that_moves_to_another_broker() =>
+        Run(async () =>
+        {
+            await ApplyAsync(World.Topic(replicas: 1));
+            var otherBroker = ((await DescribeTopicAsync()).Partitions[0].Replicas[0] + 1) % 4;
+            await _platform.Orders.ReassignAsync(
+                [new PartitionPlacement(new PartitionId("orders.v1", 0), [otherBroker])],
+                default
+            );
+
+            Assert.IsType<Outcome.Applied>(
+                await ApplyAsync(World.Topic(replicas: 1, config: """{"retention.ms": 1000}"""))
+            );
+
+            Assert.Equal(2, (await DescribeTopicAsync()).Partitions[0].Replicas.Length);
+            var live = await _platform.Api.GetAsync(World.Topic().Manifest.Key, default);
+            Assert.Equal(1, live!.At("status", "replicationFactor")!.Value.GetInt32());
+        });
+
     /// <summary>An immediate, endless retry would flood both Kafka and Kubernetes with requests.</summary>
     [Fact]
     public void Cancellation_that_Kafka_rejects_is_retried_after_a_delay() =>
