@@ -20,6 +20,9 @@ internal sealed class ChaosInstallation(EmptyCluster cluster, Timeline timeline)
     public async Task InstallAsync(DesiredPlatform initial)
     {
         cluster.Nodes.UseSmallVolumes();
+        // The nodes cannot pull images, and the chart creates the cluster as soon as it runs.
+        var kafka = TestDependencies.WithNodes.Kafka(initial.Version);
+        await cluster.Nodes.LoadKafkaImageAsync(kafka, CancellationToken.None);
         await cluster.KubectlAsync("create", "namespace", DesiredPlatform.Namespace);
         await PushAsync("Create the cluster", initial);
         string[] values =
@@ -30,10 +33,7 @@ internal sealed class ChaosInstallation(EmptyCluster cluster, Timeline timeline)
         ];
         // Combined nodes are used only with faults that stop no machine, so fewer replicas suffice.
         string[] small = ["events.cluster.replicas=1", "webhook.replicas=1"];
-        await Task.WhenAll(
-            cluster.Helm.InstallAsync(initial.HasDedicatedControllers ? values : [.. values, .. small]),
-            cluster.Nodes.LoadKafkaImageAsync(TestDependencies.WithNodes.Kafka(initial.Version), CancellationToken.None)
-        );
+        await cluster.Helm.InstallAsync(initial.HasDedicatedControllers ? values : [.. values, .. small]);
         timeline.Add("install", "the chart is installed");
         await WaitForReadyAsync("kafkatopic/gitopskafka-events", HelmRelease.Namespace);
         await WaitForReadyAsync(KafkaCluster, DesiredPlatform.Namespace);
