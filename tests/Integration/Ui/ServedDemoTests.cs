@@ -157,7 +157,9 @@ public sealed class ServedDemoTests(ServedDemo demo) : IClassFixture<ServedDemo>
         await Expect(page.Locator("dialog")).ToBeHiddenAsync();
 
         await page.Keyboard.TypeAsync("gt");
-        await page.WaitForURLAsync("**/topics");
+        // WaitForURLAsync can miss a navigation that has already begun (microsoft/playwright-dotnet#3364).
+        await Expect(page.Locator("h1")).ToHaveTextAsync("Topics");
+        await Expect(page.Locator("#live-status")).ToHaveTextAsync("Live");
         await page.Keyboard.TypeAsync("/payments");
         await Expect(page.Locator("main tbody tr")).ToHaveCountAsync(1);
         await page.Keyboard.PressAsync("Escape");
