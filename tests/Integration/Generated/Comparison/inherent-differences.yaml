@@ -22,6 +22,11 @@
 - reason: Kafka places the first replica of a new topic on a random broker.
   patterns: ['kafka/\S+/topic/\S+ (replicas|isr)\[\d+\]\[\d+\]: \d → \d']
 
+- reason: >-
+    A change and the periodic check take the same steps to issue certificates. On a slow machine, the check begins
+    before the change has ended, and records its own writes.
+  patterns: ['only real: event records update-certificates for KafkaCluster/']
+
 - reason: A task runs on the worker that the test has started.
   patterns: ['kubernetes/KafkaConnector/\S+ status\.tasks\[\d+\]\.worker: \S+ → 127\.0\.0\.1:']
 
