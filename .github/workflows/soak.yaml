@@ -63,6 +63,14 @@ jobs:
           GITOPSKAFKA_CHAOS_SEED: ${{ github.run_number }}
           SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
         run: ./test.sh soak --shard "$SHARD"
+      - name: Check that no test with pods was skipped
+        if: ${{ vars.SOAK_RUNNER && hashFiles('artifacts/test-results/EndToEnd.trx') }}
+        run: |
+          read -r _ _ skipped < <(awk -v mode=count -f tests/runner/trx.awk artifacts/test-results/EndToEnd.trx)
+          if ((skipped)); then
+            echo "::error::The runner skipped $skipped tests with pods. The output of the shard lists the reasons."
+            exit 1
+          fi
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         if: ${{ !cancelled() }}
         with:
