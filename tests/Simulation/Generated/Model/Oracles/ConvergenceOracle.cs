@@ -29,7 +29,7 @@ internal static class ConvergenceOracle
     /// <param name="fresh">The record of a new platform whose only commit has the files of the step.</param>
     public static IEnumerable<Failure> CheckFreshInstallation(StepRecord step, StepRecord fresh) =>
         // A manifest can be valid only as an update, for example if it refers to an earlier version of a schema.
-        IsComparable(fresh) && !IsIncomplete(fresh)
+        IsComparable(fresh) && !IsIncomplete(fresh) && !BothWait(fresh, step) && !AcceptedLossEarlier(fresh, step)
             ? Compare("fresh installation", fresh.After, step)
             : [];
 
@@ -50,6 +50,22 @@ internal static class ConvergenceOracle
     private static bool IsIncomplete(StepRecord fresh) =>
         fresh.After.Objects.Values.Any(json =>
             RestOracle.LacksReferencedSchema(json) || json.Condition("CaughtUp").Text("reason") == "TargetTopicMissing"
+        );
+
+    /// <summary>
+    /// Returns whether a resource waits on both platforms, for example for a registry that does not exist. It keeps
+    /// running with an earlier commit if it has one. <see cref="RestOracle"/> checks that the wait has a cause.
+    /// </summary>
+    private static bool BothWait(StepRecord fresh, StepRecord step) =>
+        fresh.After.Objects.Any(entry =>
+            entry.Value.HasCondition("Reconciling") && step.After.Get(entry.Key).HasCondition("Reconciling")
+        );
+
+    /// <summary>A restore that has completed stays so, even if its manifest no longer accepts the loss.</summary>
+    private static bool AcceptedLossEarlier(StepRecord fresh, StepRecord step) =>
+        fresh.After.Objects.Any(entry =>
+            entry.Value.Condition("Ready").Text("reason") == "RecordsWouldBeLost"
+            && step.History.Any(earlier => earlier.After.Get(entry.Key).Text("spec", "acceptRecordLoss") == "true")
         );
 
     private static StepRecord? FindOriginal(StepRecord step) =>

@@ -49,6 +49,11 @@ internal static partial class LegitimateDifferences
         {
             When = (difference, step) => step.After.Get(difference.Name).Text("spec", "suspend") == "true",
         },
+        new("KafkaBackup", @"status\..*", "A backup that is suspended from the start has no checkpoint to report.")
+        {
+            When = (difference, step) =>
+                difference.Left is null && step.After.Get(difference.Name).Text("spec", "suspend") == "true",
+        },
         new("topic", "", "A topic stays in Kafka if an administrator deletes its resource or its namespace.")
         {
             When = (difference, step) =>
@@ -156,6 +161,16 @@ internal static partial class LegitimateDifferences
         {
             When = DiffersInAssignedPort,
         },
+        new(
+            "Service|KafkaCluster|Pod",
+            @"status\.loadBalancer\..*|status\.listeners\[.*\]\.bootstrapServers|metadata\.annotations\.gitopskafka\.io/advertised",
+            "Each new load balancer gets the next free address."
+        )
+        {
+            When = (difference, _) =>
+                difference is { Left: { } expected, Right: { } actual }
+                && LoadBalancerAddress().Replace(expected, "") == LoadBalancerAddress().Replace(actual, ""),
+        },
         new("Secret", @"data\.(password|\w+\.properties)", "A user keeps a provided password until it is rotated.")
         {
             When = (difference, step) =>
@@ -242,6 +257,9 @@ internal static partial class LegitimateDifferences
 
     [GeneratedRegex(@"\b3[0-2]\d{3}\b")]
     private static partial Regex NodePort();
+
+    [GeneratedRegex(@"\b192\.0\.2\.\d+")]
+    private static partial Regex LoadBalancerAddress();
 
     private static bool IsExternal(SnapshotDifference difference) =>
         ObjectName.Parse(difference.Name).Scope.EndsWith(".test", StringComparison.Ordinal);
