@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
 using Xunit.Abstractions;
@@ -21,7 +22,7 @@ public sealed class EditChainCampaignTests(ITestOutputHelper output)
             })
         );
 
-    private static IEnumerable<Failure> Run(EditChain chain)
+    private static ImmutableArray<Failure> Run(EditChain chain)
     {
         var history = chain.Build();
         Assert.True(history.Steps.Length > 1, $"No edit of {chain.Subject} is valid.");
