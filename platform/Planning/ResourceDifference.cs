@@ -22,7 +22,7 @@ internal sealed record ResourceDifference(
         var deltas =
             live is null ? []
             : desired.IsUnmanaged ? UnmanagedResources.ChangesSinceLastApplied(live)
-            : ObjectDiff.Between(desired.Applied, live, MetadataKeys.FieldManager, MetadataKeys.Provenance);
+            : ObjectDiff.OfManifest(desired.Applied, live, live.Annotation(MetadataKeys.DesiredHash) == desired.Hash);
         var deletion = live is null ? observed.Deleted.GetValueOrDefault(desired.Manifest.Key) : null;
         return MutatedResource.Accept(
             new ResourceDifference(desired, commit, live, deltas) { ObservedDeletion = deletion }

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
@@ -46,7 +47,7 @@ public abstract class DryRunDiffTests(LivePlatform platform, ITestOutputHelper o
             Assert.True(results.Different > 100 && results.Same > 10, "too few comparisons");
         });
 
-    /// <summary>Creates a cluster, a topic and all of their generated objects, as a worker does.</summary>
+    /// <summary>Creates a cluster, a topic, a user and all of their generated objects, as a worker does.</summary>
     private async Task<List<KubeObject>> CreateObjectsAsync()
     {
         var cluster = Resource(
@@ -67,12 +68,21 @@ public abstract class DryRunDiffTests(LivePlatform platform, ITestOutputHelper o
              "spec":{"clusterRef":{"name":"mirror"},"partitions":3,"replicationFactor":1,"config":{"retention.ms":"86400000","cleanup.policy":"delete"}}}
             """
         );
+        var user = Resource(
+            KafkaUser.KindName,
+            """
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaUser","metadata":{"name":"mirror-reader","namespace":"streaming"},
+             "spec":{"clusterRef":{"name":"mirror"},"authentication":{"type":"scram-sha-512"},
+             "acls":[{"resource":{"type":"topic","name":"mirror.v1"},"operations":["Read"],"host":"10.0.0.7"}]}}
+            """
+        );
+        await Platform.Api.ApplyAsync(user, WorkerApply, default);
         var live = await Platform.Api.ApplyAsync(cluster, WorkerApply, default);
         await Platform.Api.ApplyAsync(topic, WorkerApply, default);
         var rendered = ClusterRenderer.Render(ResourceJson.Read<KafkaCluster>(live.Json), live.Uid);
         foreach (var child in rendered)
             await CreateObjectsAsync(child);
-        return [cluster, topic, .. rendered];
+        return [cluster, topic, user, .. rendered];
     }
 
     /// <summary>
@@ -154,6 +164,17 @@ public abstract class DryRunDiffTests(LivePlatform platform, ITestOutputHelper o
                 "another manager's setting",
                 PartialObject(desired, """{"spec":{"config":{"max.message.bytes":"2000000"}}}""")
             );
+        if (kind == "KafkaUser")
+            yield return (
+                "another manager's pattern type",
+                PartialObject(
+                    desired,
+                    """
+                    {"spec":{"acls":[{"resource":{"type":"topic","name":"mirror.v1","patternType":"prefixed"},
+                     "operations":["Read"],"host":"10.0.0.7"}]}}
+                    """
+                )
+            );
         if (kind == "KafkaCluster")
             yield return (
                 "another manager's setting",
@@ -191,7 +212,10 @@ public abstract class DryRunDiffTests(LivePlatform platform, ITestOutputHelper o
         for (var attempt = 1; ; attempt++)
         {
             var live = await GetLiveAsync(original.Key);
-            var difference = ObjectDiff.Between(changed, live, MetadataKeys.FieldManager);
+            var difference =
+                changed.Key.Type.Group == ResourceKinds.Group
+                    ? ObjectDiff.OfManifest(changed, live, isApplied: changed == original)
+                    : ObjectDiff.Between(changed, live, MetadataKeys.FieldManager);
             if (await DryRunAsync(changed, results) is not { } dryRunResult)
                 return;
             // If a controller wrote the object between the read and the dry run, the two results are not comparable.
@@ -219,10 +243,6 @@ public abstract class DryRunDiffTests(LivePlatform platform, ITestOutputHelper o
     /// A field is omitted in an entry of a list without keys. The server fills in defaults in such entries, so a
     /// missing field proves nothing.
     /// </item>
-    /// <item>
-    /// Kubernetes 1.20 tracks the ownership of a keyed list in a custom resource as a whole, so an omitted listener
-    /// or volume, or an omitted field of one, proves nothing either.
-    /// </item>
     /// <item>The server keeps its own API version and kind in a volume claim template.</item>
     /// <item>A NetworkPolicy port omits a field that has a default. The rendered policies never do.</item>
     /// </list>
@@ -243,11 +263,8 @@ public abstract class DryRunDiffTests(LivePlatform platform, ITestOutputHelper o
                         || description.EndsWith("kind changed", StringComparison.Ordinal)
                     )
                 )
-            : (
-                description.Contains(".preferredDuringSchedulingIgnoredDuringExecution.0.", StringComparison.Ordinal)
-                || description.StartsWith("spec.listeners.", StringComparison.Ordinal)
-                || description.StartsWith("spec.brokers.storage.volumes.", StringComparison.Ordinal)
-            ) && description.EndsWith(" left out", StringComparison.Ordinal);
+            : description.Contains(".preferredDuringSchedulingIgnoredDuringExecution.0.", StringComparison.Ordinal)
+                && description.EndsWith(" left out", StringComparison.Ordinal);
 
     private async Task<KubeObject?> DryRunAsync(KubeObject desired, ComparisonResults results)
     {

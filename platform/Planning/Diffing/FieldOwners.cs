@@ -90,6 +90,30 @@ public static class FieldOwners
                 && OwnedPaths.Overlap(entry, live.Key.Type, path)
             );
 
+    /// <summary>Returns whether the value has an owner, and no field manager owns one of its parts.</summary>
+    internal static bool IsOwnedAsWhole(KubeObject live, string path)
+    {
+        var owned = ManagedFields
+            .Of(live)
+            .SelectMany(entry => OwnedPaths.Of(entry, live.Key.Type))
+            .Where(candidate => PathText.IsWithin(candidate, path))
+            .ToList();
+        return owned.Count > 0 && owned.TrueForAll(candidate => candidate == path);
+    }
+
+    /// <summary>Returns whether a field manager other than GitOpsKafka owns a part of the spec.</summary>
+    internal static bool IsSpecShared(KubeObject live)
+    {
+        foreach (var entry in ManagedFields.Of(live))
+        {
+            var ownsSpec = !JsonFields.Find(ManagedFields.OwnedFields(entry), "f:spec"u8).IsMissing();
+            if (ownsSpec && !ManagedFields.IsAppliedBy(entry, MetadataKeys.FieldManager))
+                return true;
+        }
+
+        return false;
+    }
+
     private static string Text(JsonElement entry, ReadOnlySpan<byte> name) =>
         JsonFields.Find(entry, name) is { ValueKind: JsonValueKind.String } value ? value.GetString()! : "";
 }

@@ -53,6 +53,29 @@ public static class ObjectDiff
     public static ImmutableArray<FieldDelta> Between(KubeObject desired, KubeObject? live, string fieldManager) =>
         Between(desired, live, fieldManager, []);
 
+    /// <summary>
+    /// Returns the deltas of applying a manifest of one of our own kinds, sorted by path (ordinal). Its schema is
+    /// known, so they include the removals from <see cref="AtomicLists"/>.
+    /// </summary>
+    /// <param name="isApplied">
+    /// Whether the live resource was applied from this manifest. An addition to a list that GitOpsKafka still owns then
+    /// came from mutating admission, which would repeat it after every apply.
+    /// </param>
+    public static ImmutableArray<FieldDelta> OfManifest(KubeObject manifest, KubeObject live, bool isApplied)
+    {
+        var deltas = Between(manifest, live, MetadataKeys.FieldManager, MetadataKeys.Provenance);
+        return isApplied && !FieldOwners.IsSpecShared(live)
+            ? deltas
+            : Union(deltas, ListRemovals(manifest, live, isApplied));
+    }
+
+    private static ImmutableArray<FieldDelta> ListRemovals(KubeObject manifest, KubeObject live, bool isApplied) =>
+        [
+            .. new AtomicLists(live)
+                .RemovalsOf(manifest)
+                .Where(removal => !isApplied || !FieldOwners.IsAppliedByUs(live, removal.Path)),
+        ];
+
     /// <summary>An atomic list is in both if one of its fields changes and another is removed.</summary>
     private static ImmutableArray<FieldDelta> Union(
         ImmutableArray<FieldDelta> deltas,

@@ -12,9 +12,12 @@ internal static class OwnedPaths
 {
     /// <summary>Returns whether the entry owns the field, a part of it, or a value that contains it.</summary>
     public static bool Overlap(JsonElement entry, ResourceType type, string path) =>
+        Of(entry, type).Any(owned => PathText.IsWithin(owned, path) || PathText.IsWithin(path, owned));
+
+    /// <summary>Returns the paths of the values that the entry owns without naming any of their parts.</summary>
+    public static IEnumerable<string> Of(JsonElement entry, ResourceType type) =>
         LeafPaths(ManagedFields.OwnedFields(entry), "", FieldContext.Root, type.Group == ResourceKinds.Group)
-            .Select(PathText.Complete)
-            .Any(owned => PathText.IsWithin(owned, path) || PathText.IsWithin(path, owned));
+            .Select(PathText.Complete);
 
     private static IEnumerable<string> LeafPaths(JsonElement owned, string path, FieldContext context, bool isOwnKind)
     {

@@ -1,0 +1,73 @@
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Platform.Resources;
+using static GitOpsKafka.Tests.Unit.Platform.Planning.Diffing.Objects;
+
+namespace GitOpsKafka.Tests.Unit.Platform.Planning.Diffing;
+
+public sealed class AtomicListsTests
+{
+    private const string WholeListeners = """{"f:spec": {"f:listeners": {}}}""";
+
+    [Fact]
+    public void Keyed_list_with_one_owner_loses_its_omitted_entries_and_fields_but_not_its_defaults() =>
+        Assert.Equal(
+            ["spec.listeners[name=billing]", "spec.listeners[name=clients].authentication.type"],
+            ListenerDeltas(ManagedFieldsEntry("gitopskafka", "Apply", WholeListeners))
+        );
+
+    [Fact]
+    public void Keyed_list_whose_entries_have_owners_is_merged() =>
+        Assert.Empty(
+            ListenerDeltas(
+                ManagedFieldsEntry("gitopskafka", "Apply", WholeListeners),
+                ManagedFieldsEntry("helm", "Apply", """{"f:spec": {"f:listeners": {"k:{\"name\":\"billing\"}": {}}}}""")
+            )
+        );
+
+    [Fact]
+    public void Field_that_a_commit_removes_from_an_acl_is_a_delta() =>
+        Assert.Equal(["spec.acls"], AclDeltas("prefixed", "gitopskafka", isApplied: false));
+
+    [Fact]
+    public void Field_that_kubectl_adds_to_an_acl_is_drift() =>
+        Assert.Equal(["spec.acls"], AclDeltas("prefixed", "kubectl", isApplied: true));
+
+    [Fact]
+    public void Field_that_mutating_admission_adds_to_an_acl_is_not_drift() =>
+        Assert.Empty(AclDeltas("prefixed", "gitopskafka", isApplied: true));
+
+    [Fact]
+    public void Default_of_an_acl_is_not_drift() => Assert.Empty(AclDeltas("literal", "kubectl", isApplied: true));
+
+    private static string[] ListenerDeltas(params string[] owners)
+    {
+        var manifest = ClusterOf("""{"listeners": [{"name": "clients", "port": 9092}]}""");
+        var live = ClusterOf(
+            """
+            {"listeners": [
+              {"name": "clients", "port": 9092, "type": "internal", "tls": false, "authentication": {"type": "oauth"}},
+              {"name": "billing", "port": 9093, "type": "internal", "tls": false}]}
+            """,
+            ManagedFields(owners)
+        );
+        return [.. ObjectDiff.OfManifest(manifest, live, isApplied: false).Select(delta => delta.Path)];
+    }
+
+    private static string[] AclDeltas(string livePatternType, string owner, bool isApplied)
+    {
+        var manifest = Of(ResourceKinds.Users, """{"acls": [{"resource": {"type": "topic", "name": "orders"}}]}""", "");
+        var live = Of(
+            ResourceKinds.Users,
+            $$"""
+            {"acls": [{"resource": {"type": "topic", "name": "orders", "patternType": "{{livePatternType}}"},
+              "host": "*", "permission": "allow"}]}
+            """,
+            ManagedFields(
+                ManagedFieldsEntry(owner, "Apply", """{"f:spec": {"f:acls": {}}}"""),
+                ManagedFieldsEntry("helm", "Apply", """{"f:spec": {"f:quotas": {}}}""")
+            )
+        );
+        return [.. ObjectDiff.OfManifest(manifest, live, isApplied).Select(delta => delta.Path)];
+    }
+}
