@@ -12,6 +12,7 @@ namespace GitOpsKafka.Adapters.Kafka;
 /// </summary>
 internal sealed class KafkaUsers : IKafkaUsers, IKafkaQuotas
 {
+    private readonly KafkaMetadata _metadata;
     private readonly KafkaUserReader _reader;
     private readonly Func<CancellationToken, Task<ImmutableDictionary<QuotaEntity, QuotaLimits>>> _describeQuotas;
     private readonly KafkaBatcher<PasswordChange, bool> _passwordChanges;
@@ -22,6 +23,7 @@ internal sealed class KafkaUsers : IKafkaUsers, IKafkaQuotas
     /// <param name="controller">In ZooKeeper mode, only the controller accepts changes to SCRAM credentials.</param>
     public KafkaUsers(KafkaMetadata metadata, ControllerCalls controller)
     {
+        _metadata = metadata;
         _reader = new KafkaUserReader(metadata);
         _describeQuotas = KafkaBatcher.Share(() =>
             metadata.RequestAsync(QuotasMessage.Request, CancellationToken.None)
@@ -52,8 +54,22 @@ internal sealed class KafkaUsers : IKafkaUsers, IKafkaQuotas
     public Task SetPasswordAsync(string user, Password password, int iterations, CancellationToken cancellationToken) =>
         _passwordChanges.RequestAsync(PasswordChange.Set(user, password, iterations), cancellationToken);
 
-    public Task<bool> RemovePasswordAsync(string user, CancellationToken cancellationToken) =>
-        _passwordChanges.RequestAsync(PasswordChange.Remove(user), cancellationToken);
+    /// <summary>
+    /// Removes a password even if the active controller has lost it (<see cref="LostPasswords"/>). Such a controller
+    /// writes no removal, and the brokers would keep accepting the password. A random password replaces it first.
+    /// </summary>
+    public async Task<bool> RemovePasswordAsync(string user, CancellationToken cancellationToken)
+    {
+        if (await _passwordChanges.RequestAsync(PasswordChange.Remove(user), cancellationToken))
+            return true;
+        if (await LostPasswords.FindOnAnyBrokerAsync(user, _metadata, cancellationToken) is { } iterations)
+        {
+            await SetPasswordAsync(user, Password.Create(), iterations, cancellationToken);
+            await _passwordChanges.RequestAsync(PasswordChange.Remove(user), cancellationToken);
+        }
+
+        return false;
+    }
 
     public Task AddAclsAsync(string user, IReadOnlyCollection<AclBinding> acls, CancellationToken cancellationToken) =>
         _aclAdditions.RequestAsync(new AclChange(user, acls, IsRemoval: false), cancellationToken);

@@ -7,7 +7,8 @@ namespace GitOpsKafka.Adapters.Kafka;
 /// <summary>
 /// Finds the SCRAM credentials that only some brokers have. A KRaft broker that replays the removal of a credential
 /// while it has no other one also drops all credentials that it replays in the same batch, typically at its start.
-/// It rejects those users until their passwords are set again. Source: <c>ScramDelta.apply</c> in Kafka 4.3.1.
+/// It rejects those users until their passwords are set again. A controller loses them too if it restarts from a
+/// snapshot that it wrote in that state. Source: <c>ScramDelta.apply</c> in Kafka 4.3.1.
 /// </summary>
 internal static class LostPasswords
 {
@@ -38,6 +39,18 @@ internal static class LostPasswords
             listings.Values.Any(listing => PasswordsIn(listing)?.ContainsKey(name) == false)
         );
         return users.SetItems(lost.Select(name => KeyValuePair.Create(name, users[name] with { Iterations = null })));
+    }
+
+    /// <returns>The iterations of a user's password; null if no responding broker has that password.</returns>
+    public static async Task<int?> FindOnAnyBrokerAsync(
+        string user,
+        KafkaMetadata metadata,
+        CancellationToken cancellationToken
+    )
+    {
+        var brokers = (await metadata.ReadAsync([], cancellationToken)).Cluster.Brokers;
+        var responses = await metadata.RequestEachAsync(brokers, PasswordsMessage.Create([user]), cancellationToken);
+        return responses.Values.Select(PasswordsIn).FirstOrDefault(found => found?.ContainsKey(user) == true)?[user];
     }
 
     private static ImmutableDictionary<string, int>? PasswordsIn(Observed<ImmutableDictionary<string, int>> response) =>

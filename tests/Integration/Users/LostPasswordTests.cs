@@ -1,3 +1,4 @@
+using System.Text.Json;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.TestCluster;
@@ -35,6 +36,61 @@ public sealed class LostPasswordTests
         await intact.SetPasswordAsync("checkout", password, 4096, default);
 
         await Eventually.TrueAsync(() => HasPasswordAsync(intact, name: null), "every broker to have the password");
+    }
+
+    [SkippableFact]
+    public async Task Password_that_the_active_controller_has_lost_is_still_revoked()
+    {
+        var skipReason = TestDependencies.Current.KafkaVersionSkipReason(Version);
+        Skip.If(skipReason is not null, skipReason);
+        await using var brokers = await KafkaBrokers.StartAsync(3, default, TestDependencies.Current.Kafka(Version));
+        using var intact = AdminOf(brokers.Nodes[0]);
+        await intact.SetPasswordAsync("checkout", Password.Create(), 4096, default);
+        await intact.SetPasswordAsync("checkout_alt", Password.Create(), 4096, default);
+        await intact.RemovePasswordAsync("checkout_alt", default);
+        await RestartFromOwnSnapshotAsync(brokers.Nodes[1]);
+        await RestartFromOwnSnapshotAsync(brokers.Nodes[2]);
+        await MoveLeadershipAsync(from: brokers.Nodes[0], observer: brokers.Nodes[1]);
+        Assert.True(await HasPasswordAsync(intact, "checkout"));
+
+        await intact.RemovePasswordAsync("checkout", default);
+
+        await Eventually.TrueAsync(async () => !await HasPasswordAsync(intact, "checkout"), "the revocation");
+    }
+
+    /// <summary>The first start loses the passwords, and the second passes that loss on to the controller.</summary>
+    private static async Task RestartFromOwnSnapshotAsync(KafkaBroker node)
+    {
+        await node.StopAsync(default);
+        var snapshots = CountSnapshots();
+        await File.AppendAllTextAsync(node.SettingsFile, "\nmetadata.log.max.snapshot.interval.ms=2000\n");
+        await node.StartAsync(default);
+        await Eventually.TrueAsync(() => Task.FromResult(CountSnapshots() > snapshots), "a metadata snapshot");
+        await node.StopAsync(default);
+        await node.StartAsync(default);
+
+        int CountSnapshots() => Directory.GetFiles(node.DataFolder, "*.checkpoint", SearchOption.AllDirectories).Length;
+    }
+
+    /// <summary>Freezes a node until it does not lead the quorum. A restart would make it lose its passwords.</summary>
+    private static async Task MoveLeadershipAsync(KafkaBroker from, KafkaBroker observer)
+    {
+        var stateFile = Directory.GetFiles(observer.DataFolder, "quorum-state", SearchOption.AllDirectories).Single();
+        from.Freeze();
+        try
+        {
+            await Eventually.TrueAsync(HasOtherLeaderAsync, "another controller to lead");
+        }
+        finally
+        {
+            from.Thaw();
+        }
+
+        async Task<bool> HasOtherLeaderAsync()
+        {
+            var leader = JsonElement.Parse(await File.ReadAllTextAsync(stateFile)).GetProperty("leaderId").GetInt32();
+            return leader >= 0 && leader != from.NodeId;
+        }
     }
 
     private static KafkaAdmin AdminOf(KafkaBroker broker) =>
