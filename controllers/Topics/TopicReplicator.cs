@@ -40,11 +40,12 @@ internal sealed class TopicReplicator(
     )
     {
         var topic = (KafkaTopic)run.Desired.Value;
-        if (
-            observed.Topics[topic.ClusterKey].GetValueOrDefault(topic.TopicName) is not { } view
-            || (!TopicReplicas.AreMoving(view) && TopicReplicas.FindMismatchedCount(topic, view) is null)
-        )
+        if (observed.Topics[topic.ClusterKey].GetValueOrDefault(topic.TopicName) is not { } view)
             return null;
+        if (!TopicReplicas.AreMoving(view) && TopicReplicas.FindMismatchedCount(topic, view) is null)
+            return mustWaitForMoves && await HasManualMovesAsync(topic, view, cancellationToken)
+                ? WaitForMoves(topic)
+                : null;
         if (await FindClusterAsync(topic, cancellationToken) is not { } cluster)
             return new StepResult.Requeue("ClusterNotFound", $"{topic.ClusterKey} does not exist or cannot be parsed");
         var kafka = admins.For(topic.ClusterKey);
@@ -69,14 +70,25 @@ internal sealed class TopicReplicator(
             case ReplicationStep.Wait wait:
                 return new StepResult.Requeue(wait.Reason, wait.Explanation);
             case ReplicationStep.OtherMovesInProgress when mustWaitForMoves:
-                return new StepResult.Requeue(
-                    "PartitionsMoving",
-                    $"waiting for the reassignment of partitions of topic {topic.TopicName} to finish"
-                );
+                return WaitForMoves(topic);
             default:
                 return null;
         }
     }
+
+    /// <summary>
+    /// Finds reassignments without a throttle. Their extra replicas are no mismatch if the manifest omits the factor.
+    /// </summary>
+    private async Task<bool> HasManualMovesAsync(KafkaTopic topic, TopicView view, CancellationToken cancellationToken)
+    {
+        if (topic.Spec.ReplicationFactor is not null || !view.Partitions.Any(TopicReplicas.MayBeMoving))
+            return false;
+        var placement = await admins.For(topic.ClusterKey).DescribePlacementAsync(cancellationToken);
+        return placement.Reassignments.Any(move => move.Partition.Topic == topic.TopicName);
+    }
+
+    private static StepResult.Requeue WaitForMoves(KafkaTopic topic) =>
+        new("PartitionsMoving", $"waiting for the reassignment of partitions of topic {topic.TopicName} to finish");
 
     /// <summary>Without synced caches no broker counts as lost, so the change waits for all of them.</summary>
     private ImmutableSortedSet<int> FindLostBrokers(KafkaCluster cluster) =>

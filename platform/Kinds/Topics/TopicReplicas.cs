@@ -17,6 +17,13 @@ public static class TopicReplicas
     /// </summary>
     public static bool AreMoving(TopicView view) => view.Config.Keys.Any(ManagedSettings.IsManagedTopicSetting);
 
+    /// <summary>
+    /// Returns whether a partition may be in a reassignment, with or without a throttle. Kafka lists its old and new
+    /// replicas together until the new ones are in sync.
+    /// </summary>
+    public static bool MayBeMoving(PartitionView partition) =>
+        partition.InSyncReplicas.Length < partition.Replicas.Length;
+
     /// <returns>
     /// The replica count of a partition that differs from the desired count; null if there is no such partition.
     /// </returns>

@@ -20,28 +20,15 @@ public static class TopicStatus
             Conditions = Conditions.Next(previous?.Conditions ?? [], health, live.Generation, now),
             Commit = live.Annotation(MetadataKeys.Commit),
             Partitions = view?.Partitions.Length ?? previous?.Partitions,
-            ReplicationFactor = view?.ReplicationFactor ?? previous?.ReplicationFactor,
+            ReplicationFactor = SettledFactorOf(view) ?? previous?.ReplicationFactor ?? view?.ReplicationFactor,
         };
     }
 
-    /// <summary>
-    /// Returns the status of a topic in a managed cluster that matches its manifest. While a rebalance moves the topic,
-    /// Kafka lists old and new replicas together, so their number is not the replication factor.
-    /// </summary>
+    /// <summary>Returns the status of a topic in a managed cluster that matches its manifest.</summary>
     public static KafkaTopicStatus UpToDate(KubeObject live, KafkaTopic topic, TopicView view, DateTimeOffset now)
     {
-        var status = Of(
-            live,
-            view: null,
-            new Health.Ready("TopicReady", $"topic {topic.TopicName} is up to date"),
-            now
-        );
-        var observedFactor = TopicReplicas.AreMoving(view) ? status.ReplicationFactor : view.ReplicationFactor;
-        return status with
-        {
-            Partitions = view.Partitions.Length,
-            ReplicationFactor = topic.Spec.ReplicationFactor ?? observedFactor,
-        };
+        var status = Of(live, view, new Health.Ready("TopicReady", $"topic {topic.TopicName} is up to date"), now);
+        return status with { ReplicationFactor = topic.Spec.ReplicationFactor ?? status.ReplicationFactor };
     }
 
     /// <summary>
@@ -53,4 +40,8 @@ public static class TopicStatus
         MissingParent.HealthOf(live, observed) is { } health && ResourceJson.TryRead<KafkaTopic>(live.Json) is not null
             ? Of(live, null, health, now)
             : null;
+
+    /// <returns>The number of replicas of a partition that is not moving; null if all of them may be.</returns>
+    private static int? SettledFactorOf(TopicView? view) =>
+        view?.Partitions.FirstOrDefault(partition => !TopicReplicas.MayBeMoving(partition))?.Replicas.Length;
 }

@@ -3,6 +3,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -144,20 +145,28 @@ public sealed class ReplicationFactorTests
             Assert.InRange(_platform.Clock.Elapsed - startedAt, TimeSpan.Zero, TimeSpan.FromSeconds(5));
         });
 
+    /// <summary>Kafka gives a new partition as many replicas as the first partition has at that moment.</summary>
     [Fact]
-    public void Status_does_not_count_the_extra_replica_of_a_partition_that_moves_to_another_broker() =>
+    public void New_partitions_wait_for_a_manual_reassignment_if_the_manifest_omits_the_factor() =>
         Run(async () =>
         {
-            await ApplyAsync(World.Topic(replicas: 1));
-            var otherBroker = ((await DescribeTopicAsync()).Partitions[0].Replicas[0] + 1) % 4;
-            await _platform.Orders.ReassignAsync(
-                [new PartitionPlacement(new PartitionId("orders.v1", 0), [otherBroker])],
-                default
-            );
+            await CreateMovingTopicAsync();
 
-            Assert.IsType<Outcome.Applied>(
-                await ApplyAsync(World.Topic(replicas: 1, config: """{"retention.ms": 1000}"""))
-            );
+            Assert.IsType<Outcome.Applied>(await ApplyAsync(WithoutFactor(World.Topic(partitions: 8))));
+
+            await AssertSettledAsync(replicas: 1, partitions: 8);
+        });
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Status_does_not_count_the_extra_replica_of_a_partition_that_moves_to_another_broker(bool setsFactor) =>
+        Run(async () =>
+        {
+            await CreateMovingTopicAsync();
+            var changed = World.Topic(replicas: 1, config: """{"retention.ms": 1000}""");
+
+            Assert.IsType<Outcome.Applied>(await ApplyAsync(setsFactor ? changed : WithoutFactor(changed)));
 
             Assert.Equal(2, (await DescribeTopicAsync()).Partitions[0].Replicas.Length);
             var live = await _platform.Api.GetAsync(World.Topic().Manifest.Key, default);
@@ -218,6 +227,24 @@ public sealed class ReplicationFactorTests
             await AssertSettledAsync(1);
             Assert.DoesNotContain((await DescribeTopicAsync()).Partitions, partition => partition.Replicas.Contains(3));
         });
+
+    private static DesiredResource WithoutFactor(DesiredResource topic)
+    {
+        var manifest = topic.Manifest.ToNode();
+        manifest["spec"]!.AsObject().Remove("replicationFactor");
+        return DesiredResource.FromManifest(KubeObject.Of(topic.Manifest.Key.Type, manifest));
+    }
+
+    /// <summary>Creates a topic with one replica, and begins to move its first partition without a throttle.</summary>
+    private async Task CreateMovingTopicAsync()
+    {
+        await ApplyAsync(World.Topic(replicas: 1));
+        var otherBroker = ((await DescribeTopicAsync()).Partitions[0].Replicas[0] + 1) % 4;
+        await _platform.Orders.ReassignAsync(
+            [new PartitionPlacement(new PartitionId("orders.v1", 0), [otherBroker])],
+            default
+        );
+    }
 
     private void Run(Func<Task> test) =>
         _platform.Run(async () =>
