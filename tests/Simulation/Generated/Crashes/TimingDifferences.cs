@@ -42,7 +42,7 @@ internal static partial class TimingDifferences
         // A change that the reconciler blocks fails in the worker instead if it was requested from an earlier state.
         // The worker may have written the resource by then, but nothing else. It is blocked afterward in both runs.
         if (reference.Get(difference.Name).HasCondition("Blocked") && difference.Path.Length > 0)
-            return difference.Path is not ("status.conditions[Blocked].status" or "status.conditions[Blocked].reason");
+            return !BlockOrLifecycle().IsMatch(difference.Path);
 
         // Whether a refused resource exists, and which commit was the last to be complete, depend on the same race.
         return IsDuplicate(difference.Name, reference)
@@ -87,6 +87,9 @@ internal static partial class TimingDifferences
 
     [GeneratedRegex(@"^status\.conditions\[(Ready|Stalled|Reconciling|RetryPending)\]")]
     private static partial Regex ProgressCondition();
+
+    [GeneratedRegex(@"^(status\.conditions\[Blocked\]\.(status|reason)|metadata\.(finalizers|deletionTimestamp))")]
+    private static partial Regex BlockOrLifecycle();
 
     [GeneratedRegex(@"^status\.(gap|conditions\[CaughtUp\])")]
     private static partial Regex GapReport();

@@ -50,7 +50,7 @@ internal static class InvisibleEdits
         new("RestProxy", "formats", "It acts in the validation of a commit."),
         new("RestProxy|SchemaRegistry", "metrics", "It is ignored, and rule RP-134 warns about that."),
         new("RestProxy", @"authentication\.users", "It is ignored, and rule RP-134 warns about that."),
-        new("KafkaTopic", "deletionPolicy", "Retain is the default.")
+        new("KafkaTopic", "deletionPolicy", "Only Delete adds a finalizer. Retain acts only in a deletion.")
         {
             When = (_, edit) => edit.Before != "\"Delete\"" && edit.After != "\"Delete\"",
         },

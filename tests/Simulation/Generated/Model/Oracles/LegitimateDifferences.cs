@@ -64,13 +64,7 @@ internal static partial class LegitimateDifferences
         },
         new("topic", "", "A topic stays in Kafka if its resource had the deletion policy Retain.")
         {
-            When = (difference, step) =>
-                difference.Left is null
-                && step.History.Any(earlier =>
-                    earlier
-                        .Active.Declaring(difference.Name)
-                        .Any(key => earlier.Active[key].Text("spec", "deletionPolicy") == "Retain")
-                ),
+            When = (difference, step) => difference.Left is null && Leftovers.HadPolicyRetain(difference.Name, step),
         },
         new("group", ".*", "The positions belong to the applications, which began with the earlier topics."),
         new(
@@ -133,7 +127,8 @@ internal static partial class LegitimateDifferences
             When = (difference, step) =>
                 IsExternal(difference)
                 && !step.Active.Declaring(difference.Name).Any()
-                && step.History.Any(earlier => earlier.Active.Declaring(difference.Name).Any()),
+                && step.History.Any(earlier => earlier.Active.Declaring(difference.Name).Any())
+                && !Leftovers.WasDueForDeletion(difference.Name, step),
         },
         new(@"\w+", @"metadata\.annotations\.gitopskafka\.io/rebalance", "An administrator has set it.")
         {
@@ -199,12 +194,15 @@ internal static partial class LegitimateDifferences
         },
         new("PersistentVolumeClaim", "", "The volumes of removed nodes are retained by default.")
         {
-            When = (difference, _) => difference.Left is null,
+            When = (difference, step) => difference.Left is null && Leftovers.IsRetainedVolume(difference.Name, step),
         },
         new("topic|principal|subject|connector", "", "An external server keeps what Git no longer declares.")
         {
             When = (difference, step) =>
-                difference.Left is null && IsExternal(difference) && !step.Active.Declaring(difference.Name).Any(),
+                difference.Left is null
+                && IsExternal(difference)
+                && !step.Active.Declaring(difference.Name).Any()
+                && !Leftovers.WasDueForDeletion(difference.Name, step),
         },
         new(
             "topic|principal|subject",

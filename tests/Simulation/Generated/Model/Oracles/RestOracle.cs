@@ -38,6 +38,7 @@ internal static class RestOracle
             .. CheckProblems(step, live),
             .. CheckLostMachines(step, live),
             .. CheckHandovers(live),
+            .. CheckDuplicates(live),
             .. CheckPlan(step),
             .. CheckWrites(step),
         ];
@@ -47,7 +48,8 @@ internal static class RestOracle
     private static IEnumerable<Failure> CheckMissingResources(StepRecord step, ResourceSet live) =>
         from key in step.Active.Keys
         where !live.Contains(key)
-        where !step.Problems.Any(problem => problem.Contains(key.Namespace, StringComparison.Ordinal))
+        where !step.IsReported(key)
+        where !step.Problems.Any(problem => problem.Contains($"namespace {key.Namespace}", StringComparison.Ordinal))
         select new Failure($"rest: a missing {key.Kind} is not reported", $"{key}; {Quote(step)}");
 
     private static IEnumerable<Failure> CheckConditions(StepRecord step, ResourceSet live, ResourceKey key)
@@ -156,6 +158,19 @@ internal static class RestOracle
         let isCompared = live.IsOnlyObserved(successor) && live[successor].HasCondition("Stalled")
         where live[successor].HasCondition("Ready") || isCompared
         select new Failure($"rest: the handover of a {old.Kind} does not complete", $"{old} waits for {successor}");
+
+    /// <summary>
+    /// Two resources that manage one object in Kafka would overwrite each other. An HTTP server is exempt, because it
+    /// can show other objects to other credentials.
+    /// </summary>
+    private static IEnumerable<Failure> CheckDuplicates(ResourceSet live) =>
+        from key in live.Keys
+        where !HasProblem(live[key]) && !live.IsOnlyObserved(key)
+        from name in live.ObjectsOf(key)
+        where ObjectName.Parse(name).System == "kafka"
+        group key by name into owners
+        where owners.Count() > 1
+        select new Failure("rest: a duplicate is not reported", $"{string.Join(" and ", owners)} manage {owners.Key}");
 
     private static IEnumerable<Failure> CheckPlan(StepRecord step)
     {

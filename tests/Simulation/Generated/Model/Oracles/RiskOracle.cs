@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
@@ -8,7 +9,7 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 /// Checks that the plan named the risk of everything that was lost, and that nothing is ever deleted that Git declares
 /// both before and after a step.
 /// </summary>
-internal static class RiskOracle
+internal static partial class RiskOracle
 {
     public static IEnumerable<Failure> Check(StepRecord step) =>
         [.. CheckRisks(step), .. CheckVolumes(step), .. CheckDeclaredObjects(step)];
@@ -41,8 +42,7 @@ internal static class RiskOracle
         if (WriteMatching.OutstandingFor(step, name).Any())
             return true;
         var causes = owners.Concat(owners.SelectMany(step.Active.ReferencesOf)).ToHashSet();
-        // The plan says that it could not query the server.
-        if (preview.Unchecked.Any(line => owners.Any(owner => StepRecord.Mentions(line, owner))))
+        if (preview.Unchecked.Any(line => owners.Any(owner => DeclaresUnchecked(line, owner))))
             return true;
         // A group belongs to no resource, and a mirrored topic follows its source.
         var hasAnyCause = ObjectName.Parse(name).Sort == "group" || step.Before.Get(name).Field("isMirrored").Exists();
@@ -56,6 +56,18 @@ internal static class RiskOracle
                     )
                 );
     }
+
+    /// <summary>
+    /// Returns whether a notice says that the plan could not query the server about a resource. A notice that lists
+    /// resources also names their server, but it says nothing about the other objects of that server.
+    /// </summary>
+    private static bool DeclaresUnchecked(string notice, ResourceKey key) =>
+        ListedResources().Match(notice) is { Success: true } listed
+            ? listed.Groups["kind"].Value == key.Kind && listed.Groups["names"].Value.Split(',', ' ').Contains(key.Name)
+            : StepRecord.Mentions(notice, key);
+
+    [GeneratedRegex(@" of a (new )?(?<kind>\w+) \((?<names>[^)]+)\)")]
+    private static partial Regex ListedResources();
 
     /// <summary>Checks that volumes follow the reclaim policy of their cluster.</summary>
     private static IEnumerable<Failure> CheckVolumes(StepRecord step)
