@@ -29,7 +29,12 @@ internal sealed class ChaosDriver(
     /// <summary>A command that hangs must not keep a run from reporting its result.</summary>
     private static readonly TimeSpan PollLimit = TimeSpan.FromMinutes(4);
 
-    private readonly FaultFactory _factory = new(cluster, DesiredPlatform.Namespace, DesiredPlatform.Cluster);
+    private readonly FaultFactory _factory = new(
+        cluster,
+        DesiredPlatform.Namespace,
+        DesiredPlatform.Cluster,
+        installation.RelabelAsync
+    );
 
     public List<InjectedFault> Faults { get; } = [];
 

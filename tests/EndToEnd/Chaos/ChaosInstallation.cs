@@ -14,6 +14,9 @@ internal sealed class ChaosInstallation(EmptyCluster cluster, Timeline timeline)
 
     private const string KafkaCluster = $"kafkacluster/{DesiredPlatform.Cluster}";
 
+    private DesiredPlatform? _pushed;
+    private int _revision;
+
     private static readonly TimeSpan InstallTimeout = TimeSpan.FromMinutes(10);
 
     /// <summary>Installs the chart, and waits until the resources of the first commit are ready.</summary>
@@ -44,12 +47,18 @@ internal sealed class ChaosInstallation(EmptyCluster cluster, Timeline timeline)
     }
 
     /// <returns>The SHA of the commit.</returns>
-    public Task<string> PushAsync(string subject, DesiredPlatform platform) =>
-        cluster.WorkingCopy.CommitAndPushAsync(
-            new Dictionary<string, string?> { ["platform.yaml"] = platform.ToYaml() },
+    public Task<string> PushAsync(string subject, DesiredPlatform platform)
+    {
+        _pushed = platform with { Revision = _revision };
+        return cluster.WorkingCopy.CommitAndPushAsync(
+            new Dictionary<string, string?> { ["platform.yaml"] = _pushed.ToYaml() },
             subject,
             CancellationToken.None
         );
+    }
+
+    /// <summary>Pushes a commit that changes only a label of the cluster.</summary>
+    public Task RelabelAsync() => PushAsync($"Label revision {++_revision}", _pushed!);
 
     public async Task<string> GetBootstrapAsync(string listener)
     {

@@ -130,7 +130,12 @@ internal sealed class ChaosRun
             $"GitOpsKafka deleted {deletions.Count} pods; for {check.CountWithoutKafkaSamples()} of them, "
                 + "Kafka did not respond to the observer at the time"
         );
-        return [.. check.FindViolations(), .. check.FindUndrainedRemovals(IsDuringEtcdRestore)];
+        return
+        [
+            .. check.FindViolations(),
+            .. check.FindUndrainedRemovals(IsDuringEtcdRestore),
+            .. FindMissingEvidence(deletions.Count, check.CountWithoutKafkaSamples()),
+        ];
 
         bool IsDuringEtcdRestore(DateTimeOffset time) =>
             _driver.Faults.Exists(injected =>
@@ -138,6 +143,16 @@ internal sealed class ChaosRun
                 && injected.From - TimeSpan.FromSeconds(5) <= time
                 && time <= injected.Injected + TimeSpan.FromSeconds(2)
             );
+    }
+
+    /// <summary>The checks of the deletions would also pass if the test had not observed any.</summary>
+    private IEnumerable<string> FindMissingEvidence(int deletions, int unobserved)
+    {
+        if (deletions == 0 && _driver.Commits[^1].Platform.Version != _schedule.Initial.Version)
+            yield return "the cluster was upgraded, but the API server's audit log shows no deleted pod";
+        // Each fault can keep the observer from reaching Kafka around one deletion.
+        if (unobserved > Math.Min(_driver.Faults.Count, deletions / 2))
+            yield return $"the observer has no samples of Kafka for {unobserved} of {deletions} deleted pods";
     }
 
     private IEnumerable<string> FindMissedRotations(ClientCredentials initial, ClientCredentials current)

@@ -79,8 +79,24 @@ internal sealed class AuditLogCheck(
         group entry by entry.GetProperty("data").GetProperty("changeId").GetString() into change
         where change.Any(entry => IsChangeEvent(entry, "started"))
         where !change.Any(entry => Outcomes.Any(outcome => IsChangeEvent(entry, outcome)))
-        where !LostSpools("worker").Any(loss => TimeOf(change.Last()) <= loss.Injected)
+        where !MayHaveLostOutcome(change.Last(entry => IsChangeEvent(entry, "started")), events)
         select $"change {change.Key} of {change.Last().GetProperty("subject")} has no outcome";
+
+    /// <summary>
+    /// Returns whether the worker of a change lost its spool before it began another change of the same resource. A
+    /// spool is sent in order, so such a later change proves that the outcome was not lost with it.
+    /// </summary>
+    private bool MayHaveLostOutcome(JsonElement started, List<JsonElement> events)
+    {
+        var producer = started.GetProperty("producer").GetString()!;
+        return FindLostProducers(events).Contains(producer)
+            && !events.Exists(later =>
+                TimeOf(later) > TimeOf(started)
+                && IsChangeEvent(later, "started")
+                && later.GetProperty("producer").ValueEquals(producer)
+                && later.GetProperty("subject").ValueEquals(started.GetProperty("subject").GetString())
+            );
+    }
 
     private IEnumerable<string> FindUnaudited(List<JsonElement> events, IReadOnlyList<PodDeletion> deletions) =>
         from deletion in deletions

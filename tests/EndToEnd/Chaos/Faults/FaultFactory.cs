@@ -8,7 +8,12 @@ namespace GitOpsKafka.Tests.EndToEnd.Chaos.Faults;
 /// Creates faults for a Helm installation and one KafkaCluster. The same numbers select the same target, except
 /// that the leader and the worker of the cluster can change.
 /// </summary>
-internal sealed class FaultFactory(EmptyCluster cluster, string kafkaNamespace, string kafkaCluster)
+internal sealed class FaultFactory(
+    EmptyCluster cluster,
+    string kafkaNamespace,
+    string kafkaCluster,
+    Func<Task> pushHarmlessCommit
+)
 {
     /// <summary>The number of machines. Kafka nodes with higher ordinals come and go, so they are no targets.</summary>
     private const int Machines = 3;
@@ -31,8 +36,8 @@ internal sealed class FaultFactory(EmptyCluster cluster, string kafkaNamespace, 
             },
             FaultKind.ApiServerOutage => new ApiServerCrash(cluster),
             FaultKind.EtcdRestore => new EtcdRestore(cluster, bumpsRevision: variant % 2 == 0),
-            FaultKind.FullBrokerDisk => new FullDisk(cluster, broker),
-            FaultKind.FullSpool => new FullDisk(cluster, await SelectProcessAsync(variant)),
+            FaultKind.FullBrokerDisk => new FullDisk(cluster, broker, pushHarmlessCommit),
+            FaultKind.FullSpool => new FullDisk(cluster, await SelectProcessAsync(variant), pushHarmlessCommit),
             FaultKind.LostVolume => (variant % 3) switch
             {
                 0 => new LostVolume(cluster, broker),

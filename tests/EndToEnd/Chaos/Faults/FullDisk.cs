@@ -7,7 +7,7 @@ namespace GitOpsKafka.Tests.EndToEnd.Chaos.Faults;
 /// Fills the volume of a broker, or the volume with the spool of a reconciler or a worker. The cluster must
 /// <see cref="NodeCluster.UseSmallVolumes"/>. A broker stops at its next write.
 /// </summary>
-internal sealed class FullDisk(EmptyCluster cluster, PodName pod) : IFault
+internal sealed class FullDisk(EmptyCluster cluster, PodName pod, Func<Task> pushHarmlessCommit) : IFault
 {
     private string? _volume;
 
@@ -23,8 +23,13 @@ internal sealed class FullDisk(EmptyCluster cluster, PodName pod) : IFault
         var process = await cluster.Nodes.FindProcessAsync(pod.Name, CancellationToken.None);
         if (process is not null)
             AssertIsMounted(process.Value, _volume);
+        var filledAt = DateTimeOffset.UtcNow;
         await SmallVolumes.FillAsync(_volume, CancellationToken.None);
-        if (!pod.IsProduct && process is not null)
+        if (pod.IsProduct)
+        {
+            await CauseEventsUntilSpoolFailsAsync(filledAt);
+        }
+        else if (process is not null)
         {
             await Eventually.TrueAsync(
                 () => Task.FromResult(!Directory.Exists($"/proc/{process}")),
@@ -40,6 +45,26 @@ internal sealed class FullDisk(EmptyCluster cluster, PodName pod) : IFault
             SmallVolumes.Free(_volume);
         return Task.CompletedTask;
     }
+
+    /// <summary>
+    /// Pushes commits that change only a label. An idle process writes nothing, and a few events still fit into the
+    /// last page of its spool.
+    /// </summary>
+    private Task CauseEventsUntilSpoolFailsAsync(DateTimeOffset filledAt) =>
+        Eventually.TrueAsync(
+            async () =>
+            {
+                await pushHarmlessCommit();
+                await Task.Delay(TimeSpan.FromSeconds(5));
+                var log = await cluster.Nodes.Kubectl.RunAsync(
+                    CancellationToken.None,
+                    ["logs", pod.Name, $"--namespace={pod.Namespace}", $"--since-time={filledAt:O}"]
+                );
+                return log.Output.Contains("failed to write to spool", StringComparison.Ordinal);
+            },
+            $"{pod} to report that it cannot write to its spool",
+            TimeSpan.FromMinutes(3)
+        );
 
     /// <summary>Asserts that the container writes to the volume's own file system and not to the folder below it.</summary>
     private void AssertIsMounted(int process, string volume)

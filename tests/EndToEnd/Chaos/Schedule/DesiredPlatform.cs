@@ -44,6 +44,9 @@ internal sealed record DesiredPlatform(bool HasDedicatedControllers)
 
     public int DynamicValue { get; init; } = 15_000;
 
+    /// <summary>The value of a label of the cluster, which has no effect on Kafka.</summary>
+    public int Revision { get; init; }
+
     public int CaRotations { get; init; }
 
     public int PasswordRotations { get; init; }
@@ -72,6 +75,7 @@ internal sealed record DesiredPlatform(bool HasDedicatedControllers)
             metadata:
               name: {{Cluster}}
               namespace: {{Namespace}}
+              labels: {example.com/revision: '{{Revision}}'}
               {{(CaRotations == 0 ? "" : $"annotations: {{gitopskafka.io/rotate-ca: 'cluster:{CaRotations}'}}")}}
             spec:
               version: {{Version}}
