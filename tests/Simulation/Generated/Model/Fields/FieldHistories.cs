@@ -25,6 +25,10 @@ internal static class FieldHistories
     public static IReadOnlyList<GeneratedHistory> Of(params IEnumerable<string> kinds) =>
         [.. Combine(kinds.SelectMany(kind => ScriptsByKind[kind].Value))];
 
+    /// <summary>Returns the histories that edit only the field with this <see cref="SpecField.Id"/>.</summary>
+    public static IEnumerable<GeneratedHistory> OfField(string id) =>
+        Combine(ScriptsOf(FieldCatalog.Default.Fields.Single(field => field.Id == id)));
+
     /// <summary>Joins the scripts that have the same installation into histories.</summary>
     public static IEnumerable<GeneratedHistory> Combine(IEnumerable<FieldScript> scripts) =>
         scripts
