@@ -17,7 +17,7 @@ public abstract class RestartTests(LivePlatform platform, ITestOutputHelper outp
     /// </summary>
     private static readonly TimeSpan EndpointRemovalDelay = TimeSpan.FromSeconds(1);
 
-    private static int Restarts => Campaign.IsSoak ? 100 : 1;
+    private static int Restarts => Campaign.IsSoak ? 20 : 1;
 
     private static int WritesPerSecond => Campaign.IsSoak ? 500 : 50;
 

@@ -38,9 +38,8 @@ public sealed class BrokerKillSoakTests(ITestOutputHelper output)
     {
         Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);
         var campaign = new Campaign("broker killed during publishing");
-        using var folder = new TempFolder("class-data");
         await using var broker = await KafkaBroker.FormatNewAsync(CancellationToken.None, settings: BrokerSettings);
-        await StartWithClassDataSharingAsync(broker, folder.File("kafka.jsa"));
+        await StartAsync(broker);
         using var load = new CpuLoad(Setting("GITOPSKAFKA_LOAD_THREADS", Environment.ProcessorCount));
         campaign.AddRow("kill", "events", "pending at kill", "duplicates", "ms", "load average");
         try
@@ -96,32 +95,6 @@ public sealed class BrokerKillSoakTests(ITestOutputHelper output)
     {
         for (var i = 0; i < count; i++)
             await publisher.PublishAsync($"orders-{random.Next(2 * Partitions)}");
-    }
-
-    /// <summary>Records the classes of one run in an archive, which shortens every later start.</summary>
-    private static async Task StartWithClassDataSharingAsync(KafkaBroker broker, string archive)
-    {
-        broker.JavaOptions = [$"-XX:ArchiveClassesAtExit={archive}"];
-        await StartAsync(broker);
-        await using (var publisher = new TestPublisher(new BusOptions { BootstrapServers = broker.BootstrapServers }))
-        {
-            await publisher.ConnectAsync();
-            await publisher.PublishAsync("orders");
-            await publisher.AssertAllDeliveredAsync();
-        }
-
-        try
-        {
-            await broker.StopAsync(CancellationToken.None);
-            broker.JavaOptions = [$"-XX:SharedArchiveFile={archive}"];
-        }
-        catch (ChildProcessException)
-        {
-            // A busy machine did not write the archive in time. The test works without it, only more slowly.
-            broker.JavaOptions = [];
-        }
-
-        await StartAsync(broker);
     }
 
     private static async Task StartAsync(KafkaBroker broker)
