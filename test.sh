@@ -32,32 +32,33 @@ integration=(tests/Integration)
 e2e=(tests/EndToEnd)
 
 usage() { sed -n '2,/^set /s/^# \{0,1\}//p' "$0"; }
+reject() { echo "test.sh: $1" >&2; exit 2; }
+require() { if [[ -z $2 || $2 == --* ]]; then reject "$1"; fi; } # require MESSAGE VALUE
 tier='' filter='' shard='' seed='' minutes='' format=1
 while (($#)); do
   case $1 in
     unit | integration | e2e | soak | chaos | all)
-      if [ -n "$tier" ]; then usage >&2; exit 2; fi
+      if [ -n "$tier" ]; then reject "specify only one of the tiers $tier and $1"; fi
       tier=$1 ;;
-    --filter) filter=${2:?--filter needs a name}; shift ;;
-    --shard) shard=${2:?--shard needs a part, such as 2/12}; shift ;;
-    --seed) seed=${2:?--seed needs a number}; shift ;;
-    --minutes) minutes=${2:?--minutes needs a number}; shift ;;
+    --filter) require "--filter needs a name" "${2:-}"; filter=$2; shift ;;
+    --shard) require "--shard needs a part, such as 2/12" "${2:-}"; shard=$2; shift ;;
+    --seed) require "--seed needs a number" "${2:-}"; seed=$2; shift ;;
+    --minutes) require "--minutes needs a number" "${2:-}"; minutes=$2; shift ;;
     --filter=* | --shard=* | --seed=* | --minutes=*) set -- "${1%%=*}" "${1#*=}" "${@:2}"; continue ;;
     --no-format) format='' ;;
     --help | -h) usage; exit 0 ;;
-    *) usage >&2; exit 2 ;;
+    *) usage >&2; reject "unknown argument $1" ;;
   esac
   shift
 done
 tier=${tier:-all}
-reject() { echo "test.sh: $1" >&2; exit 2; }
 if [ -n "$shard" ]; then
   if [ "$tier" != soak ] || [ -n "$filter" ]; then reject "--shard needs the tier soak, and excludes --filter"; fi
   tests/runner/shards select "$shard" <<< GitOpsKafka.Tests.Unit.Any.Test > /dev/null # Validates the option.
 fi
 if [ "$tier" = chaos ]; then
   if [ -n "$filter" ]; then reject "the tier chaos excludes --filter"; fi
-  export GITOPSKAFKA_SEED=${seed:-$RANDOM} GITOPSKAFKA_CHAOS_MINUTES=${minutes:-20}
+  export GITOPSKAFKA_SEED=${seed:-${GITOPSKAFKA_CHAOS_SEED:-${GITOPSKAFKA_SEED:-$RANDOM}}} GITOPSKAFKA_CHAOS_MINUTES=${minutes:-20}
   if [[ ! $GITOPSKAFKA_SEED =~ ^[0-9]{1,9}$ ]]; then reject "--seed needs a number of up to 9 digits"; fi
   if [[ ! $GITOPSKAFKA_CHAOS_MINUTES =~ ^[1-9][0-9]{0,3}$ ]]; then reject "--minutes needs a number from 1 to 9999"; fi
   echo "./test.sh chaos --seed $GITOPSKAFKA_SEED --minutes $GITOPSKAFKA_CHAOS_MINUTES"
