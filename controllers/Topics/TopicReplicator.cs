@@ -50,7 +50,8 @@ internal sealed class TopicReplicator(
             return new StepResult.Requeue("ClusterNotFound", $"{topic.ClusterKey} does not exist or cannot be parsed");
         var kafka = admins.For(topic.ClusterKey);
         var placement = await kafka.DescribePlacementAsync(cancellationToken);
-        switch (ReplicationStep.Next(topic, cluster, view, placement, FindLostBrokers(cluster)))
+        var removesFactor = run.Request.Deltas.Any(delta => delta is { Path: "spec.replicationFactor", After: null });
+        switch (ReplicationStep.Next(topic, cluster, view, placement, FindLostBrokers(cluster), removesFactor))
         {
             case ReplicationStep.Move move:
                 var limit = MoveThrottle.RateLimit(cluster.Spec.Rebalance);

@@ -19,18 +19,23 @@ public abstract record ReplicationStep
     /// <param name="view">The topic as Kafka reports it.</param>
     /// <param name="placement">The placement of all replicas in the cluster.</param>
     /// <param name="lostBrokers">The brokers whose machines are lost.</param>
+    /// <param name="removesFactor">Whether the change removes the factor, which may have started the moves.</param>
     public static ReplicationStep Next(
         KafkaTopic topic,
         KafkaCluster cluster,
         TopicView view,
         KafkaPlacementView placement,
-        ImmutableSortedSet<int> lostBrokers
+        ImmutableSortedSet<int> lostBrokers,
+        bool removesFactor = false
     )
     {
         ImmutableArray<ReassignmentView> reassignments =
         [
             .. placement.Reassignments.Where(move => move.Partition.Topic == topic.TopicName),
         ];
+        // Without a desired factor, an administrator may change the number of replicas.
+        if (topic.Spec.ReplicationFactor is null && !removesFactor && !reassignments.IsEmpty)
+            return new OtherMovesInProgress();
         ImmutableArray<PartitionId> obsolete =
         [
             .. reassignments

@@ -145,6 +145,29 @@ public sealed class ReplicationFactorTests
             Assert.InRange(_platform.Clock.Elapsed - startedAt, TimeSpan.Zero, TimeSpan.FromSeconds(5));
         });
 
+    [Fact]
+    public void Throttled_manual_increase_of_the_factor_is_not_canceled_if_the_manifest_omits_the_factor() =>
+        Run(async () =>
+        {
+            await ApplyAsync(World.Topic(partitions: 1, replicas: 1));
+            var broker = (await DescribeTopicAsync()).Partitions[0].Replicas[0];
+            var throttle = new Dictionary<string, string?>
+            {
+                ["leader.replication.throttled.replicas"] = $"0:{broker}",
+            };
+            await _platform.Orders.AlterTopicConfigAsync("orders.v1", throttle, default);
+            await _platform.Orders.ReassignAsync(
+                [new PartitionPlacement(new PartitionId("orders.v1", 0), [broker, (broker + 1) % 4])],
+                default
+            );
+
+            Assert.IsType<Outcome.Applied>(await ApplyAsync(WithoutFactor(World.Topic(partitions: 2))));
+
+            Assert.All((await DescribeTopicAsync()).Partitions, partition =>
+                Assert.Equal(2, partition.Replicas.Length)
+            );
+        });
+
     /// <summary>Kafka gives a new partition as many replicas as the first partition has at that moment.</summary>
     [Fact]
     public void New_partitions_wait_for_a_manual_reassignment_if_the_manifest_omits_the_factor() =>
@@ -154,7 +177,8 @@ public sealed class ReplicationFactorTests
 
             Assert.IsType<Outcome.Applied>(await ApplyAsync(WithoutFactor(World.Topic(partitions: 8))));
 
-            await AssertSettledAsync(replicas: 1, partitions: 8);
+            var partitions = (await DescribeTopicAsync()).Partitions;
+            Assert.Equal(Enumerable.Repeat(1, 8), partitions.Select(partition => partition.Replicas.Length));
         });
 
     [Theory]
