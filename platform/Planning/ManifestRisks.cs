@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Tenancy;
 
@@ -29,11 +30,14 @@ public static class ManifestRisks
         var kind = ResourceKinds.Of(resource);
         var apply = FindApply(change);
         var effects = change.Effects;
+        var contexts = ContextsFor(change, kind.ParentOf(resource), context);
         foreach (var (index, effect) in change.Effects.Index())
         {
-            var hazards = ReferenceEquals(effect, apply)
-                ? RateManifest(change, predecessor, context)
-                : kind.RateEffect(effect, resource, context);
+            var hazards = contexts.SelectMany(assumed =>
+                ReferenceEquals(effect, apply)
+                    ? RateManifest(change, predecessor, assumed)
+                    : kind.RateEffect(effect, resource, assumed)
+            );
             if (Hazard.Combine(hazards).ToImmutableArray() is { IsEmpty: false } combined)
                 effects = effects.SetItem(index, effect with { RatedHazards = combined });
         }
@@ -49,10 +53,24 @@ public static class ManifestRisks
         return change.IsUnmanaged ? UnmanagedResources.LastApplied(live) : live;
     }
 
+    /// <summary>
+    /// Rates a commit both with and without the <see cref="ForeignFields"/> of the resource and its parent. The server
+    /// has such a value only if it was set before Git adopted the resource, which the planner cannot know.
+    /// </summary>
+    private static RiskContext[] ContextsFor(Change change, ResourceKey? parent, RiskContext context)
+    {
+        return change.Cause is not Cause.FromDrift && (HasForeignFields(change.Key) || HasForeignFields(parent))
+            ? [context, context with { OmitsForeignFields = true }]
+            : [context];
+
+        bool HasForeignFields(ResourceKey? key) =>
+            key is not null && ForeignFields.ExistIn(context.Observed.Find(ResourceKinds.ObjectOf(key)));
+    }
+
     private static IEnumerable<Hazard> RateManifest(Change change, Resource? predecessor, RiskContext context)
     {
         var desired = change.Desired!.Value;
-        if (FindPrevious(change, predecessor, context.Observed) is { } previous)
+        if (FindPrevious(change, predecessor, context) is { } previous)
             return Between(previous, desired, context);
         return change.Operation == ChangeOperation.Create
             ? ResourceKinds.Of(desired).RateCreation(desired, context)
@@ -69,13 +87,13 @@ public static class ManifestRisks
     }
 
     /// <summary>A renamed resource replaces the spec of the resource that it takes over from.</summary>
-    private static Resource? FindPrevious(Change change, Resource? predecessor, ObservedState observed)
+    private static Resource? FindPrevious(Change change, Resource? predecessor, RiskContext context)
     {
-        if (FindPreviousVersion(change, observed) is { } previous)
-            return LiveRelatedResources.Read(previous);
+        if (FindPreviousVersion(change, context.Observed) is { } previous)
+            return context.Read(previous);
         var desired = change.Desired!.Value;
         return change.Operation == ChangeOperation.Create && Declarations.IsServerObject(desired)
-            ? predecessor ?? Declarations.FindOthers(desired, observed).MinBy(other => other.Key)
+            ? predecessor ?? Declarations.FindOthers(desired, context.Observed).MinBy(other => other.Key)
             : null;
     }
 

@@ -78,6 +78,9 @@ internal sealed record ResourceDifference(
     /// <summary>Whether the status is behind the live resource or reports that a worker is reconciling it.</summary>
     public bool IsUnsettled => Live is not null && ReconcileProgress.IsReconciling(Live);
 
+    /// <summary>Whether a worker has begun a change and not completed it, so that a difference is not drift.</summary>
+    public bool HasUnfinishedWork => IsUnsettled && !IsOnlyEditedByOthers(Live!);
+
     /// <summary>
     /// Whether the status reports a rejected change. If nothing else differs, that change has since been reverted or
     /// its cause has been fixed. Only the next change clears the failure from the status.
@@ -97,7 +100,18 @@ internal sealed record ResourceDifference(
     /// Whether the manifest is applied and a worker is reconciling it. Its generated objects can then differ without
     /// that being drift.
     /// </summary>
-    public bool IsInProgress => !MustApply && !Live!.IsTerminating && ReconcileProgress.IsReconciling(Live);
+    public bool IsInProgress => !MustApply && !Live!.IsTerminating && HasUnfinishedWork;
+
+    /// <summary>
+    /// Returns whether the status of an object in a server is behind only because of <see cref="ForeignFields"/>. No
+    /// worker has a request for that generation.
+    /// </summary>
+    private static bool IsOnlyEditedByOthers(KubeObject live) =>
+        Dependencies.IsAppliedInParent(live.Key.Type.Kind)
+        && live.IsConditionTrue("Ready")
+        && !live.IsConditionTrue("Reconciling")
+        && live.At("status", "commit")?.GetString() == live.Annotation(MetadataKeys.Commit)
+        && ForeignFields.ExistIn(live);
 
     /// <summary>The origin of the desired state: a commit or kubectl.</summary>
     public Cause DesiredStateCause => Desired.IsUnmanaged ? KubectlCause("spec") : new Cause.FromCommit(Commit);

@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -6,8 +8,16 @@ namespace GitOpsKafka.Platform.Planning;
 /// <param name="Revision">The revision that is planned; null for a single write, as in the webhook.</param>
 internal sealed record RiskContext(ObservedState Observed, Revision? Revision)
 {
+    /// <summary>Whether live resources are read without their <see cref="ForeignFields"/>.</summary>
+    public bool OmitsForeignFields { get; init; }
+
     /// <returns>Null if the resource does not exist or is unreadable.</returns>
-    public Resource? FindLive(ResourceKey key) => new LiveRelatedResources(Observed).Find(key);
+    public Resource? FindLive(ResourceKey key) =>
+        Observed.Find(ResourceKinds.ObjectOf(key)) is { } live ? Read(live) : null;
+
+    /// <returns>Null if the resource is unreadable.</returns>
+    public Resource? Read(KubeObject live) =>
+        LiveRelatedResources.Read(OmitsForeignFields ? ForeignFields.RemoveFrom(live) : live);
 
     /// <summary>Returns the resource as it will be after the revision is applied, or null if it is unknown.</summary>
     public Resource? FindCommitted(ResourceKey key) =>

@@ -105,7 +105,8 @@ internal static class ConnectorPlanning
     )
     {
         var isSettled =
-            difference is { IsManifestApplied: true, IsUnsettled: false, ClusterMissingSince: null, Live: { } live }
+            difference
+                is { IsManifestApplied: true, HasUnfinishedWork: false, ClusterMissingSince: null, Live: { } live }
             && live.At("status", "state") is not null
             && !IsRejected(live);
         var deltas = isSettled ? effects.SelectMany(effect => DeltasOf(effect, connector, view)) : [];

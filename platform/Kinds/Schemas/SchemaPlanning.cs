@@ -148,7 +148,7 @@ internal static class SchemaPlanning
         var isSettled =
             difference.IsManifestApplied
             && difference.Live is not null
-            && !difference.IsUnsettled
+            && !difference.HasUnfinishedWork
             && difference.ClusterMissingSince is null;
         var occurrence = difference.ClusterMissingSince
             ?? (isSettled ? SubjectStatus.LostSince(difference.Live!) : null);
@@ -162,7 +162,7 @@ internal static class SchemaPlanning
     /// Returns the rejection from the status as a block, because the registry would reject the same schema again.
     /// </summary>
     private static BlockReason? ReportedRejection(ResourceDifference difference) =>
-        difference is { IsManifestApplied: true, IsUnsettled: false, Live: { } live }
+        difference is { IsManifestApplied: true, HasUnfinishedWork: false, Live: { } live }
         && ReconcileProgress.FindTrueCondition(live, "Stalled") is { } stalled
         && stalled.GetProperty("reason").ValueEquals(RefusedByRegistry)
             ? new BlockReason(RefusedByRegistry, stalled.GetProperty("message").GetString()!)

@@ -65,7 +65,7 @@ internal static class TopicPlanning
     /// </summary>
     internal static bool WasDeleted(ResourceDifference difference) =>
         difference.Live?.At("status", "partitions") is not null
-        && !difference.IsUnsettled
+        && !difference.HasUnfinishedWork
         && difference.ClusterMissingSince is null;
 
     internal static FieldDelta DeletionDelta(KafkaTopic topic) =>

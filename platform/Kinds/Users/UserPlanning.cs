@@ -160,7 +160,7 @@ internal static class UserPlanning
         var isSettled =
             difference.IsManifestApplied
             && difference.Live is not null
-            && !difference.IsUnsettled
+            && !difference.HasUnfinishedWork
             && difference.ClusterMissingSince is null
             && StatusField(difference, "userName") is not null;
         var deltas = isSettled

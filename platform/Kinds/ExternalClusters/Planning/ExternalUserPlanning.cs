@@ -91,7 +91,7 @@ internal static class ExternalUserPlanning
             PlanQuotas(user, view),
         ];
         ImmutableArray<Effect> effects = [.. planned.OfType<Effect>()];
-        var isComparable = difference.IsManifestApplied && !difference.IsUnsettled;
+        var isComparable = difference.IsManifestApplied && !difference.HasUnfinishedWork;
         var deltas = effects.Select(effect => DeltaOf(effect, user, view)).OfType<FieldDelta>();
         return new Comparison(effects, isComparable ? [.. deltas] : [])
         {

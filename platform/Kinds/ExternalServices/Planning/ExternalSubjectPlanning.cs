@@ -70,7 +70,7 @@ internal static class ExternalSubjectPlanning
 
         var isMissing = view.Registration.Version == 0;
         var recorded = difference.Live is { } live ? ResourceJson.TryRead<Schema>(live.Json)?.Status : null;
-        var isSettled = difference is { IsManifestApplied: true, IsUnsettled: false, ClusterMissingSince: null };
+        var isSettled = difference is { IsManifestApplied: true, HasUnfinishedWork: false, ClusterMissingSince: null };
         if (isMissing)
         {
             effects.Add(new SchemaEffect.RegisterSchema(schema.SubjectName, schema.Spec.Type));

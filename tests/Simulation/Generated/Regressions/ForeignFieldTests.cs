@@ -1,0 +1,59 @@
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Simulation.Backups;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
+
+/// <summary>A setting that kubectl adds to a resource from Git stays there, but Kafka does not have it.</summary>
+public sealed class ForeignFieldTests
+{
+    private readonly BackupPlatform _platform = new();
+
+    [Theory]
+    [InlineData("partitions: 1, config: {retention.ms: 120000}", null)]
+    [InlineData("partitions: 1", "60000")]
+    public void Added_default_retention_does_not_hide_the_data_loss_of_a_commit(string fields, string? retention) =>
+        _platform.Run(async () =>
+        {
+            await AddWithKubectlAsync("KafkaCluster", "orders", "log.retention.ms");
+
+            await _platform.CommitAsync(RetentionManifests.File, RetentionManifests.With(fields, retention));
+
+            Assert.Contains(
+                _platform
+                    .Events.OfType<PlatformEvent.ChangeRequested>()
+                    .Where(request => request.Operation == ChangeOperation.Update)
+                    .SelectMany(request => request.Effects),
+                effect => effect.Risk == RiskClass.DataLoss
+            );
+        });
+
+    [Fact]
+    public void Added_setting_does_not_hide_drift_in_Kafka() =>
+        _platform.Run(async () =>
+        {
+            await AddWithKubectlAsync("KafkaTopic", "orders.v1", "retention.ms");
+            var kafka = _platform.Environment.Kafka.For(ResourceKey.Of("KafkaCluster", "streaming", "orders"));
+
+            await kafka.AlterTopicConfigAsync(
+                "orders.v1",
+                new Dictionary<string, string?> { ["cleanup.policy"] = "compact" },
+                default
+            );
+            await _platform.WaitAsync(minutes: 1);
+
+            Assert.Single(_platform.Events.OfType<PlatformEvent.DriftDetected>());
+            Assert.Empty((await kafka.DescribeTopicsAsync(["orders.v1"], default))["orders.v1"].Config);
+        });
+
+    private async Task AddWithKubectlAsync(string kind, string name, string setting)
+    {
+        await _platform.CommitAsync(RetentionManifests.File, RetentionManifests.With());
+        await _platform.ApplyAsync(
+            ResourceKinds.Get(kind).Type,
+            $$"""{"metadata": {"name": "{{name}}", "namespace": "streaming"}, "spec": {"config": {"{{setting}}": "60000"} } }"""
+        );
+        await _platform.WaitAsync(minutes: 1);
+    }
+}
