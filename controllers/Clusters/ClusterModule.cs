@@ -30,6 +30,7 @@ internal static class ClusterModule
             .AddSingleton<ClusterPlanner>()
             .AddSingleton<ClusterSteps>()
             .AddSingleton<DowngradeGuard>()
+            .AddSingleton<RecentRequestStep>()
             .AddSingleton<SettingValidationStep>()
             .AddSingleton<AdmissionCheckStep>()
             .AddSingleton<ScalingAnnotationStep>()

@@ -10,6 +10,7 @@ namespace GitOpsKafka.Controllers.Clusters;
 /// <summary>The steps of a cluster change. A step runs only when all earlier steps have nothing to do.</summary>
 internal sealed class ClusterSteps(
     DowngradeGuard downgradeGuard,
+    RecentRequestStep requireRecentRequest,
     SettingValidationStep validateSettings,
     AdmissionCheckStep checkAdmission,
     ScalingAnnotationStep recordScaling,
@@ -30,6 +31,7 @@ internal sealed class ClusterSteps(
     [
         // The checks come before any write, so that a rejected change leaves objects that nodes can start with.
         downgradeGuard,
+        requireRecentRequest,
         validateSettings,
         checkAdmission,
         // The previous broker count cannot be derived after the StatefulSet has been updated.

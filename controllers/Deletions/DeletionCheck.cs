@@ -76,6 +76,16 @@ internal sealed class DeletionCheck(
             : null;
     }
 
+    /// <returns>Why a revert of the request may not have reached this worker; null if the request is recent.</returns>
+    public string? DescribeIfStale(Run run)
+    {
+        if (run.Request.PublishedAt < _startedAt)
+            return "the request is from before the start of this worker";
+        return run.StartedAt - run.Request.PublishedAt > MaxRequestAge
+            ? $"the request is more than {MaxRequestAge.Minutes} minutes old"
+            : null;
+    }
+
     private async Task<StepResult?> PlanAsync(DeleteRun run, CancellationToken cancellationToken)
     {
         var request = run.Request;
@@ -135,14 +145,8 @@ internal sealed class DeletionCheck(
         && time.GetUtcNow() - run.StartedAt < SuccessorTimeout
         && await identities.MayOutliveSuccessorsAsync(live, cancellationToken);
 
-    private string? FindDoubt(DeleteRun run)
-    {
-        if (!run.Live.IsTerminating && UnknownHeads.IsCauseOf(ReportedBlock.Of(run.Live)?.Reason))
-            return "the newest commit of a source is unread or has errors";
-        if (run.Request.PublishedAt < _startedAt)
-            return "the request is from before the start of this worker";
-        return run.StartedAt - run.Request.PublishedAt > MaxRequestAge
-            ? $"the request is more than {MaxRequestAge.Minutes} minutes old"
-            : null;
-    }
+    private string? FindDoubt(DeleteRun run) =>
+        !run.Live.IsTerminating && UnknownHeads.IsCauseOf(ReportedBlock.Of(run.Live)?.Reason)
+            ? "the newest commit of a source is unread or has errors"
+            : DescribeIfStale(run);
 }

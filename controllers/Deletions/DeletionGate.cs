@@ -1,10 +1,12 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Deletions;
@@ -14,7 +16,12 @@ namespace GitOpsKafka.Controllers.Deletions;
 /// it. It learns from the <see cref="WriteScope"/> on whose behalf the write is sent, and it decides from a new read of
 /// that resource. Thread-safe. See decision 0067.
 /// </summary>
-internal sealed class DeletionGate(DeletionCheck deletions, UncachedObserver observer, IdentityGuard identities)
+internal sealed class DeletionGate(
+    DeletionCheck deletions,
+    UncachedObserver observer,
+    IdentityGuard identities,
+    IEventPublisher publisher
+)
 {
     /// <summary>Returns if an object may be destroyed now.</summary>
     /// <exception cref="DeletionDeniedException">The write must not be sent.</exception>
@@ -42,6 +49,8 @@ internal sealed class DeletionGate(DeletionCheck deletions, UncachedObserver obs
         };
         if (await FindForeignUseAsync(owner, target, cancellationToken) is { } reason)
             throw new DeletionDeniedException($"{target}", reason);
+        if (scope.Run is DeleteRun deletion && target.Server is not null)
+            await AnnounceAsync(deletion, target, cancellationToken);
     }
 
     /// <summary>Returns if a resource may be deleted now. Its finalizer then destroys what it manages.</summary>
@@ -61,11 +70,48 @@ internal sealed class DeletionGate(DeletionCheck deletions, UncachedObserver obs
     /// <inheritdoc cref="RequireAsync" path="/exception"/>
     public async Task RequireForConfigAsync(string topic, CancellationToken cancellationToken)
     {
-        if (
-            WriteScope.Current?.Run is ChangeRun run
-            && run.Request.Effects.Any(effect => effect.Risk == RiskClass.DataLoss)
-        )
+        if (WriteScope.Current?.Run is ChangeRun { MayLoseData: true } run)
             await RequireCurrentAsync(run, $"the data of topic {topic}", cancellationToken);
+    }
+
+    /// <summary>Returns if the current change may send an update that no revert can undo.</summary>
+    /// <exception cref="UnconfirmedUpdateException">The reconciler must request the change again.</exception>
+    public void RequireRecentRequest()
+    {
+        // Without Git, the live resource is the desired state, and each step has just read it.
+        if (
+            WriteScope.Current?.Run is ChangeRun { Desired.IsUnmanaged: false } run
+            && deletions.DescribeIfStale(run) is { } doubt
+        )
+            throw new UnconfirmedUpdateException(doubt);
+    }
+
+    /// <summary>
+    /// Requires a recent request for settings that may lose data. The risk in the request does not suffice: while Kafka
+    /// is unreachable, the reconciler does not see what an earlier commit has left to do.
+    /// </summary>
+    /// <inheritdoc cref="RequireRecentRequest" path="/exception"/>
+    public void RequireRecentRequestFor(IEnumerable<string> settings)
+    {
+        if (WriteScope.Current?.Run is ChangeRun run && (run.MayLoseData || settings.Any(IsAboutCleanup)))
+            RequireRecentRequest();
+
+        static bool IsAboutCleanup(string setting) =>
+            setting.Split('.').Any(word => word is "retention" or "cleanup" or "compaction");
+    }
+
+    /// <summary>
+    /// Records a deletion before it is sent. A server may apply it without responding, and the change may then end
+    /// with an outcome that lists no effect.
+    /// </summary>
+    private async Task AnnounceAsync(DeleteRun run, Destruction target, CancellationToken cancellationToken)
+    {
+        var step = $"send the deletion of {target}";
+        if (run.LastProgress == step)
+            return;
+        var progress = new PlatformEvent.ChangeProgressed(run.Request.ChangeId, run.Request.Resource, step, 0, 1);
+        await publisher.PublishAsync([progress], cancellationToken);
+        run.LastProgress = step;
     }
 
     /// <summary>Repeats the check of the step, which may have waited for a server or a checkpoint since.</summary>

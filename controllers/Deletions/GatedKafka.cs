@@ -35,7 +35,24 @@ internal sealed class GatedKafka(IKafkaAdminProvider inner, DeletionGate gate) :
         )
         {
             await gate.RequireForConfigAsync(name, cancellationToken);
+            gate.RequireRecentRequestFor(changes.Keys);
             await inner.AlterTopicConfigAsync(name, changes, cancellationToken);
+        }
+
+        public override async Task AlterBrokerConfigAsync(
+            int? broker,
+            IReadOnlyDictionary<string, string?> changes,
+            CancellationToken cancellationToken
+        )
+        {
+            gate.RequireRecentRequestFor(changes.Keys);
+            await inner.AlterBrokerConfigAsync(broker, changes, cancellationToken);
+        }
+
+        public override async Task IncreasePartitionsAsync(string name, int count, CancellationToken cancellationToken)
+        {
+            gate.RequireRecentRequest();
+            await inner.IncreasePartitionsAsync(name, count, cancellationToken);
         }
 
         protected override Task<T> CallAsync<T>(

@@ -12,6 +12,9 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
 
     public DesiredResource Desired => desired;
 
+    /// <summary>Whether the reconciler has rated the change as a loss of data.</summary>
+    public bool MayLoseData => Request.Effects.Any(effect => effect.Risk == RiskClass.DataLoss);
+
     /// <summary>Whether the resource is applied and the servers of its parent did not respond afterward.</summary>
     public bool IsAwaitingServers { get; set; }
 
@@ -72,7 +75,6 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
             : null;
     }
 
-    /// <summary>An unsettled resource differs because its change was interrupted, which is not drift.</summary>
     /// <summary>
     /// Returns whether the request is for exactly this difference in a server. The switch to Manage applies what a
     /// commit declared in the mode Observe, and only the reconciler can distinguish that from drift.
@@ -82,6 +84,7 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
         && change.Effects.Length == Request.Effects.Length
         && change.Effects.All(effect => Request.Effects.Any(requested => requested.Describes(effect)));
 
+    /// <summary>An unsettled resource differs because its change was interrupted, which is not drift.</summary>
     private static bool IsSettled(KubeObject live) =>
         live.At("status", "observedGeneration")?.GetInt64() == live.Generation
         && UnconfirmedStatus.WasLastReady(live)

@@ -140,6 +140,10 @@ internal sealed class ChangeRunner(
         {
             result = denial.Result;
         }
+        catch (UnconfirmedUpdateException unconfirmed)
+        {
+            return await waiter.GiveUpAsync(FailedAttempt.UpdateUnconfirmed, unconfirmed.Message, stoppingToken);
+        }
         catch (AdmissionDeniedException denial)
         {
             return await waiter.WaitForAdmissionAsync(denial, supersededToken, stoppingToken);

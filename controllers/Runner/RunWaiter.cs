@@ -138,8 +138,8 @@ internal sealed class RunWaiter(
         return new Outcome.Failed(health.Reason, message, IsRetried: true);
     }
 
-    /// <summary>Fails the change after a deadline, and leaves the next attempt to the reconciler.</summary>
-    private async Task<Outcome> GiveUpAsync(string reason, string message, CancellationToken cancellationToken)
+    /// <summary>Fails the change, and leaves the next attempt to the reconciler.</summary>
+    public async Task<Outcome> GiveUpAsync(string reason, string message, CancellationToken cancellationToken)
     {
         var health = new Health.Retrying(reason, message) { IsRetryPending = true };
         return await TryReportAsync(health, cancellationToken) ?? new Outcome.Failed(reason, message, IsRetried: true);

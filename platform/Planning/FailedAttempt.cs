@@ -17,6 +17,9 @@ public sealed record FailedAttempt(string Reason, bool IsRetryPending, DateTimeO
     /// <summary>The condition that is true from a retryable failure until the next attempt reports its state.</summary>
     public const string ConditionType = "RetryPending";
 
+    /// <summary>The reason of an irreversible update whose request is too old to be trusted.</summary>
+    public const string UpdateUnconfirmed = nameof(UpdateUnconfirmed);
+
     /// <summary>Returns the failure that the status reports, or null if it reports none that is retried.</summary>
     public static FailedAttempt? Of(KubeObject live)
     {
@@ -26,8 +29,8 @@ public sealed record FailedAttempt(string Reason, bool IsRetryPending, DateTimeO
         if (ReconcileProgress.FindTrueCondition(live, ConditionType) is { } pending)
             return new FailedAttempt(ReasonOf(pending), IsRetryPending: true, live.ConditionSince(ConditionType));
 
-        // Kinds that run pods report a missed deadline as Stalled.
-        if (ReconcileProgress.FindTrueCondition(live, "Stalled") is { } stalled && IsMissedDeadline(ReasonOf(stalled)))
+        // Kinds that run pods report a failure that is retried as Stalled.
+        if (ReconcileProgress.FindTrueCondition(live, "Stalled") is { } stalled && IsRetried(ReasonOf(stalled)))
             return new FailedAttempt(ReasonOf(stalled), IsRetryPending: true, live.ConditionSince("Stalled"));
 
         var isFailing = live.IsCondition("Ready", "False") && ReconcileProgress.IsReconciling(live);
@@ -36,8 +39,9 @@ public sealed record FailedAttempt(string Reason, bool IsRetryPending, DateTimeO
             : null;
     }
 
-    private static bool IsMissedDeadline(string reason) =>
-        reason == ReconcileProgress.DeadlineExceeded || reason.EndsWith("Unreachable", StringComparison.Ordinal);
+    private static bool IsRetried(string reason) =>
+        reason is ReconcileProgress.DeadlineExceeded or UpdateUnconfirmed
+        || reason.EndsWith("Unreachable", StringComparison.Ordinal);
 
     private static string ReasonOf(JsonElement condition) =>
         condition.TryGetProperty("reason", out var reason) ? reason.GetString() ?? "" : "";

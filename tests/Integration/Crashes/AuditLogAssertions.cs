@@ -25,9 +25,9 @@ internal static class AuditLogAssertions
             .Select(known => known.Envelope)
             .ToList();
         Assert.Empty(AuditLogProjection.Of(events).Open);
-        // A restarted worker ends a deletion with this reason, and the reconciler requests it again.
+        // A restarted worker ends an irreversible change with this reason, and the reconciler requests it again.
         Assert.All(events.Select(known => known.Data).OfType<PlatformEvent.ChangeFailed>(), failed =>
-            Assert.Equal("DeletionUnconfirmed", failed.Reason)
+            Assert.Matches("^(Deletion|Update)Unconfirmed$", failed.Reason)
         );
         Assert.Empty(events.Select(known => known.Data).OfType<PlatformEvent.DriftDetected>());
         AssertSameIdSameContent(events);

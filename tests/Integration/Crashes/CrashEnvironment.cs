@@ -153,7 +153,10 @@ internal sealed class CrashEnvironment : IAsyncDisposable
             if (envelope.Data is not PlatformEvent.ChangeFailed failed)
                 continue;
             // A restarted worker leaves a deletion to the reconciler, which must request it again.
-            Assert.True(failed.Reason == "DeletionUnconfirmed", $"{failed.Resource} failed: {failed.Message}");
+            Assert.True(
+                failed.Reason is "DeletionUnconfirmed" or "UpdateUnconfirmed",
+                $"{failed.Resource} failed: {failed.Message}"
+            );
             if (!events.Skip(index).Any(later => CompletedResourceOf(later.Data) == failed.Resource))
                 return $"the repeated deletion of {failed.Resource}";
         }

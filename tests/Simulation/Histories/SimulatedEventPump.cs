@@ -64,6 +64,7 @@ internal sealed class SimulatedEventPump(
     {
         if (record.Event is not PlatformEvent.ChangeRequested request)
             return;
+        request = request with { PublishedAt = request.PublishedAt ?? record.Time };
         using var superseded = new CancellationTokenSource();
         if (
             bus.RecordsOf(request.Resource)

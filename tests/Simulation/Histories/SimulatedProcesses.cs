@@ -83,6 +83,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
             OnFailure = failure => Installation?.OnFailure("worker", failure),
         };
         environment.Recorder.Pump = pump;
+        await provider.GetRequiredService<DeletionCheck>().StartAsync(cancellationToken);
         var loops = Installation is null ? SelectLoops(provider) : await StartAllAsync(provider, cancellationToken);
         await RunLoopsAsync(cancellationToken, [caches.RunAsync, .. loops, pump.RunAsync]);
     }

@@ -122,6 +122,11 @@ internal static class ReasonsPage
             "Wait. The reconciler requests the deletion again if the manifest is still missing.",
         ],
         [
+            "UpdateUnconfirmed",
+            "An update adds partitions or can lose data, and Git may have changed since its request, which is old.",
+            "Wait. The reconciler requests the update again if Git still has it.",
+        ],
+        [
             "KafkaClusterNotFound",
             "The KafkaCluster of a resource that runs pods does not exist yet.",
             "Commit the KafkaCluster.",

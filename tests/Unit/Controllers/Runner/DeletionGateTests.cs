@@ -3,6 +3,7 @@ using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -116,6 +117,22 @@ public sealed class DeletionGateTests
             var outcome = await services.GetRequiredService<ChangeRunner>().DeleteAsync(request, default, default);
 
             Assert.Equal("DeletionUnconfirmed", Assert.IsType<Outcome.Failed>(outcome).Reason);
+        });
+
+    [Fact]
+    public void Deletion_is_in_the_audit_log_before_it_is_sent() =>
+        Run(async services =>
+        {
+            using var scope = WriteScope.BeginChange(await StartDeletionAsync(services, Orders, default));
+
+            await services
+                .GetRequiredService<DeletionGate>()
+                .RequireAsync(new Destruction(DestructibleType.Topic, Topic, Cluster), default);
+
+            Assert.Equal(
+                $"send the deletion of topic {Topic}",
+                Assert.IsType<PlatformEvent.ChangeProgressed>(_worker.Events[^1]).Step
+            );
         });
 
     private static DesiredResource Resource(string kind, string name) =>

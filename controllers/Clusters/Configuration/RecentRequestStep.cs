@@ -1,0 +1,28 @@
+using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Controllers.Clusters.Configuration;
+
+/// <summary>
+/// Keeps an old request from writing a configuration that can lose data into a ConfigMap. Git may have reverted it, and
+/// any broker that starts would load it.
+/// </summary>
+internal sealed class RecentRequestStep(DeletionGate gate) : IClusterStep
+{
+    public Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        var writes = snapshot.Change?.Effects.OfType<Effect.ApplyObject>() ?? [];
+        if (
+            run.MayLoseData
+            && run.Request.Deltas.Any(delta => delta.Path.StartsWith("spec.config", StringComparison.Ordinal))
+            && writes.Any(write => write.Desired.Key.Type == ResourceType.ConfigMaps)
+        )
+            gate.RequireRecentRequest();
+        return Task.FromResult<ClusterStepResult>(new ClusterStepResult.Continue(snapshot));
+    }
+}
