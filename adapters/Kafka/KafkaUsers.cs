@@ -12,7 +12,9 @@ namespace GitOpsKafka.Adapters.Kafka;
 /// </summary>
 internal sealed class KafkaUsers : IKafkaUsers, IKafkaQuotas
 {
-    private readonly KafkaMetadata _metadata;
+    /// <summary>The lowest number of SCRAM iterations that Kafka accepts.</summary>
+    private const int MinIterations = 4096;
+
     private readonly KafkaUserReader _reader;
     private readonly Func<CancellationToken, Task<ImmutableDictionary<QuotaEntity, QuotaLimits>>> _describeQuotas;
     private readonly KafkaBatcher<PasswordChange, bool> _passwordChanges;
@@ -23,7 +25,6 @@ internal sealed class KafkaUsers : IKafkaUsers, IKafkaQuotas
     /// <param name="controller">In ZooKeeper mode, only the controller accepts changes to SCRAM credentials.</param>
     public KafkaUsers(KafkaMetadata metadata, ControllerCalls controller)
     {
-        _metadata = metadata;
         _reader = new KafkaUserReader(metadata);
         _describeQuotas = KafkaBatcher.Share(() =>
             metadata.RequestAsync(QuotasMessage.Request, CancellationToken.None)
@@ -55,20 +56,15 @@ internal sealed class KafkaUsers : IKafkaUsers, IKafkaQuotas
         _passwordChanges.RequestAsync(PasswordChange.Set(user, password, iterations), cancellationToken);
 
     /// <summary>
-    /// Removes a password even if the active controller has lost it (<see cref="LostPasswords"/>). Such a controller
-    /// writes no removal, and the brokers would keep accepting the password. A random password replaces it first.
+    /// Replaces a password with a random one, and removes that. A controller may have lost the password
+    /// (<see cref="LostPasswords"/>), which no request reveals. The active controller would then write no removal, and
+    /// the brokers would keep accepting the password. A standby would stop with a fatal error when it replays one.
+    /// Source: <c>ScramControlManager</c> in Kafka.
     /// </summary>
     public async Task<bool> RemovePasswordAsync(string user, CancellationToken cancellationToken)
     {
-        if (await _passwordChanges.RequestAsync(PasswordChange.Remove(user), cancellationToken))
-            return true;
-        if (await LostPasswords.FindOnAnyBrokerAsync(user, _metadata, cancellationToken) is { } iterations)
-        {
-            await SetPasswordAsync(user, Password.Create(), iterations, cancellationToken);
-            await _passwordChanges.RequestAsync(PasswordChange.Remove(user), cancellationToken);
-        }
-
-        return false;
+        await SetPasswordAsync(user, Password.Create(), MinIterations, cancellationToken);
+        return await _passwordChanges.RequestAsync(PasswordChange.Remove(user), cancellationToken);
     }
 
     public Task AddAclsAsync(string user, IReadOnlyCollection<AclBinding> acls, CancellationToken cancellationToken) =>

@@ -25,7 +25,7 @@ public interface IKafkaUsers
     Task SetPasswordAsync(string user, Password password, int iterations, CancellationToken cancellationToken);
 
     /// <summary>Removes the SCRAM-SHA-512 password of a user.</summary>
-    /// <returns>False if the active controller had no password for the user.</returns>
+    /// <returns>False if nothing was written. True does not prove that the user had a password.</returns>
     Task<bool> RemovePasswordAsync(string user, CancellationToken cancellationToken);
 
     /// <summary>Creates ACLs for a user. An ACL that already exists is not an error.</summary>

@@ -101,6 +101,8 @@ internal sealed partial class MetadataLog
                 break;
             case "REMOVE_USER_SCRAM_CREDENTIAL_RECORD":
                 var revoked = Text(data, "name");
+                // The users guide documents that a removal begins by setting a random password.
+                _writes.RemoveAt(_writes.FindLastIndex(write => write.Text == $"user {revoked}: set password"));
                 Add(
                     $"user {revoked}: remove password",
                     $"^(revoke the password of user|remove password) {Name(revoked)}"

@@ -15,15 +15,9 @@ public sealed class LostPasswordTests
     [SkippableFact]
     public async Task Password_that_a_restarted_broker_has_lost_is_missing_until_it_is_set_again()
     {
-        var skipReason = TestDependencies.Current.KafkaVersionSkipReason(Version);
-        Skip.If(skipReason is not null, skipReason);
-        await using var brokers = await KafkaBrokers.StartAsync(3, default, TestDependencies.Current.Kafka(Version));
-        using var intact = AdminOf(brokers.Nodes[0]);
         var password = Password.Create();
-        // Kafka replays the users in the order of their hashes, and this removal comes first.
-        await intact.SetPasswordAsync("checkout", password, 4096, default);
-        await intact.SetPasswordAsync("checkout_alt", password, 4096, default);
-        await intact.RemovePasswordAsync("checkout_alt", default);
+        await using var brokers = await StartWithRemovedPasswordAsync(password);
+        using var intact = AdminOf(brokers.Nodes[0]);
 
         await brokers.Nodes[2].StopAsync(default);
         await brokers.Nodes[2].StartAsync(default);
@@ -41,13 +35,8 @@ public sealed class LostPasswordTests
     [SkippableFact]
     public async Task Password_that_the_active_controller_has_lost_is_still_revoked()
     {
-        var skipReason = TestDependencies.Current.KafkaVersionSkipReason(Version);
-        Skip.If(skipReason is not null, skipReason);
-        await using var brokers = await KafkaBrokers.StartAsync(3, default, TestDependencies.Current.Kafka(Version));
+        await using var brokers = await StartWithRemovedPasswordAsync(Password.Create());
         using var intact = AdminOf(brokers.Nodes[0]);
-        await intact.SetPasswordAsync("checkout", Password.Create(), 4096, default);
-        await intact.SetPasswordAsync("checkout_alt", Password.Create(), 4096, default);
-        await intact.RemovePasswordAsync("checkout_alt", default);
         await RestartFromOwnSnapshotAsync(brokers.Nodes[1]);
         await RestartFromOwnSnapshotAsync(brokers.Nodes[2]);
         await MoveLeadershipAsync(from: brokers.Nodes[0], observer: brokers.Nodes[1]);
@@ -56,6 +45,43 @@ public sealed class LostPasswordTests
         await intact.RemovePasswordAsync("checkout", default);
 
         await Eventually.TrueAsync(async () => !await HasPasswordAsync(intact, "checkout"), "the revocation");
+    }
+
+    [SkippableFact]
+    public async Task Standby_controller_that_has_lost_a_password_survives_its_removal()
+    {
+        await using var brokers = await StartWithRemovedPasswordAsync(Password.Create());
+        using var intact = AdminOf(brokers.Nodes[0]);
+        using var damaged = AdminOf(brokers.Nodes[2]);
+        await RestartFromOwnSnapshotAsync(brokers.Nodes[2]);
+        await MoveLeadershipAsync(from: brokers.Nodes[2], observer: brokers.Nodes[0]);
+
+        await intact.RemovePasswordAsync("checkout", default);
+
+        // A start replays the removal, so it does not depend on how soon the running node would stop.
+        await brokers.Nodes[2].KillAsync();
+        await brokers.Nodes[2].StartAsync(default);
+        await intact.SetPasswordAsync("checkout", Password.Create(), 4096, default);
+        await Eventually.TrueAsync(() => HasPasswordAsync(damaged, "checkout"), "the node to replay a later record");
+        Assert.DoesNotContain(
+            "fatal fault",
+            await File.ReadAllTextAsync(brokers.Nodes[2].LogFile),
+            StringComparison.Ordinal
+        );
+    }
+
+    /// <summary>Starts three nodes, each of which loses the password of <c>checkout</c> at its next start.</summary>
+    private static async Task<KafkaBrokers> StartWithRemovedPasswordAsync(Password password)
+    {
+        var skipReason = TestDependencies.Current.KafkaVersionSkipReason(Version);
+        Skip.If(skipReason is not null, skipReason);
+        var brokers = await KafkaBrokers.StartAsync(3, default, TestDependencies.Current.Kafka(Version));
+        using var admin = AdminOf(brokers.Nodes[0]);
+        // Kafka replays the users in the order of their hashes, and this removal comes first.
+        await admin.SetPasswordAsync("checkout", password, 4096, default);
+        await admin.SetPasswordAsync("checkout_alt", password, 4096, default);
+        await admin.RemovePasswordAsync("checkout_alt", default);
+        return brokers;
     }
 
     /// <summary>The first start loses the passwords, and the second passes that loss on to the controller.</summary>

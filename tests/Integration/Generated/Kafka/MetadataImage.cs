@@ -279,6 +279,13 @@ internal sealed class MetadataImage
             Mechanism: record.ReadByte() == ScramSha256 ? "SCRAM-SHA-256" : "SCRAM-SHA-512"
         );
         _ = isSet ? Passwords.Add(password) : Passwords.Remove(password);
+        // The users guide documents that a removal begins by setting a random password.
+        if (!isSet)
+            Writes.RemoveAt(
+                Writes.FindLastIndex(write =>
+                    write.Target == $"principal/{password.User}" && write.Detail == "set-password"
+                )
+            );
         AddToUser(password.User, isSet ? "set-password" : "remove-password");
     }
 

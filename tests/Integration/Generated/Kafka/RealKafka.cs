@@ -71,7 +71,14 @@ internal sealed class RealKafka(string name, KafkaBrokers brokers) : IRealServer
     public bool IsInSync =>
         Image.Topics.SelectMany(topic => topic.Partitions.Values).All(each => each.Isr.Length == each.Replicas.Length);
 
-    public IEnumerable<ServerWrite> ReadWrites() => Image.Writes.Where(write => !IsInternal(write.Target));
+    /// <summary>Stops before a password that has just been set, because it may be the start of a removal.</summary>
+    public IEnumerable<ServerWrite> ReadWrites()
+    {
+        var recent = TimeProvider.System.GetUtcNow() - TimeSpan.FromSeconds(2);
+        return Image
+            .Writes.Where(write => !IsInternal(write.Target))
+            .TakeWhile(write => write.Detail != "set-password" || write.Time < recent);
+    }
 
     public async Task<Dictionary<string, JsonNode>> ReadObjectsAsync()
     {
