@@ -12,11 +12,13 @@ namespace GitOpsKafka.Adapters.Kafka;
 /// </summary>
 internal static class LostPasswords
 {
+    private const int ProbedUsers = 100;
+
     /// <summary>
     /// Returns the users without the passwords that a responding broker lacks. Such a broker has lost nearly all of
-    /// them, so each broker is first asked for only one.
+    /// them, so each broker is first asked for only a sample.
     /// </summary>
-    /// <param name="turn">Counts the calls, so that each call asks for another user.</param>
+    /// <param name="turn">Counts the calls, so that each call asks for other users.</param>
     public static async Task<ImmutableSortedDictionary<string, UserView>> RemoveFromAsync(
         ImmutableSortedDictionary<string, UserView> users,
         KafkaMetadata metadata,
@@ -28,10 +30,14 @@ internal static class LostPasswords
         if (names.Count == 0)
             return users;
         var brokers = (await metadata.ReadAsync([], cancellationToken)).Cluster.Brokers;
-        var probe = PasswordsMessage.Create([names[(int)(turn % names.Count)]]);
+        var samples = names.Chunk(ProbedUsers).ToList();
+        var sample = samples[(int)(turn % samples.Count)];
+        var probe = PasswordsMessage.Create(sample);
         var probed = await metadata.RequestEachAsync(brokers, probe, cancellationToken);
         var listings = await metadata.RequestEachAsync(
-            brokers.RemoveAll(broker => PasswordsIn(probed[broker.Id]) is not { IsEmpty: true }),
+            brokers.RemoveAll(broker =>
+                PasswordsIn(probed[broker.Id]) is not { } found || found.Count == sample.Length
+            ),
             PasswordsMessage.Create(users: null),
             cancellationToken
         );
@@ -39,18 +45,6 @@ internal static class LostPasswords
             listings.Values.Any(listing => PasswordsIn(listing)?.ContainsKey(name) == false)
         );
         return users.SetItems(lost.Select(name => KeyValuePair.Create(name, users[name] with { Iterations = null })));
-    }
-
-    /// <returns>The iterations of a user's password; null if no responding broker has that password.</returns>
-    public static async Task<int?> FindOnAnyBrokerAsync(
-        string user,
-        KafkaMetadata metadata,
-        CancellationToken cancellationToken
-    )
-    {
-        var brokers = (await metadata.ReadAsync([], cancellationToken)).Cluster.Brokers;
-        var responses = await metadata.RequestEachAsync(brokers, PasswordsMessage.Create([user]), cancellationToken);
-        return responses.Values.Select(PasswordsIn).FirstOrDefault(found => found?.ContainsKey(user) == true)?[user];
     }
 
     private static ImmutableDictionary<string, int>? PasswordsIn(Observed<ImmutableDictionary<string, int>> response) =>

@@ -46,6 +46,7 @@ internal static class ClusterModule
             .AddSingleton<FinalizeUpgradeStep>()
             .AddSingleton<FinalizeProtocolStep>()
             .AddSingleton<CatchUpReporter>()
+            .AddSingleton<PasswordRepairGate>()
             .AddSingleton<SettingWriter>()
             .AddSingleton<SettingReverter>()
             .AddSingleton<PendingSettingsWriter>()

@@ -92,6 +92,12 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
 
     public CatchUpProgress CatchUp { get; } = new();
 
+    /// <summary>Whether the <see cref="PasswordRepairGate"/> has allowed the next restart.</summary>
+    public bool ArePasswordsChecked { get; set; }
+
+    /// <summary>The timestamp at which the wait for lost passwords began; null if the run does not wait.</summary>
+    public long? PasswordCheckStartedAt { get; set; }
+
     /// <summary>Whether Kafka has confirmed that no controller that must leave the quorum is still a voter.</summary>
     public bool AreExtraVotersRemoved { get; set; }
 

@@ -57,6 +57,8 @@ internal sealed class UserController(
 
         var admin = kafka.For(user.ClusterKey);
         var views = await admin.DescribeUsersAsync(user.UserName, cancellationToken);
+        var ownView = views.GetValueOrDefault(user.UserName, UserView.None);
+        views = views.SetItem(user.UserName, RetiredPasswords.AssumeIn(ownView, user.UserName, run));
         var names = RotationNames.Managed(user, CredentialsStatus.Read(run.Resource.Live));
         foreach (var name in names.Remove(user.UserName))
             views = views.SetItems(await admin.DescribeUsersAsync(name, cancellationToken));

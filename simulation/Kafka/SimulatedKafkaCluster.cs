@@ -85,11 +85,15 @@ public sealed class SimulatedKafkaCluster
     /// <summary>Returns whether a client can authenticate with this user name and password.</summary>
     public bool Accepts(string user, string password) => Read(() => Users.Accepts(user, password));
 
+    /// <summary>Returns whether any broker has a password for the user.</summary>
+    public bool HasPassword(string user) => Read(() => Users.PasswordOf(user) is not null);
+
     /// <summary>Makes one broker lose its SCRAM passwords, as a restart can.</summary>
-    public void LosePasswords()
+    /// <inheritdoc cref="SimulatedUsers.LosePasswords" path="/param"/>
+    public void LosePasswords(bool onRespondingBroker = false)
     {
         lock (_lock)
-            Users.LosePasswords();
+            Users.LosePasswords(onRespondingBroker);
     }
 
     /// <summary>Simulates producers that write to a topic at a constant rate, whenever that topic exists.</summary>

@@ -17,6 +17,7 @@ internal sealed class SimulatedUsers(SimulatedQuotas quotas)
         ImmutableHashSet<AclBinding>
     >(StringComparer.Ordinal);
     private ImmutableHashSet<string> _lostPasswords = [];
+    private bool _doesDamagedBrokerRespond;
 
     /// <summary>Whether the brokers enforce ACLs. Without an authorizer, they reject requests to create ACLs.</summary>
     public bool HasAuthorizer { get; set; }
@@ -30,7 +31,13 @@ internal sealed class SimulatedUsers(SimulatedQuotas quotas)
             .Where(user => name is null || user == name)
             .ToImmutableSortedDictionary(
                 user => user,
-                user => name is null && IsLost(user) ? ViewOf(user) with { Iterations = null } : ViewOf(user),
+                user =>
+                    (name is null || _doesDamagedBrokerRespond) && IsLost(user)
+                        ? ViewOf(user) with
+                        {
+                            Iterations = null,
+                        }
+                        : ViewOf(user),
                 StringComparer.Ordinal
             );
 
@@ -38,7 +45,12 @@ internal sealed class SimulatedUsers(SimulatedQuotas quotas)
         _passwords.TryGetValue(user, out var credential) && credential.Text == password && !IsLost(user);
 
     /// <summary>Makes one broker lose every password until that password is set again.</summary>
-    public void LosePasswords() => _lostPasswords = [.. _passwords.Keys];
+    /// <param name="onRespondingBroker">Whether that broker also answers the requests for a single user.</param>
+    public void LosePasswords(bool onRespondingBroker)
+    {
+        _lostPasswords = [.. _passwords.Keys];
+        _doesDamagedBrokerRespond = onRespondingBroker;
+    }
 
     public string? PasswordOf(string user) => _passwords.TryGetValue(user, out var credential) ? credential.Text : null;
 

@@ -22,6 +22,7 @@ internal sealed class RollingRestartStep(
     OutcomeReporter reporter,
     CatchUpReporter catchUpReporter,
     PauseGate pauses,
+    PasswordRepairGate passwords,
     TimeProvider time
 ) : IClusterStep
 {
@@ -85,6 +86,8 @@ internal sealed class RollingRestartStep(
             var step = new PausableStep("rolling restart", since, restarted, run.RestartTotal, TargetBrokerAsync);
             if (await pauses.CheckAsync(run, snapshot, step, cancellationToken) is { } pause)
                 return pause;
+            if (await passwords.CheckAsync(run, cancellationToken) is { } repair)
+                return repair;
         }
 
         await ReportRestartsAsync(run, restart, pods, snapshot, cancellationToken);
@@ -200,6 +203,7 @@ internal sealed class RollingRestartStep(
                 cancellationToken
             );
             run.CompletedSteps.Add(DescribeRestart(run, restart, pod));
+            run.ArePasswordsChecked = false;
         }
     }
 

@@ -67,7 +67,8 @@ internal sealed class RotationAccessWriter(
         foreach (var name in names)
         {
             var views = await kafka.For(user.ClusterKey).DescribeUsersAsync(name, cancellationToken);
-            foreach (var effect in access.Plan(name, views.GetValueOrDefault(name, UserView.None)))
+            var view = RetiredPasswords.AssumeIn(views.GetValueOrDefault(name, UserView.None), name, run);
+            foreach (var effect in access.Plan(name, view))
             {
                 await users.WriteAsync(user.ClusterKey, effect, cancellationToken);
                 run.CompletedSteps.Add(effect.Describe());

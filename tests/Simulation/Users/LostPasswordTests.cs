@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Backups;
@@ -32,8 +33,56 @@ public sealed class LostPasswordTests
             }
         });
 
-    private static string ManifestsWith(string authentication) =>
-        new ClusterManifest("orders", 0, 1, "4.2.1", ImmutableSortedDictionary<string, string>.Empty).ToYaml()
+    [Fact]
+    public void Rolling_restart_stops_no_broker_while_another_lacks_a_password() =>
+        _platform.Run(async () =>
+        {
+            await _platform.CommitAsync("cluster.yaml", ManifestsWith("{type: scram-sha-512}"));
+            await _platform.WaitAsync(minutes: 2, seconds: 7);
+            var kafka = _platform.Environment.Kafka.Cluster(ResourceKey.Of("KafkaCluster", "streaming", "orders"));
+            var earlierEvents = _platform.Events.Count();
+
+            kafka.LosePasswords();
+            await _platform.CommitAsync("cluster.yaml", ManifestsWith("{type: scram-sha-512}", version: "4.3.1"));
+
+            var events = _platform.Events.Skip(earlierEvents).ToList();
+            var repair = events.FindIndex(found => found is PlatformEvent.ChangeApplied { Resource.Kind: "KafkaUser" });
+            var restart = events.FindIndex(found =>
+                found is PlatformEvent.ChangeProgressed progress
+                && progress.Step.StartsWith("restart ", StringComparison.Ordinal)
+            );
+            Assert.InRange(repair, 0, restart);
+        });
+
+    [Theory]
+    [InlineData(
+        "namespace: streaming}\nspec:\n  clusterRef",
+        "namespace: streaming, annotations: {gitopskafka.io/rotate: now}}\nspec:\n  clusterRef"
+    )]
+    [InlineData("\n  authentication:", "\n  # authentication:")]
+    public void Retired_password_is_revoked_although_the_responding_broker_has_lost_it(
+        string text,
+        string replacement
+    ) =>
+        _platform.Run(async () =>
+        {
+            var manifests = ManifestsWith("{type: scram-sha-512, rotation: {gracePeriod: 5m} }");
+            await _platform.CommitAsync("cluster.yaml", manifests);
+            await _platform.WaitAsync(minutes: 2, seconds: 7);
+            var kafka = _platform.Environment.Kafka.Cluster(ResourceKey.Of("KafkaCluster", "streaming", "orders"));
+            Assert.True(kafka.HasPassword("checkout"));
+
+            // A rotation sets the current password again, so the broker loses it a second time.
+            kafka.LosePasswords(onRespondingBroker: true);
+            await _platform.CommitAsync("cluster.yaml", manifests.Replace(text, replacement, StringComparison.Ordinal));
+            kafka.LosePasswords(onRespondingBroker: true);
+            await _platform.WaitAsync(minutes: 7);
+
+            Assert.False(kafka.HasPassword("checkout"));
+        });
+
+    private static string ManifestsWith(string authentication, string version = "4.2.1") =>
+        new ClusterManifest("orders", 0, 1, version, ImmutableSortedDictionary<string, string>.Empty).ToYaml()
         + $$"""
               listeners: [{name: login, port: 9093, authentication: {type: scram-sha-512} }]
             ---
