@@ -91,6 +91,8 @@ if ! command -v "$dotnet" > /dev/null; then echo "test.sh: the .NET 10 SDK is re
 if ! version=$("$dotnet" --version 2>&1); then echo "test.sh: $version" >&2; exit 1; fi
 # Test processes run for only seconds, so profile-guided optimization costs more CPU time than it saves.
 export DOTNET_TieredPGO=0
+# The JIT compiler optimizes nothing while new methods keep being called, which in a build or a simulation never ends.
+eager_jit=(env DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=100)
 
 report() { awk -v mode="$1" -f tests/runner/trx.awk "${@:2}"; } # report MODE TRX...
 
@@ -112,7 +114,7 @@ if [ "${CI:-}" = true ]; then locked=(--locked-mode); fi
 strict=-p:RunAnalyzers=true # This property also makes warnings and NuGet advisories errors.
 echo "restore and build"
 "$dotnet" restore "$solution" "${locked[@]}" "$strict" --verbosity quiet -clp:NoSummary
-"$dotnet" build "$solution" --no-restore -c Release "$strict" --verbosity quiet -nologo -clp:NoSummary
+"${eager_jit[@]}" "$dotnet" build "$solution" --no-restore -c Release "$strict" --verbosity quiet -nologo -clp:NoSummary
 while IFS= read -r line; do
   if [ -n "$line" ]; then export "${line?}"; fi
 done <&"$parts"
@@ -184,8 +186,7 @@ parallelism=()
 if (($(getconf _NPROCESSORS_ONLN) < 3)); then parallelism=(-- xUnit.MaxParallelThreads=3); fi
 run() { # run FOLDER [PREFIX...]: runs the tests in FOLDER under a command prefix, and writes NAME.trx.
   local name=${1##*/}
-  # The JIT compiler optimizes nothing while new methods keep being called, which in a simulation never ends.
-  case $name in Unit | Simulation) set -- "$@" env DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=100 ;; esac
+  case $name in Unit | Simulation) set -- "$@" "${eager_jit[@]}" ;; esac
   "${@:2}" "$dotnet" test "$1" --no-build -c Release -nologo --filter "$(selection "$name")" --results-directory "$results" \
     --logger "trx;LogFileName=$name.trx" --logger "console;verbosity=minimal" "${parallelism[@]}"
 }
