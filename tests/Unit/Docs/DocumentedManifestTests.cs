@@ -25,7 +25,6 @@ public sealed class DocumentedManifestTests
         ["docs/guides/git-access.md"] = ["GitSource"],
         ["docs/guides/kafka-connect.md"] = ["KafkaConnect", "KafkaConnector"],
         ["docs/guides/mirroring.md"] = ["KafkaMirror"],
-        ["docs/guides/karapace.md"] = ["RestProxy"],
         ["docs/guides/rest-proxy.md"] = ["RestProxy"],
         ["docs/guides/schemas.md"] = ["SchemaRegistry"],
         ["docs/guides/topics.md"] = ["KafkaTopic", "KafkaCluster"],

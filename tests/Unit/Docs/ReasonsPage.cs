@@ -747,7 +747,7 @@ internal static class ReasonsPage
         [
             "NodeHasNoRack",
             "A broker cannot start, because its Kubernetes node has no rack label.",
-            "Label the node, or remove `spec.rack`. See [Rack awareness](../guides/rack-awareness.md).",
+            "Label the node, or remove `spec.rack`. See [Rack awareness](../guides/pods.md#rack-awareness).",
         ],
         [
             "NoteLostKey",
