@@ -27,7 +27,7 @@ internal sealed class FullDisk(EmptyCluster cluster, PodName pod, Func<Task> pus
         await SmallVolumes.FillAsync(_volume, CancellationToken.None);
         if (pod.IsProduct)
         {
-            await CauseEventsUntilSpoolFailsAsync(filledAt);
+            await PushUntilWriteFailsAsync(filledAt);
         }
         else if (process is not null)
         {
@@ -48,9 +48,10 @@ internal sealed class FullDisk(EmptyCluster cluster, PodName pod, Func<Task> pus
 
     /// <summary>
     /// Pushes commits that change only a label. An idle process writes nothing, and a few events still fit into the
-    /// last page of its spool.
+    /// last page of its spool. A reconciler keeps its copy of the repository on the same volume. If that copy fails
+    /// first, the reconciler reads no further commit, and so it has no event to write.
     /// </summary>
-    private Task CauseEventsUntilSpoolFailsAsync(DateTimeOffset filledAt) =>
+    private Task PushUntilWriteFailsAsync(DateTimeOffset filledAt) =>
         Eventually.TrueAsync(
             async () =>
             {
@@ -60,9 +61,10 @@ internal sealed class FullDisk(EmptyCluster cluster, PodName pod, Func<Task> pus
                     CancellationToken.None,
                     ["logs", pod.Name, $"--namespace={pod.Namespace}", $"--since-time={filledAt:O}"]
                 );
-                return log.Output.Contains("failed to write to spool", StringComparison.Ordinal);
+                return log.Output.Contains("failed to write to spool", StringComparison.Ordinal)
+                    || log.Output.Contains("(CacheUnusable)", StringComparison.Ordinal);
             },
-            $"{pod} to report that it cannot write to its spool",
+            $"{pod} to report that it cannot write to its volume",
             TimeSpan.FromMinutes(3)
         );
 
