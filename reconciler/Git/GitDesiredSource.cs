@@ -195,7 +195,7 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
             throw new DesiredSourceException(
                 GitReason.CacheUnusable,
                 $"the local copy in \"{_options.CacheDirectory}\" cannot be used: {failure.Message}: "
-                    + "set CacheDirectory to a writable folder",
+                    + "free space on its volume, or set CacheDirectory to a writable folder",
                 failure
             );
         }

@@ -207,7 +207,7 @@ public sealed class GitFailureTests : IDisposable
         var failure = await fixture.AssertReadFailsAsync();
 
         Assert.Equal("CacheUnusable", failure.Reason);
-        Assert.EndsWith("set CacheDirectory to a writable folder", failure.Message);
+        Assert.EndsWith("free space on its volume, or set CacheDirectory to a writable folder", failure.Message);
     }
 
     [Fact]
