@@ -149,7 +149,7 @@ internal sealed class ChangeHandler(
         {
             IsUnmanaged = request.Cause.IsHandApplied,
             IsReleased = request.Cause.IsLetGo,
-            ChangedIn = request.Cause.Commit.Sha,
+            ChangedIn = request.Cause.LastChangeSha ?? request.Cause.Commit.Sha,
         };
         return Autoscaling.AdoptLiveReplicas(desired, resource.Live);
     }

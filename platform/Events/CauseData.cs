@@ -30,6 +30,13 @@ public sealed record CauseData(string Kind, Commit Commit, ImmutableArray<string
     public string? ActiveSha { get; init; }
 
     /// <summary>
+    /// For a resource that is created again after drift, the SHA of the commit that last changed its manifest.
+    /// Absent if that commit is unknown.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? LastChangeSha { get; init; }
+
+    /// <summary>
     /// Whether the reconciler could not determine which commit caused the change. The commit is then only the active
     /// commit, without its author and its message.
     /// </summary>
@@ -77,7 +84,10 @@ public sealed record CauseData(string Kind, Commit Commit, ImmutableArray<string
                 IsCommitUnknown = true,
             },
             Cause.FromKubectl kubectl => new CauseData("kubectl", kubectl.Commit, kubectl.Managers),
-            Cause.FromDrift drift => new CauseData("drift", drift.Commit, drift.Managers),
+            Cause.FromDrift drift => new CauseData("drift", drift.Commit, drift.Managers)
+            {
+                LastChangeSha = drift.LastChangeSha,
+            },
             _ => throw new System.Diagnostics.UnreachableException(),
         };
 }

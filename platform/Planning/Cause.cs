@@ -36,5 +36,9 @@ public abstract record Cause
     /// <param name="Managers">
     /// The field managers that own the differing fields, sorted. Empty if none can be identified.
     /// </param>
-    public sealed record FromDrift(Commit Commit, ImmutableArray<string> Managers) : Cause(Commit);
+    public sealed record FromDrift(Commit Commit, ImmutableArray<string> Managers) : Cause(Commit)
+    {
+        /// <inheritdoc cref="Events.CauseData.LastChangeSha"/>
+        public string? LastChangeSha { get; init; }
+    }
 }

@@ -62,7 +62,7 @@ internal sealed class CommitOrigins
             return own;
         if (isApplied && MetadataKeys.LastChangeOf(live!) is { } sha)
         {
-            // A resource that was created again after drift records the commit that was active, whoever wrote it.
+            // A resource that was created again after drift records the active commit if its own was unknown.
             if (IsKnownToBeUnrelated(sha, change))
                 return FindLastEdit(change.Desired!, first.History);
             var recorded = first.History.Where(past => past.Commit.Sha == sha);
@@ -76,6 +76,10 @@ internal sealed class CommitOrigins
         // A reported block shows that the change is older than this process, and maybe than its first commit.
         return live is not null && ReportedBlock.Of(live) is not null ? null : first.Commit;
     }
+
+    /// <summary>Returns the commit that last changed a manifest according to Git, or null if it is unknown.</summary>
+    public Commit? FindLastChange(DesiredResource desired) =>
+        _changed.GetValueOrDefault(desired.Key) ?? FindLastEdit(desired, _first!.History);
 
     /// <summary>
     /// Returns whether this process has read the commit, and has seen no change of a resource that the change refers

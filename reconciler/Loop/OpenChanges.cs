@@ -166,12 +166,18 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
             : null;
 
     private Change WithOrigin(Change change) =>
-        change.Cause is Cause.FromCommit cause
-            ? change with
+        change switch
+        {
+            { Cause: Cause.FromCommit cause } => change with
             {
                 Cause = cause with { ChangedIn = _origins.Find(change, FindLive(change.Key)) },
-            }
-            : change;
+            },
+            { Cause: Cause.FromDrift drift, Operation: ChangeOperation.Restore, Desired: { } desired } => change with
+            {
+                Cause = drift with { LastChangeSha = _origins.FindLastChange(desired)?.Sha },
+            },
+            _ => change,
+        };
 
     private KubeObject? FindLive(ResourceKey key) => _observed.Find(ResourceKinds.ObjectOf(key));
 

@@ -70,6 +70,7 @@ internal static class RedactedEvent
         parent.Remove("commit");
         json.Remove("leader");
         parent.Remove("activeSha");
+        parent.Remove("lastChangeSha");
         if (cause is { IsCausedByCommit: true })
             parent["commit"] = new JsonObject
             {

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Views;
+using GitOpsKafka.Simulation.Kubernetes;
 
 namespace GitOpsKafka.Tests.Simulation.Audit;
 
@@ -73,6 +74,26 @@ public sealed class AttributionTests : AuditScenario
             Platform.KillReconciler();
             await Platform.WaitAsync(minutes: 1);
             AssertTeamsSeeOnlyTheirCommits();
+        });
+
+    [Fact]
+    public void Resource_that_is_created_again_after_drift_keeps_its_commit() =>
+        Platform.Run(async () =>
+        {
+            var alice = await CommitAsAsync("alice", "topic.yaml", TopicYaml(Topic));
+            await CommitAsBobAsync(0);
+            var key = ResourceKinds.ObjectOf(Topic);
+            await Platform.Environment.Kubernetes.DeleteAsync(key, null, SimulatedUser.Person, default);
+            await Platform.WaitAsync(minutes: 1);
+            Assert.Equal(ChangeOperation.Restore, ChangesOf(Topic)[^1].Operation);
+            Platform.KillReconciler();
+            await Platform.WaitAsync(minutes: 1);
+
+            await PatchAsync(Topic, """{"spec": {"deletionProtection": true}}""");
+            await Platform.WaitAsync(minutes: 6);
+
+            Assert.Equal("commit", ChangesOf(Topic)[^1].Cause!.Kind);
+            Assert.Equal(alice, ChangesOf(Topic)[^1].Cause!.Commit.Sha);
         });
 
     [Fact]
