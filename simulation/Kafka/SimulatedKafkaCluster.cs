@@ -75,6 +75,16 @@ public sealed class SimulatedKafkaCluster
 
     internal SimulatedPlacement Placement { get; }
 
+    /// <summary>Returns the names of the topics that have a replica on the broker.</summary>
+    public ImmutableArray<string> TopicsOn(int broker) =>
+        Read(() =>
+            Topics
+                .Health.Where(health => health.Partition.Replicas.Contains(broker))
+                .Select(health => health.Topic)
+                .Distinct()
+                .ToImmutableArray()
+        );
+
     /// <summary>Returns the registered brokers, including those that are down.</summary>
     public ImmutableArray<int> RegisteredBrokers() => Read(() => Brokers.Registered);
 

@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Nodes;
@@ -45,6 +47,7 @@ internal sealed class RestartInvariants(SimulatedKubernetes api, SimulatedKafka 
                 otherPod != key
                 && ObjectOwner.Of(otherPod) == ObjectOwner.Of(key)
                 && KafkaPodState.FailureReasonOf(live) is null
+                && !(live.Label(MetadataKeys.Role) == "broker" && IsEmptyBrokerOnLostMachine(otherPod))
                 && !recorder.WasRecentlyDisrupted
             )
                 recorder.RecordViolation($"{key} was restarted while {otherPod} was still restarting");
@@ -111,6 +114,16 @@ internal sealed class RestartInvariants(SimulatedKubernetes api, SimulatedKafka 
             return ImmutableSortedDictionary<string, PartitionView>.Empty;
         }
     }
+
+    /// <summary>Other brokers do not wait for such a broker, because no client depends on it.</summary>
+    private bool IsEmptyBrokerOnLostMachine(ObjectKey key) =>
+        api.Store.Find(key)?.Object is { } pod
+        && pod.Label(MetadataKeys.Role) == "broker"
+        && PodProblems.IsMachineNotReady(pod)
+        && kafka
+            .Cluster(ObjectOwner.Of(key))
+            .TopicsOn(Pods.OrdinalOf(key.Name)!.Value)
+            .All(topic => topic == CanaryTopic.Name);
 
     /// <summary>
     /// Returns whether the quorum can lose a voter. A single voter takes the quorum down whenever it restarts.
