@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Adapters.Bus;

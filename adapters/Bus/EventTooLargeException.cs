@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Bus;
 

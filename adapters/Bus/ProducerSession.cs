@@ -2,6 +2,7 @@ using System.Text;
 using System.Threading.Channels;
 using Confluent.Kafka;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Bus;
 

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Adapters.Bus;

@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Ports;
+
 namespace GitOpsKafka.Adapters.Bus;
 
 /// <summary>Locks a spool directory for this process until the lock is disposed or the process terminates.</summary>

@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Platform.Ports;
 using k8s.Exceptions;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;

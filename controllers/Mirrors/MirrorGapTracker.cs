@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Objects;

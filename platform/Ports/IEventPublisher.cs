@@ -10,5 +10,6 @@ public interface IEventPublisher
     /// while Kafka is unavailable, in the local spool. No change is applied before its <c>change.requested</c> event is
     /// durable.
     /// </summary>
+    /// <exception cref="SpoolException">The events could not be stored.</exception>
     Task PublishAsync(IReadOnlyList<PlatformEvent> events, CancellationToken cancellationToken);
 }

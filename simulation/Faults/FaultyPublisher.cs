@@ -9,8 +9,8 @@ namespace GitOpsKafka.Simulation.Faults;
 /// </summary>
 public sealed class FaultyPublisher(IEventPublisher inner, FaultPlan plan, ProcessIncarnation process) : IEventPublisher
 {
-    private readonly FaultInjector _faults = new(plan, process, call => new IOException(
-        $"the event topic did not respond ({call})"
+    private readonly FaultInjector _faults = new(plan, process, call => new SpoolException(
+        $"failed to write to the spool ({call})"
     ));
 
     public Task PublishAsync(IReadOnlyList<PlatformEvent> events, CancellationToken cancellationToken) =>

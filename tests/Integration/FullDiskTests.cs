@@ -3,6 +3,7 @@ using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Backups.Format;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Certificates;
