@@ -80,7 +80,7 @@ public sealed class SaslTests
     {
         try
         {
-            return (await QueryVersionsAsync(port, credentials)).Requests.ContainsKey(18);
+            return (await QueryVersionsAsync(port, credentials)).Requests.ContainsKey(ApiKey.ApiVersions);
         }
         catch (KafkaAdminException exception) when (!exception.IsRejection)
         {

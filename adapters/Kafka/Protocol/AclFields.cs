@@ -26,7 +26,7 @@ internal static class AclFields
     /// <summary>
     /// Writes an ACL to create, or a filter that matches exactly that ACL. Both have the same encoding.
     /// </summary>
-    public static void Write(FlexibleRequest request, string user, AclBinding acl) =>
+    public static void Write(RequestWriter request, string user, AclBinding acl) =>
         request
             .Byte((byte)((int)acl.Resource.Type + FirstResourceType))
             .Text(acl.Resource.Name)

@@ -12,7 +12,7 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 internal static class AclsMessage
 {
     private const string Operation = "describe ACLs";
-    private const short Key = 29;
+    private const ApiKey Key = ApiKey.DescribeAcls;
 
     private static readonly ApiRange Versions = new(Key, 2, 3);
 
@@ -36,12 +36,12 @@ internal static class AclsMessage
         new(Operation, Versions, static version => Write(version, user: null), (_, response) => Read(response, users));
 
     private static byte[] Write(short version, string? user) =>
-        new FlexibleRequest(Key, version)
+        new RequestWriter(Key, version)
             .Byte(AclFields.Any)
-            .Null()
+            .Text(null)
             .Byte(AclFields.Any)
             .Text(user is null ? null : AclFields.Principal(user))
-            .Null()
+            .Text(null)
             .Byte(AclFields.Any)
             .Byte(AclFields.Any)
             .NoTags()
@@ -50,7 +50,7 @@ internal static class AclsMessage
     /// <param name="users">The users to return; null for all.</param>
     private static AclsResponse Read(ReadOnlySpan<byte> bytes, IReadOnlySet<string>? users)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var (error, message) = (response.ReadInt16(), response.ReadString());
         // A cluster without an authorizer has no ACLs.
@@ -74,7 +74,7 @@ internal static class AclsMessage
 
     /// <returns>The number of ACLs on the resource, including those of other users.</returns>
     private static int ReadResource(
-        ref FlexibleResponse response,
+        ref ResponseReader response,
         IReadOnlySet<string>? users,
         List<(string User, AclBinding Acl)> bindings,
         List<UnknownAcl> unknown

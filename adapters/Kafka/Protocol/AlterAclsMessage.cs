@@ -8,9 +8,6 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 /// </summary>
 internal static class AlterAclsMessage
 {
-    private const short CreateKey = 30;
-    private const short DeleteKey = 31;
-
     /// <summary>
     /// Creates a request in which a change fails with the first error of its own ACLs. Each ACL is deleted with a
     /// filter that matches only that ACL, so all other ACLs are kept.
@@ -19,7 +16,7 @@ internal static class AlterAclsMessage
     public static BrokerRequest<IReadOnlyList<CallResult<bool>>> Create(IReadOnlyList<AclChange> changes)
     {
         var isRemoval = changes[0].IsRemoval;
-        var key = isRemoval ? DeleteKey : CreateKey;
+        var key = isRemoval ? ApiKey.DeleteAcls : ApiKey.CreateAcls;
         return new(
             WriteBatch.Describe(changes, isRemoval ? "remove ACLs" : "add ACLs"),
             new ApiRange(key, 2, 3),
@@ -28,9 +25,9 @@ internal static class AlterAclsMessage
         );
     }
 
-    private static byte[] Write(short key, short version, IReadOnlyList<AclChange> changes)
+    private static byte[] Write(ApiKey key, short version, IReadOnlyList<AclChange> changes)
     {
-        var request = new FlexibleRequest(key, version).ArrayLength(changes.Sum(change => change.Acls.Count));
+        var request = new RequestWriter(key, version).ArrayLength(changes.Sum(change => change.Acls.Count));
         foreach (var change in changes)
         {
             foreach (var acl in change.Acls)
@@ -43,7 +40,7 @@ internal static class AlterAclsMessage
     /// <summary>Reads one result per ACL. The results have the order of the request.</summary>
     private static List<CallResult<bool>> Read(IReadOnlyList<AclChange> changes, ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         if (response.ReadArrayLength() != changes.Sum(change => change.Acls.Count))
             throw new IOException("the broker's response does not contain one result per ACL");
@@ -66,7 +63,7 @@ internal static class AlterAclsMessage
     }
 
     /// <summary>Reads the ACLs that matched a filter, each with the result of its deletion.</summary>
-    private static Error ReadRemoved(Error error, ref FlexibleResponse response)
+    private static Error ReadRemoved(Error error, ref ResponseReader response)
     {
         for (var removed = response.ReadArrayLength(); removed > 0; removed--)
         {

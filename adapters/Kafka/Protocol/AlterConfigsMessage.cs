@@ -11,7 +11,7 @@ internal static class AlterConfigsMessage
     private const byte Set = 0;
     private const byte Delete = 1;
 
-    private static readonly ApiRange Versions = new(Key: 44, 1, 1);
+    private static readonly ApiRange Versions = new(ApiKey.IncrementalAlterConfigs, 1, 1);
 
     /// <summary>Alters the configuration of topics. Any broker forwards the request to the controller.</summary>
     /// <param name="topics">At most one change per topic.</param>
@@ -61,7 +61,7 @@ internal static class AlterConfigsMessage
             $"alter the configuration of group {group}",
             Versions,
             version => WriteSingle(version, ConfigsMessage.GroupResource, group, changes, validateOnly),
-            static (_, response) => FlexibleResponse.AtSingleResult(response).ReadItemError()
+            static (_, response) => ResponseReader.AtSingleResult(response).ReadItemError()
         );
 
     private static BrokerRequest<bool> Create(
@@ -85,21 +85,21 @@ internal static class AlterConfigsMessage
         bool validateOnly
     )
     {
-        var request = new FlexibleRequest(Versions.Key, version).ArrayLength(1);
+        var request = new RequestWriter(Versions.Key, version).ArrayLength(1);
         WriteResource(request, resourceType, name, changes);
         return request.Boolean(validateOnly).NoTags().ToArray();
     }
 
     private static byte[] WriteTopics(short version, IReadOnlyList<TopicConfigChange> topics, bool validateOnly)
     {
-        var request = new FlexibleRequest(Versions.Key, version).ArrayLength(topics.Count);
+        var request = new RequestWriter(Versions.Key, version).ArrayLength(topics.Count);
         foreach (var topic in topics)
             WriteResource(request, ConfigsMessage.TopicResource, topic.Name, topic.Changes);
         return request.Boolean(validateOnly).NoTags().ToArray();
     }
 
     private static void WriteResource(
-        FlexibleRequest request,
+        RequestWriter request,
         byte resourceType,
         string name,
         IReadOnlyDictionary<string, string?> changes
@@ -114,7 +114,7 @@ internal static class AlterConfigsMessage
     /// <summary>Matches the results by name, because Kafka returns them in any order.</summary>
     private static List<CallResult<bool>> ReadTopics(IReadOnlyList<TopicConfigChange> topics, ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var errors = new Dictionary<string, Error>(StringComparer.Ordinal);
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -130,7 +130,7 @@ internal static class AlterConfigsMessage
 
     private static bool ReadResponse(string operation, ReadOnlySpan<byte> bytes)
     {
-        var response = FlexibleResponse.AtSingleResult(bytes);
+        var response = ResponseReader.AtSingleResult(bytes);
         KafkaErrors.ThrowIfError(operation, response.ReadInt16(), response.ReadString());
         return true;
     }

@@ -1,7 +1,7 @@
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
 /// <summary>An inclusive range of versions of one Kafka API. Immutable.</summary>
-internal sealed record ApiRange(short Key, short MinVersion, short MaxVersion)
+internal sealed record ApiRange(ApiKey Key, short MinVersion, short MaxVersion)
 {
     /// <summary>Returns the highest version in both ranges, or null if they do not overlap.</summary>
     public short? HighestCommonVersion(ApiRange other) =>

@@ -11,7 +11,7 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 internal static class ApiVersionsMessage
 {
     private const string Operation = "describe features";
-    private const short Key = 18;
+    private const ApiKey Key = ApiKey.ApiVersions;
     private const int SupportedFeaturesTag = 0;
     private const int FinalizedEpochTag = 1;
     private const int FinalizedFeaturesTag = 2;
@@ -30,13 +30,13 @@ internal static class ApiVersionsMessage
     public static BrokerVersions ReadResponse(ReadOnlySpan<byte> bytes)
     {
         // This is the only response whose header has no tagged fields, so that clients of any version can parse it.
-        var response = FlexibleResponse.WithoutHeader(bytes);
+        var response = ResponseReader.WithoutHeader(bytes);
         response.ReadInt32(); // correlation id
         KafkaErrors.ThrowIfError(Operation, response.ReadInt16());
-        var requests = ImmutableDictionary.CreateBuilder<short, ApiRange>();
+        var requests = ImmutableDictionary.CreateBuilder<ApiKey, ApiRange>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {
-            var range = new ApiRange(response.ReadInt16(), response.ReadInt16(), response.ReadInt16());
+            var range = new ApiRange((ApiKey)response.ReadInt16(), response.ReadInt16(), response.ReadInt16());
             response.SkipTaggedFields();
             requests[range.Key] = range;
         }
@@ -46,11 +46,11 @@ internal static class ApiVersionsMessage
     }
 
     private static byte[] Write(short version) =>
-        new FlexibleRequest(Key, version).Text("gitopskafka").Text("1").NoTags().ToArray();
+        new RequestWriter(Key, version).Text("gitopskafka").Text("1").NoTags().ToArray();
 
-    private static BrokerVersions WithFeatures(BrokerVersions versions, ref FlexibleResponse response)
+    private static BrokerVersions WithFeatures(BrokerVersions versions, ref ResponseReader response)
     {
-        for (var tags = response.ReadVarInt(); tags > 0; tags--)
+        for (var tags = response.ReadTagCount(); tags > 0; tags--)
         {
             var tag = response.ReadTaggedField(out var field);
             versions = tag switch
@@ -65,7 +65,7 @@ internal static class ApiVersionsMessage
         return versions;
     }
 
-    private static ImmutableSortedDictionary<string, FeatureLevels> ReadSupportedFeatures(ref FlexibleResponse field)
+    private static ImmutableSortedDictionary<string, FeatureLevels> ReadSupportedFeatures(ref ResponseReader field)
     {
         var features = ImmutableSortedDictionary.CreateBuilder<string, FeatureLevels>(StringComparer.Ordinal);
         for (var count = field.ReadArrayLength(); count > 0; count--)
@@ -77,7 +77,7 @@ internal static class ApiVersionsMessage
         return features.ToImmutable();
     }
 
-    private static ImmutableSortedDictionary<string, int> ReadFinalizedFeatures(ref FlexibleResponse field)
+    private static ImmutableSortedDictionary<string, int> ReadFinalizedFeatures(ref ResponseReader field)
     {
         var features = ImmutableSortedDictionary.CreateBuilder<string, int>(StringComparer.Ordinal);
         for (var count = field.ReadArrayLength(); count > 0; count--)

@@ -16,10 +16,6 @@ internal sealed record BrokerRequest<T>(
     Func<short, byte[], T> Read
 )
 {
-    /// <summary>The API keys of Metadata, ApiVersions, and the Fetch, Find, List and Describe requests.</summary>
-    private static ReadOnlySpan<short> ReadKeys =>
-        [1, 2, 3, 9, 10, 15, 16, 18, 29, 32, 35, 46, 48, 50, 55, 69, 74, 84, 89, 90];
-
     /// <summary>
     /// Returns an array of at least the given length that receives the response. Null allocates a new array.
     /// </summary>
@@ -29,5 +25,5 @@ internal sealed record BrokerRequest<T>(
     public Func<short, ReadOnlyMemory<byte>>? WriteBuffered { get; init; }
 
     /// <summary>Whether the request changes nothing, so that it is always safe to repeat.</summary>
-    public bool IsRead => ReadKeys.Contains(Versions.Key);
+    public bool IsRead => Versions.Key.IsRead();
 }

@@ -7,7 +7,7 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 /// The API versions and features that a broker supports, and its view of the cluster's finalized features. Immutable.
 /// </summary>
 /// <param name="Requests">The supported versions by API key.</param>
-internal sealed record BrokerVersions(ImmutableDictionary<short, ApiRange> Requests)
+internal sealed record BrokerVersions(ImmutableDictionary<ApiKey, ApiRange> Requests)
 {
     /// <summary>The range of supported levels by feature name.</summary>
     public ImmutableSortedDictionary<string, FeatureLevels> Supported { get; init; } =

@@ -19,7 +19,7 @@ internal static class ConfigsMessage
 
     private const ConfigSource DynamicGroupConfig = (ConfigSource)8;
 
-    private static readonly ApiRange Versions = new(Key: 32, 4, 4);
+    private static readonly ApiRange Versions = new(ApiKey.DescribeConfigs, 4, 4);
 
     /// <summary>Describes the configuration of topics.</summary>
     /// <param name="setting">The only setting to return; null for all.</param>
@@ -79,12 +79,12 @@ internal static class ConfigsMessage
         bool includeSynonyms
     )
     {
-        var request = new FlexibleRequest(Versions.Key, version).ArrayLength(names.Count);
+        var request = new RequestWriter(Versions.Key, version).ArrayLength(names.Count);
         foreach (var name in names)
         {
             request.Byte(resourceType).Text(name);
             if (setting is null)
-                request.Null();
+                request.NullArray();
             else
                 request.ArrayLength(1).Text(setting);
             request.NoTags();
@@ -96,7 +96,7 @@ internal static class ConfigsMessage
     /// <param name="only">The source of the settings to return; null for all.</param>
     private static ImmutableArray<ConfigsResponse> ReadResponse(ReadOnlySpan<byte> bytes, ConfigSource? only = null)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var resources = ImmutableArray.CreateBuilder<ConfigsResponse>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -104,7 +104,7 @@ internal static class ConfigsMessage
         return resources.ToImmutable();
     }
 
-    private static ConfigsResponse ReadResource(ref FlexibleResponse response, ConfigSource? only)
+    private static ConfigsResponse ReadResource(ref ResponseReader response, ConfigSource? only)
     {
         var error = new Error((ErrorCode)response.ReadInt16(), response.ReadString() ?? "");
         response.ReadByte(); // resource type
@@ -119,7 +119,7 @@ internal static class ConfigsMessage
         return new ConfigsResponse(name, error, settings.ToImmutable());
     }
 
-    private static SettingResponse? ReadSetting(ref FlexibleResponse response, ConfigSource? only)
+    private static SettingResponse? ReadSetting(ref ResponseReader response, ConfigSource? only)
     {
         var name = response.ReadUtf8();
         var atValue = response;

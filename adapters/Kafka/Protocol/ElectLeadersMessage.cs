@@ -11,7 +11,7 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 internal static class ElectLeadersMessage
 {
     private const string Operation = "elect preferred leaders";
-    private const short Key = 43;
+    private const ApiKey Key = ApiKey.ElectLeaders;
     private const byte PreferredElection = 0;
 
     /// <param name="timeout">How long the controller waits for the election.</param>
@@ -29,7 +29,7 @@ internal static class ElectLeadersMessage
     private static byte[] Write(short version, IReadOnlyCollection<PartitionId> partitions, TimeSpan timeout)
     {
         var topics = partitions.GroupBy(partition => partition.Topic, StringComparer.Ordinal).ToList();
-        var request = new FlexibleRequest(Key, version).Byte(PreferredElection).ArrayLength(topics.Count);
+        var request = new RequestWriter(Key, version).Byte(PreferredElection).ArrayLength(topics.Count);
         foreach (var topic in topics)
             request.Text(topic.Key).Int32Array([.. topic.Select(partition => partition.Number)]).NoTags();
         return request.Int32((int)timeout.TotalMilliseconds).NoTags().ToArray();
@@ -37,7 +37,7 @@ internal static class ElectLeadersMessage
 
     private static ImmutableArray<PartitionError> Read(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         KafkaErrors.ThrowIfError(Operation, response.ReadInt16());
         return PartitionErrorReader.Read(Operation, ErrorCode.ElectionNotNeeded, ref response);

@@ -9,9 +9,6 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 /// </summary>
 internal static class GroupMessages
 {
-    private const short OffsetFetchKey = 9;
-    private const short FindCoordinatorKey = 10;
-    private const short ListGroupsKey = 16;
     private const byte GroupKeyType = 0;
     private const byte ShareKeyType = 2;
 
@@ -19,7 +16,7 @@ internal static class GroupMessages
     /// Lists a broker's groups, except those of Kafka Connect, which have no offsets.
     /// </summary>
     public static BrokerRequest<List<ListedGroup>> ListGroups { get; } =
-        new("list groups", new ApiRange(ListGroupsKey, 4, 5), WriteListGroups, static (version, bytes) =>
+        new("list groups", new ApiRange(ApiKey.ListGroups, 4, 5), WriteListGroups, static (version, bytes) =>
             ReadGroups(version, bytes)
         );
 
@@ -28,7 +25,7 @@ internal static class GroupMessages
     ) =>
         new(
             "find group coordinators",
-            new ApiRange(FindCoordinatorKey, 4, 4),
+            new ApiRange(ApiKey.FindCoordinator, 4, 4),
             version => WriteFindCoordinators(version, GroupKeyType, groups),
             static (_, bytes) => ReadCoordinators(bytes)
         );
@@ -40,7 +37,7 @@ internal static class GroupMessages
     ) =>
         new(
             "find share coordinators",
-            new ApiRange(FindCoordinatorKey, 6, 6),
+            new ApiRange(ApiKey.FindCoordinator, 6, 6),
             version => WriteFindCoordinators(version, ShareKeyType, keys),
             static (_, bytes) => ReadCoordinators(bytes)
         );
@@ -51,14 +48,14 @@ internal static class GroupMessages
     ) =>
         new(
             "read group offsets",
-            new ApiRange(OffsetFetchKey, 8, 8),
+            new ApiRange(ApiKey.OffsetFetch, 8, 8),
             version => WriteFetchOffsets(version, groups),
             static (_, bytes) => ReadOffsets(bytes)
         );
 
     private static byte[] WriteListGroups(short version)
     {
-        var request = new FlexibleRequest(ListGroupsKey, version).ArrayLength(0); // all states
+        var request = new RequestWriter(ApiKey.ListGroups, version).ArrayLength(0); // all states
         if (version >= 5)
             request.ArrayLength(0); // all types
         return request.NoTags().ToArray();
@@ -66,7 +63,7 @@ internal static class GroupMessages
 
     private static List<ListedGroup> ReadGroups(short version, ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         KafkaErrors.ThrowIfError("list groups", response.ReadInt16());
         var groups = new List<ListedGroup>();
@@ -89,7 +86,7 @@ internal static class GroupMessages
 
     private static byte[] WriteFindCoordinators(short version, byte keyType, IReadOnlyCollection<string> groups)
     {
-        var request = new FlexibleRequest(FindCoordinatorKey, version).Byte(keyType).ArrayLength(groups.Count);
+        var request = new RequestWriter(ApiKey.FindCoordinator, version).Byte(keyType).ArrayLength(groups.Count);
         foreach (var group in groups)
             request.Text(group);
         return request.NoTags().ToArray();
@@ -97,7 +94,7 @@ internal static class GroupMessages
 
     private static Dictionary<string, CallResult<BrokerView>> ReadCoordinators(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var coordinators = new Dictionary<string, CallResult<BrokerView>>(StringComparer.Ordinal);
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -116,16 +113,16 @@ internal static class GroupMessages
 
     private static byte[] WriteFetchOffsets(short version, IReadOnlyCollection<string> groups)
     {
-        var request = new FlexibleRequest(OffsetFetchKey, version).ArrayLength(groups.Count);
+        var request = new RequestWriter(ApiKey.OffsetFetch, version).ArrayLength(groups.Count);
         foreach (var group in groups)
-            request.Text(group).Null().NoTags(); // all topics
+            request.Text(group).NullArray().NoTags(); // all topics
         // Stable offsets are not required, so an open transaction yields the offset that was committed before it.
         return request.Boolean(false).NoTags().ToArray();
     }
 
     private static Dictionary<string, CallResult<List<GroupOffset>>> ReadOffsets(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var groups = new Dictionary<string, CallResult<List<GroupOffset>>>(StringComparer.Ordinal);
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -149,7 +146,7 @@ internal static class GroupMessages
     }
 
     private static void ReadTopicOffsets(
-        ref FlexibleResponse response,
+        ref ResponseReader response,
         List<GroupOffset> offsets,
         ref ErrorCode lastError
     )

@@ -21,10 +21,10 @@ internal static class ListOffsetsMessage
     /// <summary>The leader epoch that turns off the broker's check of the epoch.</summary>
     public const int AnyEpoch = -1;
 
-    private static readonly ApiRange Versions = new(Key: 2, 6, 6);
+    private static readonly ApiRange Versions = new(ApiKey.ListOffsets, 6, 6);
 
     /// <summary>Version 8 (Kafka 3.5) has the same fields, and adds <see cref="EarliestLocal"/>.</summary>
-    private static readonly ApiRange TieredVersions = new(Key: 2, 8, 8);
+    private static readonly ApiRange TieredVersions = new(ApiKey.ListOffsets, 8, 8);
 
     /// <summary>Creates a request for one offset of each partition.</summary>
     /// <param name="partitions">Partitions of one leader, with their epochs, which a former leader rejects.</param>
@@ -53,7 +53,7 @@ internal static class ListOffsetsMessage
     )
     {
         var topics = partitions.ToLookup(partition => partition.Id.Topic, StringComparer.Ordinal);
-        var request = new FlexibleRequest(Versions.Key, version)
+        var request = new RequestWriter(Versions.Key, version)
             .Int32(-1) // the replica id of a consumer
             .Boolean(readCommitted) // the isolation level, which is 1 for read_committed
             .ArrayLength(topics.Count);
@@ -73,7 +73,7 @@ internal static class ListOffsetsMessage
         bool isSearch
     )
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var offsets = new Dictionary<PartitionId, CallResult<(long Offset, long Timestamp)>>();
         for (var topics = response.ReadArrayLength(); topics > 0; topics--)

@@ -11,7 +11,7 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 internal static class LogDirsMessage
 {
     private const string Operation = "describe log directories";
-    private const short Key = 35;
+    private const ApiKey Key = ApiKey.DescribeLogDirs;
     private static readonly ApiRange Versions = new(Key, 4, 5);
 
     /// <summary>
@@ -22,7 +22,7 @@ internal static class LogDirsMessage
         new(
             Operation,
             Versions,
-            static version => new FlexibleRequest(Key, version).ArrayLength(0).NoTags().ToArray(),
+            static version => new RequestWriter(Key, version).ArrayLength(0).NoTags().ToArray(),
             static (version, response) => [.. ReadResponse(version, response).Select(directory => directory.LogDir)]
         );
 
@@ -31,13 +31,13 @@ internal static class LogDirsMessage
         new(
             Operation,
             Versions,
-            static version => new FlexibleRequest(Key, version).Null().NoTags().ToArray(),
+            static version => new RequestWriter(Key, version).NullArray().NoTags().ToArray(),
             static (version, response) => ReadResponse(version, response)
         );
 
     private static ImmutableArray<LogDirContents> ReadResponse(short version, ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         KafkaErrors.ThrowIfError(Operation, response.ReadInt16());
         var directories = new List<LogDirContents>();
@@ -46,7 +46,7 @@ internal static class LogDirsMessage
         return [.. directories.OrderBy(directory => directory.LogDir.Path, StringComparer.Ordinal)];
     }
 
-    private static LogDirContents ReadDirectory(short version, ref FlexibleResponse response)
+    private static LogDirContents ReadDirectory(short version, ref ResponseReader response)
     {
         var (error, path, replicas) = (
             (ErrorCode)response.ReadInt16(),
@@ -65,7 +65,7 @@ internal static class LogDirsMessage
         );
     }
 
-    private static void ReadTopic(ref FlexibleResponse response, List<ReplicaSize> replicas)
+    private static void ReadTopic(ref ResponseReader response, List<ReplicaSize> replicas)
     {
         var topic = response.ReadString() ?? "";
         for (var partitions = response.ReadArrayLength(); partitions > 0; partitions--)

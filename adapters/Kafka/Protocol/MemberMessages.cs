@@ -22,9 +22,9 @@ internal static class MemberMessages
     {
         var versions = protocol switch
         {
-            RebalanceProtocol.Classic => new ApiRange(Key: 15, 5, 5),
-            RebalanceProtocol.Consumer => new ApiRange(Key: 69, 0, 0),
-            _ => new ApiRange(Key: 89, 0, 0),
+            RebalanceProtocol.Classic => new ApiRange(ApiKey.DescribeGroups, 5, 5),
+            RebalanceProtocol.Consumer => new ApiRange(ApiKey.ConsumerGroupDescribe, 0, 0),
+            _ => new ApiRange(ApiKey.StreamsGroupDescribe, 0, 0),
         };
         return new(
             "describe groups",
@@ -34,9 +34,9 @@ internal static class MemberMessages
         );
     }
 
-    private static byte[] Write(short key, short version, IReadOnlyCollection<string> groups)
+    private static byte[] Write(ApiKey key, short version, IReadOnlyCollection<string> groups)
     {
-        var request = new FlexibleRequest(key, version).ArrayLength(groups.Count);
+        var request = new RequestWriter(key, version).ArrayLength(groups.Count);
         foreach (var group in groups)
             request.Text(group);
         return request.Boolean(false).NoTags().ToArray(); // no authorized operations
@@ -47,7 +47,7 @@ internal static class MemberMessages
         ReadOnlySpan<byte> bytes
     )
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var groups = new Dictionary<string, CallResult<ImmutableArray<GroupMember>>>(StringComparer.Ordinal);
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -74,7 +74,7 @@ internal static class MemberMessages
         return groups;
     }
 
-    private static ImmutableArray<GroupMember> ReadClassicMembers(ref FlexibleResponse response)
+    private static ImmutableArray<GroupMember> ReadClassicMembers(ref ResponseReader response)
     {
         var areConsumers = response.ReadString() == "consumer";
         response.ReadUtf8(); // assignor
@@ -106,12 +106,12 @@ internal static class MemberMessages
             return [];
         try
         {
-            var assignment = FlexibleResponse.WithoutHeader(bytes);
+            var assignment = ResponseReader.WithoutHeader(bytes, isFlexible: false);
             assignment.ReadInt16(); // version
             var partitions = new List<PartitionId>();
             for (var topics = assignment.ReadInt32(); topics > 0; topics--)
             {
-                var topic = assignment.ReadNonCompactString();
+                var topic = assignment.ReadString() ?? throw new IOException("the topic has no name");
                 for (var count = assignment.ReadInt32(); count > 0; count--)
                     partitions.Add(new PartitionId(topic, assignment.ReadInt32()));
             }
@@ -124,7 +124,7 @@ internal static class MemberMessages
         }
     }
 
-    private static ImmutableArray<GroupMember> ReadConsumerMembers(ref FlexibleResponse response)
+    private static ImmutableArray<GroupMember> ReadConsumerMembers(ref ResponseReader response)
     {
         response.ReadInt32(); // group epoch
         response.ReadInt32(); // assignment epoch
@@ -150,7 +150,7 @@ internal static class MemberMessages
         return [.. members];
     }
 
-    private static ImmutableArray<PartitionId> ReadConsumerAssignment(ref FlexibleResponse response)
+    private static ImmutableArray<PartitionId> ReadConsumerAssignment(ref ResponseReader response)
     {
         var partitions = new List<PartitionId>();
         for (var topics = response.ReadArrayLength(); topics > 0; topics--)

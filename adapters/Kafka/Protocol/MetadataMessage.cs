@@ -12,7 +12,7 @@ internal static class MetadataMessage
 {
     private const string Operation = "describe brokers and topics";
 
-    private static readonly ApiRange Versions = new(Key: 3, 9, 9);
+    private static readonly ApiRange Versions = new(ApiKey.Metadata, 9, 9);
 
     /// <param name="topics">Null for all topics, empty for none.</param>
     public static BrokerRequest<MetadataView> Create(IReadOnlyCollection<string>? topics) =>
@@ -20,9 +20,9 @@ internal static class MetadataMessage
 
     private static byte[] Write(short version, IReadOnlyCollection<string>? topics)
     {
-        var request = new FlexibleRequest(Versions.Key, version);
+        var request = new RequestWriter(Versions.Key, version);
         if (topics is null)
-            request.Null();
+            request.NullArray();
         else
             request.ArrayLength(topics.Count);
         foreach (var topic in topics ?? [])
@@ -33,7 +33,7 @@ internal static class MetadataMessage
 
     private static MetadataView ReadResponse(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var brokers = new List<BrokerView>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -51,7 +51,7 @@ internal static class MetadataMessage
         );
     }
 
-    private static BrokerView ReadBroker(ref FlexibleResponse response)
+    private static BrokerView ReadBroker(ref ResponseReader response)
     {
         var broker = new BrokerView(
             response.ReadInt32(),
@@ -63,7 +63,7 @@ internal static class MetadataMessage
         return broker;
     }
 
-    private static TopicMetadataResponse ReadTopic(ref FlexibleResponse response)
+    private static TopicMetadataResponse ReadTopic(ref ResponseReader response)
     {
         var (error, name, isInternal, partitions) = (
             (ErrorCode)response.ReadInt16(),
@@ -78,7 +78,7 @@ internal static class MetadataMessage
         return new TopicMetadataResponse(name, error, isInternal, [.. partitions.OrderBy(partition => partition.Id)]);
     }
 
-    private static PartitionView ReadPartition(ref FlexibleResponse response)
+    private static PartitionView ReadPartition(ref ResponseReader response)
     {
         response.ReadInt16(); // error code, which the leader and the replicas also reveal
         var (id, leader) = (response.ReadInt32(), response.ReadInt32());

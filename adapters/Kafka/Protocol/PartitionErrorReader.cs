@@ -18,7 +18,7 @@ internal static class PartitionErrorReader
     public static ImmutableArray<PartitionError> Read(
         string operation,
         ErrorCode noOpError,
-        ref FlexibleResponse response
+        ref ResponseReader response
     )
     {
         var errors = new List<PartitionError>();
@@ -37,7 +37,7 @@ internal static class PartitionErrorReader
         string operation,
         ErrorCode noOpError,
         string topic,
-        ref FlexibleResponse response,
+        ref ResponseReader response,
         List<PartitionError> errors
     )
     {

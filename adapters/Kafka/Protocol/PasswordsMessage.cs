@@ -14,7 +14,7 @@ internal static class PasswordsMessage
     public const byte Sha512 = 2;
 
     private const string Operation = "describe SCRAM credentials";
-    private const short Key = 50;
+    private const ApiKey Key = ApiKey.DescribeUserScramCredentials;
 
     /// <param name="users">At least one user name, each only once; null for all users.</param>
     public static BrokerRequest<ImmutableDictionary<string, int>> Create(IReadOnlyCollection<string>? users) =>
@@ -29,7 +29,7 @@ internal static class PasswordsMessage
     {
         // An empty list selects all users, as null does. With null, a broker that denies the request fails to create
         // its error response and sends none.
-        var request = new FlexibleRequest(Key, version).ArrayLength(users?.Count ?? 0);
+        var request = new RequestWriter(Key, version).ArrayLength(users?.Count ?? 0);
         foreach (var user in users ?? [])
             request.Text(user).NoTags();
         return request.NoTags().ToArray();
@@ -37,7 +37,7 @@ internal static class PasswordsMessage
 
     private static ImmutableDictionary<string, int> Read(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), response.ReadString());
         var iterationsByUser = ImmutableDictionary.CreateBuilder<string, int>(StringComparer.Ordinal);

@@ -12,14 +12,14 @@ internal static class QuorumMessage
 {
     private const string Operation = "describe the quorum";
 
-    private const short Key = 55;
+    private const ApiKey Key = ApiKey.DescribeQuorum;
 
     /// <summary>The request. A failure can mean that the quorum has no leader.</summary>
     public static BrokerRequest<QuorumView> Request { get; } =
         new(Operation, new ApiRange(Key, 1, 2), Write, static (version, response) => ReadResponse(version, response));
 
     private static byte[] Write(short version) =>
-        new FlexibleRequest(Key, version)
+        new RequestWriter(Key, version)
             .ArrayLength(1)
             .Text("__cluster_metadata")
             .ArrayLength(1)
@@ -31,7 +31,7 @@ internal static class QuorumMessage
 
     private static QuorumView ReadResponse(short version, ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         ReadErrorAndThrow(version, ref response);
         if (response.ReadArrayLength() != 1)
             throw new IOException("the broker's response is malformed");
@@ -46,10 +46,10 @@ internal static class QuorumMessage
         return ToQuorumView(leader, ReadReplicas(version, ref response), ReadReplicas(version, ref response));
     }
 
-    private static void ReadErrorAndThrow(short version, ref FlexibleResponse response) =>
+    private static void ReadErrorAndThrow(short version, ref ResponseReader response) =>
         KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), version >= 2 ? response.ReadString() : null);
 
-    private static List<Replica> ReadReplicas(short version, ref FlexibleResponse response)
+    private static List<Replica> ReadReplicas(short version, ref ResponseReader response)
     {
         var replicas = new List<Replica>();
         for (var count = response.ReadArrayLength(); count > 0; count--)

@@ -20,7 +20,7 @@ internal static class QuotasMessage
     public const string ConnectionCreationRate = "connection_creation_rate";
 
     private const string Operation = "describe quotas";
-    private const short Key = 48;
+    private const ApiKey Key = ApiKey.DescribeClientQuotas;
     private const byte ExactName = 0;
 
     /// <summary>Requests all quotas, with an empty filter that is not strict.</summary>
@@ -28,7 +28,7 @@ internal static class QuotasMessage
         new(
             Operation,
             new ApiRange(Key, 1, 1),
-            static version => new FlexibleRequest(Key, version).ArrayLength(0).Boolean(false).NoTags().ToArray(),
+            static version => new RequestWriter(Key, version).ArrayLength(0).Boolean(false).NoTags().ToArray(),
             static (_, response) => Read(response)
         );
 
@@ -41,7 +41,7 @@ internal static class QuotasMessage
             Operation,
             new ApiRange(Key, 1, 1),
             version =>
-                new FlexibleRequest(Key, version)
+                new RequestWriter(Key, version)
                     .ArrayLength(1)
                     .Text(User)
                     .Byte(ExactName)
@@ -55,7 +55,7 @@ internal static class QuotasMessage
 
     private static ImmutableDictionary<QuotaEntity, QuotaLimits> Read(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), response.ReadString());
         var quotas = ImmutableDictionary.CreateBuilder<QuotaEntity, QuotaLimits>();
@@ -70,7 +70,7 @@ internal static class QuotasMessage
     }
 
     /// <summary>Reads an entity, which has the same encoding in the response to a change.</summary>
-    public static QuotaEntity ReadEntity(ref FlexibleResponse response)
+    public static QuotaEntity ReadEntity(ref ResponseReader response)
     {
         var entity = new QuotaEntity();
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -91,7 +91,7 @@ internal static class QuotasMessage
     }
 
     /// <summary>Reads the limits of one entity, and ignores limits that newer brokers may add.</summary>
-    private static QuotaLimits ReadLimits(ref FlexibleResponse response)
+    private static QuotaLimits ReadLimits(ref ResponseReader response)
     {
         var limits = QuotaLimits.None;
         for (var count = response.ReadArrayLength(); count > 0; count--)

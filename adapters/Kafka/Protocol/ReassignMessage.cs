@@ -10,7 +10,7 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 /// </summary>
 internal static class ReassignMessage
 {
-    private const short Key = 45;
+    private const ApiKey Key = ApiKey.AlterPartitionReassignments;
 
     /// <param name="timeout">How long the controller waits for the request to complete.</param>
     public static BrokerRequest<ImmutableArray<PartitionError>> Create(
@@ -52,7 +52,7 @@ internal static class ReassignMessage
         TimeSpan timeout
     )
     {
-        var request = new FlexibleRequest(Key, version).Int32((int)timeout.TotalMilliseconds);
+        var request = new RequestWriter(Key, version).Int32((int)timeout.TotalMilliseconds);
         if (version >= 1)
             request.Boolean(true); // allow a change of the replication factor, as version 0 always does
         var topics = targets.GroupBy(target => target.Partition.Topic, StringComparer.Ordinal).ToList();
@@ -64,7 +64,7 @@ internal static class ReassignMessage
                 (
                     replicas is { } ids
                         ? request.Int32(partition.Number).Int32Array(ids)
-                        : request.Int32(partition.Number).Null()
+                        : request.Int32(partition.Number).NullArray()
                 ).NoTags();
             request.NoTags();
         }
@@ -74,7 +74,7 @@ internal static class ReassignMessage
 
     private static ImmutableArray<PartitionError> Read(string operation, short version, ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         if (version >= 1)
             response.ReadByte(); // whether the replication factor may change

@@ -10,7 +10,7 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 internal static class ReassignmentsMessage
 {
     private const string Operation = "list reassignments";
-    private const short Key = 46;
+    private const ApiKey Key = ApiKey.ListPartitionReassignments;
 
     /// <param name="timeout">How long the controller waits for the request to complete.</param>
     public static BrokerRequest<ImmutableArray<ReassignmentView>> Create(TimeSpan timeout) =>
@@ -18,13 +18,13 @@ internal static class ReassignmentsMessage
             Operation,
             new ApiRange(Key, 0, 0),
             version =>
-                new FlexibleRequest(Key, version).Int32((int)timeout.TotalMilliseconds).Null().NoTags().ToArray(),
+                new RequestWriter(Key, version).Int32((int)timeout.TotalMilliseconds).NullArray().NoTags().ToArray(),
             static (_, response) => Read(response)
         );
 
     private static ImmutableArray<ReassignmentView> Read(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), response.ReadString());
         var reassignments = new List<ReassignmentView>();

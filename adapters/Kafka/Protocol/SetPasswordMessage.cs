@@ -8,7 +8,7 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 /// </summary>
 internal static class SetPasswordMessage
 {
-    private const short Key = 51;
+    private const ApiKey Key = ApiKey.AlterUserScramCredentials;
 
     /// <summary>Creates a request whose result for a change is false if the user had no password to remove.</summary>
     /// <param name="changes">At most one change per user.</param>
@@ -23,7 +23,7 @@ internal static class SetPasswordMessage
     private static byte[] Write(short version, IReadOnlyList<PasswordChange> changes)
     {
         var removals = changes.Where(change => change.IsRemoval).ToList();
-        var request = new FlexibleRequest(Key, version).ArrayLength(removals.Count);
+        var request = new RequestWriter(Key, version).ArrayLength(removals.Count);
         foreach (var removal in removals)
             request.Text(removal.Name).Byte(PasswordsMessage.Sha512).NoTags();
         request.ArrayLength(changes.Count - removals.Count);
@@ -39,7 +39,7 @@ internal static class SetPasswordMessage
     /// <summary>Matches the results by name, because Kafka returns them in any order.</summary>
     private static List<CallResult<bool>> Read(IReadOnlyList<PasswordChange> changes, ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var errors = new Dictionary<string, Error>(StringComparer.Ordinal);
         for (var count = response.ReadArrayLength(); count > 0; count--)

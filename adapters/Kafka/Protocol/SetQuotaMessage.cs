@@ -9,7 +9,7 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 /// </summary>
 internal static class SetQuotaMessage
 {
-    private const short Key = 49;
+    private const ApiKey Key = ApiKey.AlterClientQuotas;
 
     /// <param name="changes">At most one change per entity.</param>
     public static BrokerRequest<IReadOnlyList<CallResult<bool>>> Create(IReadOnlyList<QuotaChange> changes) =>
@@ -22,17 +22,13 @@ internal static class SetQuotaMessage
 
     private static byte[] Write(short version, IReadOnlyList<QuotaChange> changes)
     {
-        var request = new FlexibleRequest(Key, version).ArrayLength(changes.Count);
+        var request = new RequestWriter(Key, version).ArrayLength(changes.Count);
         foreach (var change in changes)
             WriteEntry(request, change.EntityParts(), change.Limits);
         return request.Boolean(false).NoTags().ToArray(); // validateOnly is false
     }
 
-    private static void WriteEntry(
-        FlexibleRequest request,
-        List<(string Type, string? Name)> entity,
-        QuotaLimits limits
-    )
+    private static void WriteEntry(RequestWriter request, List<(string Type, string? Name)> entity, QuotaLimits limits)
     {
         request.ArrayLength(entity.Count);
         foreach (var (type, name) in entity)
@@ -55,7 +51,7 @@ internal static class SetQuotaMessage
     /// <summary>Matches the results by entity, because Kafka returns them in any order.</summary>
     private static List<CallResult<bool>> Read(IReadOnlyList<QuotaChange> changes, ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var errors = new Dictionary<QuotaEntity, Error>();
         for (var count = response.ReadArrayLength(); count > 0; count--)

@@ -9,7 +9,7 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 /// </summary>
 internal static class ShareOffsetsMessage
 {
-    private static readonly ApiRange Versions = new(Key: 90, 0, 0);
+    private static readonly ApiRange Versions = new(ApiKey.DescribeShareGroupOffsets, 0, 0);
 
     /// <summary>
     /// Reads the start offsets of all partitions to which the groups have subscribed. An offset is -1 until the group
@@ -22,15 +22,15 @@ internal static class ShareOffsetsMessage
 
     private static byte[] Write(short version, IReadOnlyCollection<string> groups)
     {
-        var request = new FlexibleRequest(Versions.Key, version).ArrayLength(groups.Count);
+        var request = new RequestWriter(Versions.Key, version).ArrayLength(groups.Count);
         foreach (var group in groups)
-            request.Text(group).Null().NoTags(); // all topics
+            request.Text(group).NullArray().NoTags(); // all topics
         return request.NoTags().ToArray();
     }
 
     private static Dictionary<string, CallResult<List<GroupOffset>>> Read(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var groups = new Dictionary<string, CallResult<List<GroupOffset>>>(StringComparer.Ordinal);
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -49,7 +49,7 @@ internal static class ShareOffsetsMessage
         return groups;
     }
 
-    private static void ReadTopic(ref FlexibleResponse response, List<GroupOffset> offsets)
+    private static void ReadTopic(ref ResponseReader response, List<GroupOffset> offsets)
     {
         var topic = response.ReadString() ?? "";
         response.ReadUuid(); // topic ID

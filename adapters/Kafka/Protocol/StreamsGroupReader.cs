@@ -10,7 +10,7 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 internal static class StreamsGroupReader
 {
     /// <summary>Reads the fields from the group epoch to the members.</summary>
-    public static ImmutableArray<GroupMember> ReadMembers(ref FlexibleResponse response)
+    public static ImmutableArray<GroupMember> ReadMembers(ref ResponseReader response)
     {
         response.ReadInt32(); // group epoch
         response.ReadInt32(); // assignment epoch
@@ -22,7 +22,7 @@ internal static class StreamsGroupReader
     }
 
     /// <summary>Reads the topology, and returns the topics that each subtopology reads.</summary>
-    private static Dictionary<string, List<string>> ReadSourceTopics(ref FlexibleResponse response)
+    private static Dictionary<string, List<string>> ReadSourceTopics(ref ResponseReader response)
     {
         var sources = new Dictionary<string, List<string>>(StringComparer.Ordinal);
         if (!IsPresent(ref response))
@@ -43,7 +43,7 @@ internal static class StreamsGroupReader
         return sources;
     }
 
-    private static GroupMember ReadMember(ref FlexibleResponse response, Dictionary<string, List<string>> sources)
+    private static GroupMember ReadMember(ref ResponseReader response, Dictionary<string, List<string>> sources)
     {
         var id = response.ReadString() ?? "";
         response.ReadInt32(); // member epoch
@@ -71,7 +71,7 @@ internal static class StreamsGroupReader
     }
 
     private static List<PartitionId> ReadActivePartitions(
-        ref FlexibleResponse response,
+        ref ResponseReader response,
         Dictionary<string, List<string>> sources
     )
     {
@@ -82,7 +82,7 @@ internal static class StreamsGroupReader
         return active;
     }
 
-    private static List<PartitionId> ReadTasks(ref FlexibleResponse response, Dictionary<string, List<string>> sources)
+    private static List<PartitionId> ReadTasks(ref ResponseReader response, Dictionary<string, List<string>> sources)
     {
         var partitions = new List<PartitionId>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -96,7 +96,7 @@ internal static class StreamsGroupReader
         return partitions;
     }
 
-    private static List<string> ReadInternalTopics(ref FlexibleResponse response)
+    private static List<string> ReadInternalTopics(ref ResponseReader response)
     {
         var topics = new List<string>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -111,7 +111,7 @@ internal static class StreamsGroupReader
         return topics;
     }
 
-    private static List<string> ReadStrings(ref FlexibleResponse response)
+    private static List<string> ReadStrings(ref ResponseReader response)
     {
         var strings = new List<string>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -119,7 +119,7 @@ internal static class StreamsGroupReader
         return strings;
     }
 
-    private static void SkipKeyValues(ref FlexibleResponse response)
+    private static void SkipKeyValues(ref ResponseReader response)
     {
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {
@@ -129,7 +129,7 @@ internal static class StreamsGroupReader
         }
     }
 
-    private static void SkipTaskOffsets(ref FlexibleResponse response)
+    private static void SkipTaskOffsets(ref ResponseReader response)
     {
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {
@@ -141,5 +141,5 @@ internal static class StreamsGroupReader
     }
 
     /// <summary>Reads the byte that precedes a nullable structure, which is -1 for null (KIP-893).</summary>
-    private static bool IsPresent(ref FlexibleResponse response) => (sbyte)response.ReadByte() >= 0;
+    private static bool IsPresent(ref ResponseReader response) => (sbyte)response.ReadByte() >= 0;
 }

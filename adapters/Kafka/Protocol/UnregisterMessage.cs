@@ -8,7 +8,7 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 /// </summary>
 internal static class UnregisterMessage
 {
-    private const short Key = 64;
+    private const ApiKey Key = ApiKey.UnregisterBroker;
 
     /// <summary>Creates a request whose result is false if the broker was not registered.</summary>
     public static BrokerRequest<bool> Create(int broker)
@@ -17,14 +17,14 @@ internal static class UnregisterMessage
         return new(
             operation,
             new ApiRange(Key, 0, 0),
-            version => new FlexibleRequest(Key, version).Int32(broker).NoTags().ToArray(),
+            version => new RequestWriter(Key, version).Int32(broker).NoTags().ToArray(),
             (_, response) => Read(operation, response)
         );
     }
 
     private static bool Read(string operation, ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var (error, message) = (response.ReadInt16(), response.ReadString());
         if ((ErrorCode)error == KafkaErrors.BrokerIdNotRegistered)

@@ -4,7 +4,7 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 internal sealed class UnsupportedApiVersionException(ApiRange clientRange, ApiRange? brokerRange)
     : Exception(
         brokerRange is null
-            ? $"the broker does not support API key {clientRange.Key}"
-            : $"the broker supports version {brokerRange} of API key {clientRange.Key}, but GitOpsKafka "
+            ? $"the broker does not support the request {clientRange.Key}"
+            : $"the broker supports version {brokerRange} of {clientRange.Key}, but GitOpsKafka "
                 + $"requires version {clientRange}"
     );

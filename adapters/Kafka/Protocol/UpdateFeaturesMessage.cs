@@ -10,7 +10,7 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 internal static class UpdateFeaturesMessage
 {
     private const string Operation = "upgrade features";
-    private const short Key = 57;
+    private const ApiKey Key = ApiKey.UpdateFeatures;
     private const byte Upgrade = 1;
 
     /// <param name="validateOnly">Whether to only validate the upgrade without applying it.</param>
@@ -34,7 +34,7 @@ internal static class UpdateFeaturesMessage
         TimeSpan timeout
     )
     {
-        var request = new FlexibleRequest(Key, version).Int32((int)timeout.TotalMilliseconds).ArrayLength(levels.Count);
+        var request = new RequestWriter(Key, version).Int32((int)timeout.TotalMilliseconds).ArrayLength(levels.Count);
         foreach (var (feature, level) in levels.OrderBy(level => level.Key, StringComparer.Ordinal))
             request.Text(feature).Int16(checked((short)level)).Byte(Upgrade).NoTags();
         return request.Boolean(validateOnly).NoTags().ToArray();
@@ -42,7 +42,7 @@ internal static class UpdateFeaturesMessage
 
     private static bool Read(short version, ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), response.ReadString());
         var failures = new List<(ErrorCode Error, string Description)>();

@@ -9,16 +9,13 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 /// </summary>
 internal static class VoterMessage
 {
-    private const short AddKey = 80;
-    private const short RemoveKey = 81;
-
     /// <param name="timeout">How long the quorum leader waits for the request to complete.</param>
     public static BrokerRequest<bool> Add(string clusterId, NewVoter voter, TimeSpan timeout)
     {
         var operation = $"add voter {voter.Id}";
         return new(
             operation,
-            new ApiRange(AddKey, 0, 1),
+            new ApiRange(ApiKey.AddRaftVoter, 0, 1),
             version => Write(version, clusterId, voter, timeout),
             (_, response) => Read(operation, response)
         );
@@ -29,9 +26,9 @@ internal static class VoterMessage
         var operation = $"remove voter {id}";
         return new(
             operation,
-            new ApiRange(RemoveKey, 0, 0),
+            new ApiRange(ApiKey.RemoveRaftVoter, 0, 0),
             version =>
-                new FlexibleRequest(RemoveKey, version)
+                new RequestWriter(ApiKey.RemoveRaftVoter, version)
                     .Text(clusterId)
                     .Int32(id)
                     .Uuid(directory.Value)
@@ -43,7 +40,7 @@ internal static class VoterMessage
 
     private static byte[] Write(short version, string clusterId, NewVoter voter, TimeSpan timeout)
     {
-        var request = new FlexibleRequest(AddKey, version)
+        var request = new RequestWriter(ApiKey.AddRaftVoter, version)
             .Text(clusterId)
             .Int32((int)timeout.TotalMilliseconds)
             .Int32(voter.Id)
@@ -62,7 +59,7 @@ internal static class VoterMessage
 
     private static bool Read(string operation, ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         KafkaErrors.ThrowIfError(operation, response.ReadInt16(), response.ReadString());
         return true;

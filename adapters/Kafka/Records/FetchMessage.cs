@@ -14,7 +14,7 @@ internal static class FetchMessage
     private const byte ReadCommitted = 1;
     private const int DivergingEpochTag = 0;
 
-    private static readonly ApiRange Versions = new(Key: 1, 13, 13);
+    private static readonly ApiRange Versions = new(ApiKey.Fetch, 13, 13);
 
     /// <param name="reads">Partitions with the same leader. The broker fills the response in this order.</param>
     /// <param name="maxBytes">The size of the response. The first batch is returned even if it is larger.</param>
@@ -38,7 +38,7 @@ internal static class FetchMessage
 
     private static byte[] Write(short version, IReadOnlyList<PartitionRead> reads, int maxBytes, int maxWaitMs)
     {
-        var request = new FlexibleRequest(Versions.Key, version)
+        var request = new RequestWriter(Versions.Key, version)
             .Int32(-1) // the replica id of a consumer
             .Int32(maxWaitMs)
             .Int32(1) // minimum bytes
@@ -68,7 +68,7 @@ internal static class FetchMessage
 
     private static FetchResponse Read(byte[] bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         var throttle = TimeSpan.FromMilliseconds(response.ReadInt32());
         KafkaErrors.ThrowIfError(Operation, response.ReadInt16());
         response.ReadInt32(); // session id
@@ -84,7 +84,7 @@ internal static class FetchMessage
         return new FetchResponse(throttle, partitions);
     }
 
-    private static FetchedPartition ReadPartition(ref FlexibleResponse response, byte[] bytes)
+    private static FetchedPartition ReadPartition(ref ResponseReader response, byte[] bytes)
     {
         var error = (ErrorCode)response.ReadInt16();
         response.ReadInt64(); // high watermark
@@ -100,10 +100,10 @@ internal static class FetchMessage
 
         aborted.Sort();
         var preferredReplica = response.ReadInt32();
-        var batches = response.ReadUtf8();
+        var batches = response.ReadBytes();
         _ = bytes.AsSpan().Overlaps(batches, out var start);
         var isDiverging = false;
-        for (var tags = response.ReadVarInt(); tags > 0; tags--)
+        for (var tags = response.ReadTagCount(); tags > 0; tags--)
             isDiverging |= response.ReadTaggedField(out _) == DivergingEpochTag;
         var segment = new ArraySegment<byte>(bytes, start, batches.Length);
         return new FetchedPartition(error, lastStableOffset, isDiverging, aborted, segment, logStartOffset)

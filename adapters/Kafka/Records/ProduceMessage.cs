@@ -12,8 +12,6 @@ namespace GitOpsKafka.Adapters.Kafka.Records;
 /// </summary>
 internal static class ProduceMessage
 {
-    private const short ProduceKey = 0;
-    private const short InitKey = 22;
     private const short AllReplicas = -1;
     private const int ReplicationTimeoutMs = 25_000;
 
@@ -23,8 +21,9 @@ internal static class ProduceMessage
     public static BrokerRequest<ProducerIdentity> InitProducer { get; } =
         new(
             "get a producer id",
-            new ApiRange(InitKey, 2, 2),
-            static version => new FlexibleRequest(InitKey, version).Null().Int32(int.MaxValue).NoTags().ToArray(),
+            new ApiRange(ApiKey.InitProducerId, 2, 2),
+            static version =>
+                new RequestWriter(ApiKey.InitProducerId, version).Text(null).Int32(int.MaxValue).NoTags().ToArray(),
             static (_, bytes) => ReadProducer(bytes)
         );
 
@@ -37,7 +36,7 @@ internal static class ProduceMessage
     public static BrokerRequest<ProduceResponse> Create(IReadOnlyList<RecordBatch> batches, byte[] buffer) =>
         new(
             "write records",
-            new ApiRange(ProduceKey, 9, 9),
+            new ApiRange(ApiKey.Produce, 9, 9),
             version => buffer[..Write(version, batches, buffer)],
             static (_, bytes) => Read(bytes)
         )
@@ -49,8 +48,8 @@ internal static class ProduceMessage
     private static int Write(short version, IReadOnlyList<RecordBatch> batches, byte[] buffer)
     {
         var topics = batches.ToLookup(batch => batch.Partition.Topic, StringComparer.Ordinal);
-        var start = new FlexibleRequest(ProduceKey, version)
-            .Null() // transactional id
+        var start = new RequestWriter(ApiKey.Produce, version)
+            .Text(null) // transactional id
             .Int16(AllReplicas)
             .Int32(ReplicationTimeoutMs)
             .ArrayLength(topics.Count);
@@ -78,7 +77,7 @@ internal static class ProduceMessage
 
     private static ProduceResponse Read(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         var results = new Dictionary<PartitionId, (Error, long)>();
         for (var topics = response.ReadArrayLength(); topics > 0; topics--)
         {
@@ -91,7 +90,7 @@ internal static class ProduceMessage
         return new ProduceResponse(results, TimeSpan.FromMilliseconds(response.ReadInt32()));
     }
 
-    private static (Error Error, long BaseOffset) ReadPartition(ref FlexibleResponse response)
+    private static (Error Error, long BaseOffset) ReadPartition(ref ResponseReader response)
     {
         var code = (ErrorCode)response.ReadInt16();
         var baseOffset = response.ReadInt64();
@@ -111,7 +110,7 @@ internal static class ProduceMessage
 
     private static ProducerIdentity ReadProducer(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         KafkaErrors.ThrowIfError("get a producer id", response.ReadInt16());
         return new ProducerIdentity(response.ReadInt64(), response.ReadInt16());

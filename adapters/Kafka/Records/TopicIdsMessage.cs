@@ -10,7 +10,7 @@ namespace GitOpsKafka.Adapters.Kafka.Records;
 /// </summary>
 internal static class TopicIdsMessage
 {
-    private static readonly ApiRange Versions = new(Key: 3, 12, 12);
+    private static readonly ApiRange Versions = new(ApiKey.Metadata, 12, 12);
 
     /// <param name="topics">Null for all topics, empty for none.</param>
     public static BrokerRequest<LiveCluster> Create(IReadOnlyCollection<string>? topics) =>
@@ -18,9 +18,9 @@ internal static class TopicIdsMessage
 
     private static byte[] Write(short version, IReadOnlyCollection<string>? topics)
     {
-        var request = new FlexibleRequest(Versions.Key, version);
+        var request = new RequestWriter(Versions.Key, version);
         if (topics is null)
-            request.Null();
+            request.NullArray();
         else
             request.ArrayLength(topics.Count);
         foreach (var topic in topics ?? [])
@@ -31,7 +31,7 @@ internal static class TopicIdsMessage
 
     private static LiveCluster Read(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var brokers = new SortedDictionary<int, BrokerView>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -57,7 +57,7 @@ internal static class TopicIdsMessage
     }
 
     /// <returns>Null if the topic does not exist.</returns>
-    private static LiveTopic? ReadTopic(ref FlexibleResponse response, SortedDictionary<int, BrokerView> brokers)
+    private static LiveTopic? ReadTopic(ref ResponseReader response, SortedDictionary<int, BrokerView> brokers)
     {
         var error = response.ReadInt16();
         var name = response.ReadString() ?? "";

@@ -22,7 +22,7 @@ internal static class AccessMessages
 
     private static List<LiveAcl>? ReadAcls(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var error = response.ReadInt16();
         if ((ErrorCode)error == ErrorCode.SecurityDisabled)
@@ -50,7 +50,7 @@ internal static class AccessMessages
 
     private static List<LiveQuota> ReadQuotas(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         KafkaErrors.ThrowIfError("describe quotas", response.ReadInt16(), response.ReadString());
         var quotas = new List<LiveQuota>();

@@ -10,18 +10,18 @@ namespace GitOpsKafka.Backup.Kafka.Protocol;
 internal static class ConfiguredGroupsMessage
 {
     private const string Operation = "list group configurations";
-    private const short Key = 74;
+    private const ApiKey Key = ApiKey.ListConfigResources;
 
     /// <summary>Lists the groups that have a configuration, including those that no client has joined yet.</summary>
     public static BrokerRequest<List<string>> Request { get; } =
         new(Operation, new ApiRange(Key, 1, 1), Write, static (_, bytes) => Read(bytes));
 
     private static byte[] Write(short version) =>
-        new FlexibleRequest(Key, version).ArrayLength(1).Byte(ConfigsMessage.GroupResource).NoTags().ToArray();
+        new RequestWriter(Key, version).ArrayLength(1).Byte(ConfigsMessage.GroupResource).NoTags().ToArray();
 
     private static List<string> Read(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         KafkaErrors.ThrowIfError(Operation, response.ReadInt16());
         var groups = new List<string>();

@@ -13,7 +13,7 @@ internal static class ShareStateMessage
     private const byte Acknowledged = 2;
     private const byte Archived = 4;
 
-    private static readonly ApiRange Versions = new(Key: 84, 0, 0);
+    private static readonly ApiRange Versions = new(ApiKey.ReadShareGroupState, 0, 0);
 
     /// <summary>Reads the offsets of a partition that the group has finished.</summary>
     /// <param name="start">
@@ -25,14 +25,14 @@ internal static class ShareStateMessage
 
     private static byte[] Write(short version, string group, Guid topicId, CommittedOffset start)
     {
-        var request = new FlexibleRequest(Versions.Key, version).Text(group).ArrayLength(1).Uuid(topicId);
+        var request = new RequestWriter(Versions.Key, version).Text(group).ArrayLength(1).Uuid(topicId);
         request.ArrayLength(1).Int32(start.Partition.Partition).Int32(start.LeaderEpoch).NoTags();
         return request.NoTags().NoTags().ToArray();
     }
 
     private static ShareState Read(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadArrayLength(); // one topic
         response.ReadUuid();
         response.ReadArrayLength(); // one partition

@@ -11,15 +11,11 @@ namespace GitOpsKafka.Backup.Restore.Protocol;
 /// </summary>
 internal static class AccessWriteMessages
 {
-    private const short CreateAclsKey = 30;
-    private const short DeleteAclsKey = 31;
-    private const short AlterQuotasKey = 49;
-
     public static BrokerRequest<bool> CreateAcls(IReadOnlyCollection<LiveAcl> acls) =>
         new(
             "add ACLs",
-            new ApiRange(CreateAclsKey, 2, 2),
-            version => WriteAcls(CreateAclsKey, version, acls),
+            new ApiRange(ApiKey.CreateAcls, 2, 2),
+            version => WriteAcls(ApiKey.CreateAcls, version, acls),
             static (_, bytes) => ReadCreated(bytes)
         );
 
@@ -27,8 +23,8 @@ internal static class AccessWriteMessages
     public static BrokerRequest<bool> DeleteAcls(IReadOnlyCollection<LiveAcl> acls) =>
         new(
             "remove ACLs",
-            new ApiRange(DeleteAclsKey, 2, 2),
-            version => WriteAcls(DeleteAclsKey, version, acls),
+            new ApiRange(ApiKey.DeleteAcls, 2, 2),
+            version => WriteAcls(ApiKey.DeleteAcls, version, acls),
             static (_, bytes) => ReadDeleted(bytes)
         );
 
@@ -36,14 +32,14 @@ internal static class AccessWriteMessages
     public static BrokerRequest<bool> SetQuotas(IReadOnlyCollection<LiveQuota> quotas) =>
         new(
             "set quotas",
-            new ApiRange(AlterQuotasKey, 1, 1),
+            new ApiRange(ApiKey.AlterClientQuotas, 1, 1),
             version => WriteQuotas(version, quotas),
             static (_, bytes) => ReadQuotas(bytes)
         );
 
-    private static byte[] WriteAcls(short key, short version, IReadOnlyCollection<LiveAcl> acls)
+    private static byte[] WriteAcls(ApiKey key, short version, IReadOnlyCollection<LiveAcl> acls)
     {
-        var request = new FlexibleRequest(key, version).ArrayLength(acls.Count);
+        var request = new RequestWriter(key, version).ArrayLength(acls.Count);
         foreach (var acl in acls)
         {
             request.Byte(acl.ResourceType).Text(acl.ResourceName).Byte(acl.PatternType);
@@ -55,7 +51,7 @@ internal static class AccessWriteMessages
 
     private static bool ReadCreated(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {
@@ -68,7 +64,7 @@ internal static class AccessWriteMessages
 
     private static bool ReadDeleted(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         for (var filters = response.ReadArrayLength(); filters > 0; filters--)
         {
@@ -94,7 +90,7 @@ internal static class AccessWriteMessages
 
     private static byte[] WriteQuotas(short version, IReadOnlyCollection<LiveQuota> quotas)
     {
-        var request = new FlexibleRequest(AlterQuotasKey, version).ArrayLength(quotas.Count);
+        var request = new RequestWriter(ApiKey.AlterClientQuotas, version).ArrayLength(quotas.Count);
         foreach (var quota in quotas)
         {
             request.ArrayLength(quota.Entity.Count);
@@ -111,7 +107,7 @@ internal static class AccessWriteMessages
 
     private static bool ReadQuotas(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {

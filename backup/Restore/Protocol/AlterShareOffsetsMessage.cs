@@ -10,7 +10,7 @@ namespace GitOpsKafka.Backup.Restore.Protocol;
 /// </summary>
 internal static class AlterShareOffsetsMessage
 {
-    private static readonly ApiRange Versions = new(Key: 91, 0, 0);
+    private static readonly ApiRange Versions = new(ApiKey.AlterShareGroupOffsets, 0, 0);
 
     /// <summary>The response is the error of the group, the first error of any partition, or NoError.</summary>
     public static BrokerRequest<ErrorCode> Create(string group, IReadOnlyList<CommittedOffset> offsets) =>
@@ -24,7 +24,7 @@ internal static class AlterShareOffsetsMessage
     private static byte[] Write(short version, string group, IReadOnlyList<CommittedOffset> offsets)
     {
         var topics = offsets.ToLookup(offset => offset.Partition.Topic, StringComparer.Ordinal);
-        var request = new FlexibleRequest(Versions.Key, version).Text(group).ArrayLength(topics.Count);
+        var request = new RequestWriter(Versions.Key, version).Text(group).ArrayLength(topics.Count);
         foreach (var topic in topics)
         {
             request.Text(topic.Key).ArrayLength(topic.Count());
@@ -38,7 +38,7 @@ internal static class AlterShareOffsetsMessage
 
     private static ErrorCode Read(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         if (response.ReadItemError() is { IsError: true } groupError)
             return groupError.Code;

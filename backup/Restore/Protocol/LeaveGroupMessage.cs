@@ -11,7 +11,7 @@ namespace GitOpsKafka.Backup.Restore.Protocol;
 /// </summary>
 internal static class LeaveGroupMessage
 {
-    private static readonly ApiRange Versions = new(Key: 13, 4, 4);
+    private static readonly ApiRange Versions = new(ApiKey.LeaveGroup, 4, 4);
 
     /// <summary>Removes members. The response has the error of the group, not those of members that left.</summary>
     public static BrokerRequest<ErrorCode> Create(string group, ImmutableArray<GroupMember> members) =>
@@ -24,7 +24,7 @@ internal static class LeaveGroupMessage
 
     private static byte[] Write(short version, string group, ImmutableArray<GroupMember> members)
     {
-        var request = new FlexibleRequest(Versions.Key, version).Text(group).ArrayLength(members.Length);
+        var request = new RequestWriter(Versions.Key, version).Text(group).ArrayLength(members.Length);
         foreach (var member in members)
             request.Text(member.Id).Text(member.InstanceId).NoTags();
         return request.NoTags().ToArray();
@@ -32,7 +32,7 @@ internal static class LeaveGroupMessage
 
     private static ErrorCode Read(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         return (ErrorCode)response.ReadInt16();
     }

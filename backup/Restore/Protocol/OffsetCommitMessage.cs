@@ -10,7 +10,7 @@ namespace GitOpsKafka.Backup.Restore.Protocol;
 /// </summary>
 internal static class OffsetCommitMessage
 {
-    private const short Key = 8;
+    private const ApiKey Key = ApiKey.OffsetCommit;
     private const int NoGeneration = -1;
 
     /// <summary>With the epoch of the source cluster, a consumer would conclude that the log was truncated.</summary>
@@ -28,11 +28,11 @@ internal static class OffsetCommitMessage
     private static byte[] Write(short version, string group, IReadOnlyList<CommittedOffset> offsets)
     {
         var topics = offsets.ToLookup(offset => offset.Partition.Topic, StringComparer.Ordinal);
-        var request = new FlexibleRequest(Key, version)
+        var request = new RequestWriter(Key, version)
             .Text(group)
             .Int32(NoGeneration)
             .Text("") // member id
-            .Null() // instance id
+            .Text(null) // instance id
             .ArrayLength(topics.Count);
         foreach (var topic in topics)
         {
@@ -51,7 +51,7 @@ internal static class OffsetCommitMessage
 
     private static ErrorCode Read(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         for (var topics = response.ReadArrayLength(); topics > 0; topics--)
         {

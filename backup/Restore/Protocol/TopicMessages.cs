@@ -11,16 +11,13 @@ namespace GitOpsKafka.Backup.Restore.Protocol;
 /// </summary>
 internal static class TopicMessages
 {
-    private const short CreateKey = 19;
-    private const short DeleteKey = 20;
-    private const short AddPartitionsKey = 37;
     private const int TimeoutMs = 25_000;
 
     /// <param name="validateOnly">Whether Kafka only checks the request.</param>
     public static BrokerRequest<List<CreationResult>> Create(IReadOnlyCollection<NewTopic> topics, bool validateOnly) =>
         new(
             "create topics",
-            new ApiRange(CreateKey, 5, 5),
+            new ApiRange(ApiKey.CreateTopics, 5, 5),
             version => WriteCreate(version, topics, validateOnly),
             static (_, bytes) => ReadCreated(bytes)
         );
@@ -29,13 +26,13 @@ internal static class TopicMessages
     public static BrokerRequest<Error> AddPartitions(string topic, int count, bool validateOnly) =>
         new(
             $"add partitions to topic {topic}",
-            new ApiRange(AddPartitionsKey, 2, 2),
+            new ApiRange(ApiKey.CreatePartitions, 2, 2),
             version =>
-                new FlexibleRequest(AddPartitionsKey, version)
+                new RequestWriter(ApiKey.CreatePartitions, version)
                     .ArrayLength(1)
                     .Text(topic)
                     .Int32(count)
-                    .Null() // Kafka assigns the replicas
+                    .NullArray() // Kafka assigns the replicas
                     .NoTags()
                     .Int32(TimeoutMs)
                     .Boolean(validateOnly)
@@ -48,14 +45,14 @@ internal static class TopicMessages
     public static BrokerRequest<List<(Guid TopicId, Error Error)>> Delete(IReadOnlyCollection<LiveTopic> topics) =>
         new(
             "delete topics",
-            new ApiRange(DeleteKey, 6, 6),
+            new ApiRange(ApiKey.DeleteTopics, 6, 6),
             version => WriteDelete(version, topics),
             static (_, bytes) => ReadDeleted(bytes)
         );
 
     private static byte[] WriteCreate(short version, IReadOnlyCollection<NewTopic> topics, bool validateOnly)
     {
-        var request = new FlexibleRequest(CreateKey, version).ArrayLength(topics.Count);
+        var request = new RequestWriter(ApiKey.CreateTopics, version).ArrayLength(topics.Count);
         foreach (var topic in topics)
         {
             request.Text(topic.Name).Int32(topic.Partitions).Int16((short)topic.ReplicationFactor);
@@ -71,7 +68,7 @@ internal static class TopicMessages
 
     private static List<CreationResult> ReadCreated(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var results = new List<CreationResult>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -99,22 +96,22 @@ internal static class TopicMessages
 
     private static Error ReadAdded(ReadOnlySpan<byte> bytes)
     {
-        var response = FlexibleResponse.AtSingleResult(bytes);
+        var response = ResponseReader.AtSingleResult(bytes);
         response.ReadUtf8(); // name
         return response.ReadItemError();
     }
 
     private static byte[] WriteDelete(short version, IReadOnlyCollection<LiveTopic> topics)
     {
-        var request = new FlexibleRequest(DeleteKey, version).ArrayLength(topics.Count);
+        var request = new RequestWriter(ApiKey.DeleteTopics, version).ArrayLength(topics.Count);
         foreach (var topic in topics)
-            request.Null().Uuid(topic.Id).NoTags();
+            request.Text(null).Uuid(topic.Id).NoTags();
         return request.Int32(TimeoutMs).NoTags().ToArray();
     }
 
     private static List<(Guid TopicId, Error Error)> ReadDeleted(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var results = new List<(Guid, Error)>();
         for (var count = response.ReadArrayLength(); count > 0; count--)

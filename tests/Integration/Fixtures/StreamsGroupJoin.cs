@@ -9,17 +9,19 @@ namespace GitOpsKafka.Tests.Integration.Fixtures;
 /// </summary>
 internal static class StreamsGroupJoin
 {
+    private const ApiKey Heartbeat = (ApiKey)88;
+
     public const string MemberId = "streams-member";
 
     /// <summary>Joins with a topology that reads a topic, repartitions it and keeps a store.</summary>
     public static BrokerRequest<ErrorCode> Create(string group, string source) =>
         new(
             "join a streams group",
-            new ApiRange(Key: 88, 0, 0),
+            new ApiRange(Heartbeat, 0, 0),
             _ => Write(group, source),
             static (_, bytes) =>
             {
-                var response = new FlexibleResponse(bytes);
+                var response = new ResponseReader(bytes);
                 response.ReadInt32(); // throttle time
                 return (ErrorCode)response.ReadInt16();
             }
@@ -28,8 +30,8 @@ internal static class StreamsGroupJoin
     private static byte[] Write(string group, string source)
     {
         var repartition = $"{group}-repartition";
-        var request = new FlexibleRequest(88, 0).Text(group).Text(MemberId);
-        request.Int32(0).Int32(0).Null().Null().Int32(60_000); // two epochs, instance, rack and rebalance timeout
+        var request = new RequestWriter(Heartbeat, 0).Text(group).Text(MemberId);
+        request.Int32(0).Int32(0).Text(null).Text(null).Int32(60_000); // two epochs, instance, rack and rebalance timeout
         request.Byte(1).Int32(0).ArrayLength(2); // the topology, its epoch and its subtopologies
 
         // Each has sources, source patterns, changelogs, repartition sinks and sources, and copartition groups.
@@ -43,11 +45,11 @@ internal static class StreamsGroupJoin
         request.ArrayLength(0).ArrayLength(0).ArrayLength(0).Text("process-1"); // no tasks, and the process
         request.Byte(1).Text("127.0.0.1").Int16(7070).NoTags(); // the endpoint, to which nothing connects
         request.ArrayLength(1).Text("zone").Text("a").NoTags(); // client tags
-        return request.Null().Null().Boolean(false).NoTags().ToArray(); // no task offsets, and no shutdown
+        return request.NullArray().NullArray().Boolean(false).NoTags().ToArray(); // no task offsets, and no shutdown
     }
 
     /// <summary>Writes an array with one topic, whose partitions Kafka derives from the source.</summary>
-    private static FlexibleRequest WriteInternalTopic(FlexibleRequest request, string name) =>
+    private static RequestWriter WriteInternalTopic(RequestWriter request, string name) =>
         request
             .ArrayLength(1)
             .Text(name)

@@ -30,12 +30,12 @@ public sealed class BrokerCallsTests
     [Theory]
     [InlineData(
         ApiVersionsHeader + "02 0050 0002 0003 00 00000000 00",
-        "add voter 3002: broker 7: the broker supports version 2 to 3 of API key 80, but GitOpsKafka "
+        "add voter 3002: broker 7: the broker supports version 2 to 3 of AddRaftVoter, but GitOpsKafka "
             + "requires version 0 to 1"
     )]
     [InlineData(
         ApiVersionsHeader + "01 00000000 00",
-        "add voter 3002: broker 7: the broker does not support API key 80"
+        "add voter 3002: broker 7: the broker does not support the request AddRaftVoter"
     )]
     public async Task Broker_without_a_common_version_is_reported_with_the_versions_it_supports(
         string versions,

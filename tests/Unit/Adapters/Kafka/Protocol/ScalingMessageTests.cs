@@ -272,7 +272,7 @@ public sealed class ScalingMessageTests
         );
 
         Assert.Equal(
-            [new ApiRange(18, 0, 4), new ApiRange(45, 0, 1)],
+            [new ApiRange(ApiKey.ApiVersions, 0, 4), new ApiRange(ApiKey.AlterPartitionReassignments, 0, 1)],
             versions.Requests.Values.OrderBy(range => range.Key)
         );
         Assert.Equal([KeyValuePair.Create("a.v", new FeatureLevels(0, 3))], versions.Supported);

@@ -6,29 +6,33 @@ using Confluent.Kafka;
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
 /// <summary>
-/// Reads the response to a <see cref="FlexibleRequest"/> sequentially. Every read throws an <see cref="IOException"/>
+/// Reads the response to a <see cref="RequestWriter"/> sequentially. Every read throws an <see cref="IOException"/>
 /// if the data is truncated or malformed.
 /// </summary>
-internal ref struct FlexibleResponse
+internal ref struct ResponseReader
 {
     private ReadOnlySpan<byte> _remaining;
+    private bool _isFlexible;
 
     /// <summary>Starts reading after the response header.</summary>
     /// <param name="response">The response, without its size prefix.</param>
-    public FlexibleResponse(ReadOnlySpan<byte> response)
+    /// <param name="isFlexible">The result of <see cref="ApiKeys.IsFlexible"/> for the request.</param>
+    public ResponseReader(ReadOnlySpan<byte> response, bool isFlexible = true)
     {
         _remaining = response;
+        _isFlexible = isFlexible;
         ReadInt32(); // correlation id
         SkipTaggedFields();
     }
 
-    /// <summary>Starts reading data that does not begin with a flexible response header.</summary>
-    public static FlexibleResponse WithoutHeader(ReadOnlySpan<byte> bytes) => new() { _remaining = bytes };
+    /// <summary>Starts reading data that does not begin with the usual response header.</summary>
+    public static ResponseReader WithoutHeader(ReadOnlySpan<byte> bytes, bool isFlexible = true) =>
+        new() { _remaining = bytes, _isFlexible = isFlexible };
 
     /// <summary>Starts reading at the only result in the response to a request that altered one resource.</summary>
-    public static FlexibleResponse AtSingleResult(ReadOnlySpan<byte> bytes)
+    public static ResponseReader AtSingleResult(ReadOnlySpan<byte> bytes)
     {
-        var response = new FlexibleResponse(bytes);
+        var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         return response.ReadArrayLength() == 1 ? response : throw Malformed();
     }
@@ -43,17 +47,17 @@ internal ref struct FlexibleResponse
 
     public double ReadFloat64() => BinaryPrimitives.ReadDoubleBigEndian(Take(8));
 
-    public string? ReadString() =>
-        ReadVarInt() is var length && length == 0 ? null : Encoding.UTF8.GetString(Take(length - 1));
-
-    /// <summary>Reads a string that has a 16-bit length, as in data that is not flexible.</summary>
-    public string ReadNonCompactString() => Encoding.UTF8.GetString(Take((ushort)ReadInt16()));
+    public string? ReadString()
+    {
+        var length = ReadStringLength();
+        return length < 0 ? null : Encoding.UTF8.GetString(Take(length));
+    }
 
     /// <summary>Reads a string without decoding it. A null string is returned as empty.</summary>
-    public ReadOnlySpan<byte> ReadUtf8() => Take(Math.Max(ReadVarInt() - 1, 0));
+    public ReadOnlySpan<byte> ReadUtf8() => Take(Math.Max(ReadStringLength(), 0));
 
-    /// <summary>Reads a byte array. A null array is returned as empty.</summary>
-    public byte[] ReadBytes() => ReadUtf8().ToArray();
+    /// <summary>Reads a byte array without copying it. A null array is returned as empty.</summary>
+    public ReadOnlySpan<byte> ReadBytes() => Take(ReadArrayLength());
 
     /// <summary>Reads the error code and the message of one item of a write.</summary>
     /// <exception cref="NotControllerException">The whole request must be sent to another broker.</exception>
@@ -76,7 +80,7 @@ internal ref struct FlexibleResponse
     /// <summary>Reads the number of items in the array that follows. A null array has 0 items.</summary>
     public int ReadArrayLength()
     {
-        var items = ReadVarInt() - 1;
+        var items = _isFlexible ? ReadVarInt() - 1 : ReadInt32();
         // Each item takes at least one byte. This check keeps a bogus length from causing a long loop.
         return items > _remaining.Length ? throw Malformed() : Math.Max(items, 0);
     }
@@ -84,22 +88,24 @@ internal ref struct FlexibleResponse
     /// <summary>Skips the tagged fields that end a structure, which newer brokers may add.</summary>
     public void SkipTaggedFields()
     {
-        for (var tags = ReadVarInt(); tags > 0; tags--)
+        for (var tags = ReadTagCount(); tags > 0; tags--)
             ReadTaggedField(out _);
     }
 
-    /// <summary>
-    /// Reads one tagged field and returns its tag. The number of tagged fields precedes the first one; read it with
-    /// <see cref="ReadVarInt"/>.
-    /// </summary>
-    public int ReadTaggedField(out FlexibleResponse field)
+    /// <summary>Reads the number of tagged fields that follow, which is 0 if the version is not flexible.</summary>
+    public int ReadTagCount() => _isFlexible ? ReadVarInt() : 0;
+
+    /// <summary>Reads one tagged field and returns its tag.</summary>
+    public int ReadTaggedField(out ResponseReader field)
     {
         var tag = ReadVarInt();
         field = WithoutHeader(Take(ReadVarInt()));
         return tag;
     }
 
-    public int ReadVarInt()
+    private int ReadStringLength() => _isFlexible ? ReadVarInt() - 1 : ReadInt16();
+
+    private int ReadVarInt()
     {
         var value = 0;
         for (var shift = 0; shift < 28; shift += 7)
