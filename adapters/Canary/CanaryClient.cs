@@ -29,7 +29,7 @@ internal sealed class CanaryClient(
     private const int ExpectedBatchBytes = 256;
     private const int MaxFetchBytes = 64 << 10;
 
-    private static readonly BrokerRequest<LiveCluster> MetadataRequest = TopicIdsMessage.Create([CanaryTopic.Name]);
+    private static readonly BrokerRequest<LiveCluster> MetadataRequest = MetadataMessage.ForLeaders([CanaryTopic.Name]);
 
     private volatile CanaryConnections? _connections;
     private volatile bool _hasFailed;
@@ -92,10 +92,10 @@ internal sealed class CanaryClient(
         var leader = LeaderOf(partition);
         var live = new LivePartition(partition.TopicId, id, leader, partition.LeaderEpoch, partition.Replicas.Length);
         var read = new PartitionRead(live, offset, long.MaxValue);
-        var request = FetchMessage.Create([read], MaxFetchBytes, static length => new byte[length]);
+        var request = FetchMessage.ByIdOrName([read], MaxFetchBytes);
         var response = await SendAsync(Connections.Records, leader, request, cancellationToken);
         var operation = $"read {id} from broker {leader.Id}";
-        if (!response.Partitions.TryGetValue((partition.TopicId, partition.Number), out var fetched))
+        if (response.Find(live) is not { } fetched)
             throw new KafkaAdminException(isRejection: false, $"{operation}: a quota throttles the client");
         if (fetched.Error != ErrorCode.NoError)
             throw KafkaErrors.ToException(operation, new Error(fetched.Error));

@@ -3,7 +3,6 @@ using System.Globalization;
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka;
 
@@ -45,17 +44,10 @@ internal sealed class KafkaOffsets(KafkaMetadata metadata, BrokerCalls calls)
         CancellationToken cancellationToken
     )
     {
-        try
-        {
-            var cluster = await metadata.RequestAsync(Records.TopicIdsMessage.Create(topics), cancellationToken);
-            return cluster
-                .Topics.Values.Where(topic => topic.Id != Guid.Empty)
-                .ToDictionary(topic => topic.Name, topic => $"{topic.Id:N}", StringComparer.Ordinal);
-        }
-        catch (KafkaAdminException failure) when (failure.InnerException is UnsupportedApiVersionException)
-        {
-            return ImmutableDictionary<string, string>.Empty; // The brokers are older than Kafka 3.1.
-        }
+        var cluster = await metadata.RequestAsync(MetadataMessage.ForLeaders(topics), cancellationToken);
+        return cluster
+            .Topics.Values.Where(topic => topic.Id != Guid.Empty)
+            .ToDictionary(topic => topic.Name, topic => $"{topic.Id:N}", StringComparer.Ordinal);
     }
 
     public async Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(

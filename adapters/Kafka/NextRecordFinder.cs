@@ -20,13 +20,12 @@ internal sealed class NextRecordFinder(KafkaMetadata metadata, BrokerCalls calls
         var found = new Dictionary<PartitionId, NextRecord>();
         foreach (var led in (await LocateAsync(ranges, cancellationToken)).GroupBy(read => read.Partition.Leader!))
         {
-            var request = FetchMessage.Create([.. led], MaxBytesPerLeader, length => new byte[length]);
+            var request = FetchMessage.ByIdOrName([.. led], MaxBytesPerLeader);
             var response = await new BrokerBatches(calls, led.Key).TrySendAsync(request, cancellationToken);
             foreach (var read in led)
             {
-                var (topicId, id) = (read.Partition.TopicId, read.Partition.Id);
-                var fetched = response.Value?.Partitions.GetValueOrDefault((topicId, id.Partition));
-                if (fetched is { Error: ErrorCode.NoError })
+                var id = read.Partition.Id;
+                if (response.Value?.Find(read.Partition) is { Error: ErrorCode.NoError } fetched)
                     found[new PartitionId(id.Topic, id.Partition)] = Search(fetched, read);
             }
         }
@@ -57,16 +56,7 @@ internal sealed class NextRecordFinder(KafkaMetadata metadata, BrokerCalls calls
     )
     {
         var topics = ranges.Keys.Select(partition => partition.Topic).ToHashSet(StringComparer.Ordinal);
-        LiveCluster cluster;
-        try
-        {
-            cluster = await metadata.RequestAsync(TopicIdsMessage.Create(topics), cancellationToken);
-        }
-        catch (KafkaAdminException failure) when (failure.InnerException is UnsupportedApiVersionException)
-        {
-            return []; // The brokers are older than Kafka 3.1.
-        }
-
+        var cluster = await metadata.RequestAsync(MetadataMessage.ForLeaders(topics), cancellationToken);
         var reads = new List<PartitionRead>();
         foreach (var (id, range) in ranges)
         {

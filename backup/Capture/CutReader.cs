@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
@@ -125,7 +126,7 @@ internal sealed class CutReader(ClusterClient client, BackupSettings settings, T
         foreach (var led in read.ToLookup(cut => cut.Live.Leader!, cut => cut.Live))
         {
             var names = led.Select(partition => partition.Id.Topic).ToHashSet(StringComparer.Ordinal);
-            var response = await client.TrySendAsync(led.Key, TopicIdsMessage.Create(names), cancellationToken);
+            var response = await client.TrySendAsync(led.Key, MetadataMessage.WithTopicIds(names), cancellationToken);
             foreach (var partition in led)
             {
                 if (response.Failure is not null)

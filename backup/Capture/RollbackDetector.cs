@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
@@ -83,7 +84,7 @@ internal sealed class RollbackDetector(ClusterClient client, long? maxBytesPerSe
     {
         if (copies.Count == 0)
             return [];
-        var request = TopicIdsMessage.Create(copies.Select(copy => copy.Cut.Live.Id.Topic).ToHashSet());
+        var request = MetadataMessage.WithTopicIds(copies.Select(copy => copy.Cut.Live.Id.Topic).ToHashSet());
         var views = new Dictionary<int, LiveCluster?>();
         foreach (var broker in (await client.DescribeAsync([], cancellationToken)).Brokers)
             views[broker.Id] = (await client.TrySendAsync(broker, request, cancellationToken)).Value;

@@ -65,8 +65,7 @@ internal sealed class ClusterClient : IDisposable
     public static BackupException ToException(KafkaAdminException failure) =>
         new(
             BackupReasons.KafkaRequestFailed,
-            $"A Kafka request failed: {failure.Message.TrimEnd('.')}. "
-                + "Check that the brokers are available and accept this client.",
+            $"A Kafka request failed: {failure.Message.TrimEnd('.')}. {RemedyFor(failure)}",
             failure
         );
 
@@ -102,7 +101,7 @@ internal sealed class ClusterClient : IDisposable
         CancellationToken cancellationToken
     )
     {
-        var cluster = await SendAnyAsync(TopicIdsMessage.Create(topics), cancellationToken);
+        var cluster = await SendAnyAsync(MetadataMessage.WithTopicIds(topics), cancellationToken);
         _lastKnown = cluster with { Topics = ImmutableDictionary<string, LiveTopic>.Empty };
         return cluster;
     }
@@ -264,6 +263,11 @@ internal sealed class ClusterClient : IDisposable
                     .Map(found => found.Offset)
         );
     }
+
+    private static string RemedyFor(KafkaAdminException failure) =>
+        failure.InnerException is UnsupportedApiVersionException
+            ? "Upgrade the brokers. Backups and restores identify topics by ID, which needs at least Kafka 3.1."
+            : "Check that the brokers are available and accept this client.";
 
     private static Platform.Observation.PartitionId ToProtocol(PartitionId id) => new(id.Topic, id.Partition);
 

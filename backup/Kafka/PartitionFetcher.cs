@@ -191,7 +191,7 @@ internal sealed class PartitionFetcher(ClusterClient client, TimeProvider time) 
         var outOfRange = new List<PartitionRead>();
         foreach (var read in reads)
         {
-            if (!response.Partitions.TryGetValue((read.Partition.TopicId, read.Partition.Id.Partition), out var part))
+            if (response.Find(read.Partition) is not { } part)
                 continue;
             if (part.Error == ErrorCode.OffsetOutOfRange)
                 outOfRange.Add(read);
@@ -258,7 +258,7 @@ internal sealed class PartitionFetcher(ClusterClient client, TimeProvider time) 
         // A broker from before Kafka 3.5 does not report the local start, but Kafka never tiers a compacted topic.
         var isOldBroker = start.Failure?.InnerException is UnsupportedApiVersionException;
         var isLocal = start.Failure is null || (isOldBroker && read.IsCompacted);
-        var fetched = response.Partitions.GetValueOrDefault((read.Partition.TopicId, read.Partition.Id.Partition));
+        var fetched = response.Find(read.Partition);
         if (!isLocal || fetched is not { Batches.Count: 0 } || fetched.LastStableOffset < read.End)
         {
             read.Failure = $"the broker returned no records at offset {read.Position}";

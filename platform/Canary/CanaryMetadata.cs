@@ -24,11 +24,15 @@ public sealed record CanaryMetadata(ImmutableArray<BrokerView> Brokers, Immutabl
 
     /// <summary>
     /// Returns the metadata after a response. A broker can lag behind the others, so a partition never returns to an
-    /// earlier leader epoch.
+    /// earlier leader epoch. A topic without an ID is the exception, because its epochs restart if it is recreated.
     /// </summary>
     public CanaryMetadata UpdatedWith(CanaryMetadata response)
     {
-        if (response.Partitions.IsEmpty || Find(response.Partitions[0]) is null)
+        if (
+            response.Partitions.IsEmpty
+            || response.Partitions[0].TopicId == Guid.Empty
+            || Find(response.Partitions[0]) is null
+        )
             return response;
         var newest = response.Partitions.Select(reported =>
             Find(reported) is { } known && known.LeaderEpoch > reported.LeaderEpoch ? known : reported

@@ -34,7 +34,7 @@ public interface IKafkaGroups
 
     /// <summary>
     /// Skips the transaction markers and aborted records at the start of each range. One call reads a limited amount of
-    /// data. A partition is omitted if its leader does not return its records, which needs Kafka 3.1 and a Read ACL.
+    /// data. A partition is omitted if its leader does not return its records, which needs a Read ACL.
     /// </summary>
     Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindNextRecordsAsync(
         IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
@@ -43,7 +43,7 @@ public interface IKafkaGroups
 
     /// <summary>
     /// Reads the IDs of topics, which change when a topic is recreated. A topic that does not exist is omitted, and so
-    /// are all topics of a cluster before Kafka 3.1.
+    /// is a topic that has no ID.
     /// </summary>
     Task<IReadOnlyDictionary<string, string>> DescribeTopicIdsAsync(
         IReadOnlyCollection<string> topics,

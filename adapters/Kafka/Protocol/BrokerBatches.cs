@@ -33,7 +33,7 @@ internal sealed class BrokerBatches(BrokerCalls calls, BrokerView broker)
         }
     }
 
-    /// <summary>Sends the items in as few requests as the limit allows.</summary>
+    /// <summary>Sends the items in as few requests as the limit and the broker's version allow.</summary>
     /// <returns>A result for every item.</returns>
     public async Task<Dictionary<TKey, Observed<TResult>>> SendAsync<TKey, TValue, TResult>(
         IEnumerable<TKey> items,
@@ -49,8 +49,13 @@ internal sealed class BrokerBatches(BrokerCalls calls, BrokerView broker)
         {
             var request = createRequest(chunk);
             var response = await TrySendAsync(request, cancellationToken);
+            var needsSingleItems =
+                response.Failure?.InnerException is UnsupportedApiVersionException
+                && createRequest(chunk[..1]).Versions != request.Versions;
             foreach (var item in chunk)
             {
+                if (needsSingleItems)
+                    response = await TrySendAsync(createRequest([item]), cancellationToken);
                 var result = CallResult.OfItem(item, response, request.Operation);
                 if (item is string group && result.Failure?.Code == (int)ErrorCode.GroupAuthorizationFailed)
                     _deniedGroups.Add(group);

@@ -108,9 +108,10 @@ internal sealed class BrokerPool(Func<BrokerView, CancellationToken, Task<Broker
         {
             response = await pooled.Session.SendAsync(request, cancellationToken);
         }
-        catch (Exception error) when (error is KafkaAdminException or NotControllerException)
+        catch (Exception error)
+            when (error is KafkaAdminException or NotControllerException or UnsupportedApiVersionException)
         {
-            // The broker sent a complete response that reports an error.
+            // The broker sent a complete response that reports an error, or the request was not sent.
             Return(address, pooled);
             throw;
         }

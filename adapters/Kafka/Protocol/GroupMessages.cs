@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Observation;
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
 /// <summary>
-/// ListGroups versions 4 and 5, FindCoordinator version 4 and OffsetFetch version 8 (Kafka 3.0 and later). Pure.
+/// ListGroups versions 4 and 5, FindCoordinator versions 4 and 6, and OffsetFetch versions 7 and 8. Pure.
 /// Source: https://kafka.apache.org/protocol#The_Messages_ListGroups and the sections of the other two requests.
 /// </summary>
 internal static class GroupMessages
@@ -42,15 +42,15 @@ internal static class GroupMessages
             static (_, bytes) => ReadCoordinators(bytes)
         );
 
-    /// <param name="groups">Groups that have the same coordinator.</param>
+    /// <param name="groups">Groups that have the same coordinator. More than one needs Kafka 3.0.</param>
     public static BrokerRequest<Dictionary<string, CallResult<List<GroupOffset>>>> FetchOffsets(
         IReadOnlyCollection<string> groups
     ) =>
         new(
             "read group offsets",
-            new ApiRange(ApiKey.OffsetFetch, 8, 8),
+            new ApiRange(ApiKey.OffsetFetch, (short)(groups.Count == 1 ? 7 : 8), 8),
             version => WriteFetchOffsets(version, groups),
-            static (_, bytes) => ReadOffsets(bytes)
+            (version, bytes) => ReadOffsets(version, groups, bytes)
         );
 
     private static byte[] WriteListGroups(short version)
@@ -113,21 +113,32 @@ internal static class GroupMessages
 
     private static byte[] WriteFetchOffsets(short version, IReadOnlyCollection<string> groups)
     {
-        var request = new RequestWriter(ApiKey.OffsetFetch, version).ArrayLength(groups.Count);
+        var request = new RequestWriter(ApiKey.OffsetFetch, version);
+        if (version >= 8)
+            request.ArrayLength(groups.Count);
         foreach (var group in groups)
-            request.Text(group).NullArray().NoTags(); // all topics
+        {
+            request.Text(group).NullArray(); // all topics
+            if (version >= 8)
+                request.NoTags();
+        }
+
         // Stable offsets are not required, so an open transaction yields the offset that was committed before it.
         return request.Boolean(false).NoTags().ToArray();
     }
 
-    private static Dictionary<string, CallResult<List<GroupOffset>>> ReadOffsets(ReadOnlySpan<byte> bytes)
+    private static Dictionary<string, CallResult<List<GroupOffset>>> ReadOffsets(
+        short version,
+        IReadOnlyCollection<string> requested,
+        ReadOnlySpan<byte> bytes
+    )
     {
         var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         var groups = new Dictionary<string, CallResult<List<GroupOffset>>>(StringComparer.Ordinal);
-        for (var count = response.ReadArrayLength(); count > 0; count--)
+        for (var count = version >= 8 ? response.ReadArrayLength() : 1; count > 0; count--)
         {
-            var group = response.ReadString() ?? "";
+            var group = version >= 8 ? response.ReadString() ?? "" : requested.Single();
             var offsets = new List<GroupOffset>();
             var partitionError = ErrorCode.NoError;
             for (var topics = response.ReadArrayLength(); topics > 0; topics--)

@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Observation;
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
 /// <summary>
-/// ListOffsets, version 6, which the leader of the partitions serves. Pure. Source:
+/// ListOffsets, versions 4 to 8, which the leader of the partitions serves. Pure. Source:
 /// https://kafka.apache.org/protocol#The_Messages_ListOffsets.
 /// </summary>
 internal static class ListOffsetsMessage
@@ -21,7 +21,7 @@ internal static class ListOffsetsMessage
     /// <summary>The leader epoch that turns off the broker's check of the epoch.</summary>
     public const int AnyEpoch = -1;
 
-    private static readonly ApiRange Versions = new(ApiKey.ListOffsets, 6, 6);
+    private static readonly ApiRange Versions = new(ApiKey.ListOffsets, 4, 6);
 
     /// <summary>Version 8 (Kafka 3.5) has the same fields, and adds <see cref="EarliestLocal"/>.</summary>
     private static readonly ApiRange TieredVersions = new(ApiKey.ListOffsets, 8, 8);
@@ -42,7 +42,7 @@ internal static class ListOffsetsMessage
             "list offsets",
             timestamp == EarliestLocal ? TieredVersions : Versions,
             version => Write(version, partitions, timestamp, readCommitted),
-            (_, bytes) => Read(bytes, isSearch: timestamp >= 0)
+            (version, bytes) => Read(version, bytes, isSearch: timestamp >= 0)
         );
 
     private static byte[] Write(
@@ -69,11 +69,12 @@ internal static class ListOffsetsMessage
     }
 
     private static Dictionary<PartitionId, CallResult<(long Offset, long Timestamp)>> Read(
+        short version,
         ReadOnlySpan<byte> bytes,
         bool isSearch
     )
     {
-        var response = new ResponseReader(bytes);
+        var response = new ResponseReader(bytes, Versions.Key.IsFlexible(version));
         response.ReadInt32(); // throttle time
         var offsets = new Dictionary<PartitionId, CallResult<(long Offset, long Timestamp)>>();
         for (var topics = response.ReadArrayLength(); topics > 0; topics--)

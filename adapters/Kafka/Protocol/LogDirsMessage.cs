@@ -5,14 +5,15 @@ using GitOpsKafka.Platform.Observation;
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
 /// <summary>
-/// DescribeLogDirs, versions 4 and 5 (Kafka 3.3 and later), which returns the log directories of the broker that
-/// receives it. Pure. Source: https://kafka.apache.org/protocol#The_Messages_DescribeLogDirs, KIP-827 and KIP-1066.
+/// DescribeLogDirs, versions 2 to 5, which returns the log directories of the broker that receives it.
+/// Pure. Source: https://kafka.apache.org/protocol#The_Messages_DescribeLogDirs, KIP-827 and KIP-1066.
 /// </summary>
 internal static class LogDirsMessage
 {
     private const string Operation = "describe log directories";
+    private const long UnknownSize = -1;
     private const ApiKey Key = ApiKey.DescribeLogDirs;
-    private static readonly ApiRange Versions = new(Key, 4, 5);
+    private static readonly ApiRange Versions = new(Key, 2, 5);
 
     /// <summary>
     /// Requests the directories without their replicas. The topic list is empty, because null would list every
@@ -39,10 +40,14 @@ internal static class LogDirsMessage
     {
         var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
-        KafkaErrors.ThrowIfError(Operation, response.ReadInt16());
+        if (version >= 3)
+            KafkaErrors.ThrowIfError(Operation, response.ReadInt16());
         var directories = new List<LogDirContents>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
             directories.Add(ReadDirectory(version, ref response));
+        // Version 2 has no error code. Source: handleDescribeLogDirsRequest in Kafka 2.8.
+        if (version < 3 && directories.Count == 0)
+            KafkaErrors.ThrowIfError(Operation, (short)ErrorCode.ClusterAuthorizationFailed);
         return [.. directories.OrderBy(directory => directory.LogDir.Path, StringComparer.Ordinal)];
     }
 
@@ -55,7 +60,7 @@ internal static class LogDirsMessage
         );
         for (var topics = response.ReadArrayLength(); topics > 0; topics--)
             ReadTopic(ref response, replicas);
-        var (total, usable) = (response.ReadInt64(), response.ReadInt64());
+        var (total, usable) = version >= 4 ? (response.ReadInt64(), response.ReadInt64()) : (UnknownSize, UnknownSize);
         if (version >= 5)
             response.ReadByte(); // is cordoned
         response.SkipTaggedFields();

@@ -1,22 +1,45 @@
 using System.Collections.Immutable;
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
 /// <summary>
-/// Metadata, version 9 (Kafka 2.4 and later), which returns the brokers and the topics with their partitions. The
-/// request never auto-creates a missing topic. Pure. Source: https://kafka.apache.org/protocol#The_Messages_Metadata.
+/// Metadata, versions 8 to 12, which returns the brokers and the topics with their partitions. The request never
+/// auto-creates a missing topic. Pure. Source: https://kafka.apache.org/protocol#The_Messages_Metadata.
 /// </summary>
 internal static class MetadataMessage
 {
     private const string Operation = "describe brokers and topics";
 
-    private static readonly ApiRange Versions = new(ApiKey.Metadata, 9, 9);
+    private static readonly ApiRange Versions = new(ApiKey.Metadata, 8, 12);
 
     /// <param name="topics">Null for all topics, empty for none.</param>
     public static BrokerRequest<MetadataView> Create(IReadOnlyCollection<string>? topics) =>
-        new(Operation, Versions, version => Write(version, topics), static (_, response) => ReadResponse(response));
+        new(
+            Operation,
+            Versions,
+            version => Write(version, topics),
+            static (version, response) => ReadResponse(version, response)
+        );
+
+    /// <summary>Creates a request for the leaders of partitions. It fails if a topic exists but has an error.</summary>
+    /// <inheritdoc cref="Create"/>
+    public static BrokerRequest<LiveCluster> ForLeaders(IReadOnlyCollection<string>? topics) =>
+        new(
+            "describe topics",
+            Versions,
+            version => Write(version, topics),
+            static (version, response) => LiveCluster.Of(ReadResponse(version, response))
+        );
+
+    /// <summary>Like <see cref="ForLeaders"/>, but it needs Kafka 3.1, which can also fetch by topic id.</summary>
+    public static BrokerRequest<LiveCluster> WithTopicIds(IReadOnlyCollection<string>? topics) =>
+        ForLeaders(topics) with
+        {
+            Versions = Versions with { MinVersion = 12 },
+        };
 
     private static byte[] Write(short version, IReadOnlyCollection<string>? topics)
     {
@@ -26,14 +49,21 @@ internal static class MetadataMessage
         else
             request.ArrayLength(topics.Count);
         foreach (var topic in topics ?? [])
+        {
+            if (version >= 10)
+                request.Uuid(Guid.Empty);
             request.Text(topic).NoTags();
-        // no topic auto-creation, and no authorized operations for the cluster or for topics
-        return request.Boolean(false).Boolean(false).Boolean(false).NoTags().ToArray();
+        }
+
+        request.Boolean(false); // no auto-creation
+        if (version <= 10)
+            request.Boolean(false); // no authorized operations for the cluster
+        return request.Boolean(false).NoTags().ToArray(); // no authorized operations for topics
     }
 
-    private static MetadataView ReadResponse(ReadOnlySpan<byte> bytes)
+    private static MetadataView ReadResponse(short version, ReadOnlySpan<byte> bytes)
     {
-        var response = new ResponseReader(bytes);
+        var response = new ResponseReader(bytes, Versions.Key.IsFlexible(version));
         response.ReadInt32(); // throttle time
         var brokers = new List<BrokerView>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -44,7 +74,7 @@ internal static class MetadataMessage
         var (clusterId, controllerId) = (response.ReadString() ?? "", response.ReadInt32());
         var topics = new List<TopicMetadataResponse>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
-            topics.Add(ReadTopic(ref response));
+            topics.Add(ReadTopic(version, ref response));
         return new MetadataView(
             new KafkaView(clusterId, controllerId < 0 ? null : controllerId, [.. brokers.OrderBy(broker => broker.Id)]),
             [.. topics]
@@ -63,26 +93,30 @@ internal static class MetadataMessage
         return broker;
     }
 
-    private static TopicMetadataResponse ReadTopic(ref ResponseReader response)
+    private static TopicMetadataResponse ReadTopic(short version, ref ResponseReader response)
     {
-        var (error, name, isInternal, partitions) = (
-            (ErrorCode)response.ReadInt16(),
-            response.ReadString() ?? "",
-            response.ReadByte() != 0,
-            new List<PartitionView>()
-        );
+        var error = (ErrorCode)response.ReadInt16();
+        var name = response.ReadString() ?? "";
+        var id = version >= 10 ? response.ReadUuid() : Guid.Empty;
+        var isInternal = response.ReadByte() != 0;
+        var partitions = new List<(PartitionView View, int LeaderEpoch)>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
             partitions.Add(ReadPartition(ref response));
         response.ReadInt32(); // authorized operations
         response.SkipTaggedFields();
-        return new TopicMetadataResponse(name, error, isInternal, [.. partitions.OrderBy(partition => partition.Id)]);
+        partitions.Sort((first, second) => first.View.Id.CompareTo(second.View.Id));
+        return new TopicMetadataResponse(name, error, isInternal, [.. partitions.Select(partition => partition.View)])
+        {
+            Id = id,
+            LeaderEpochs = [.. partitions.Select(partition => partition.LeaderEpoch)],
+        };
     }
 
-    private static PartitionView ReadPartition(ref ResponseReader response)
+    private static (PartitionView View, int LeaderEpoch) ReadPartition(ref ResponseReader response)
     {
         response.ReadInt16(); // error code, which the leader and the replicas also reveal
         var (id, leader) = (response.ReadInt32(), response.ReadInt32());
-        response.ReadInt32(); // leader epoch
+        var leaderEpoch = response.ReadInt32();
         var partition = new PartitionView(
             id,
             leader < 0 ? null : leader,
@@ -91,6 +125,6 @@ internal static class MetadataMessage
         );
         response.ReadInt32Array(); // offline replicas
         response.SkipTaggedFields();
-        return partition;
+        return (partition, leaderEpoch);
     }
 }

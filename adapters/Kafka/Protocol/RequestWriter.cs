@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Buffers.Binary;
 using System.Text;
 
@@ -12,52 +11,52 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 internal sealed class RequestWriter
 {
     private const int NullLength = -1;
+    private const int InitialCapacity = 256;
 
-    private readonly ArrayBufferWriter<byte> _body = new();
     private readonly bool _isFlexible;
+    private byte[] _buffer;
+    private int _length = sizeof(int); // the size prefix
 
-    public RequestWriter(ApiKey apiKey, short version)
+    /// <param name="buffer">A reused array for a large request. A larger array replaces it if it is too small.</param>
+    public RequestWriter(ApiKey apiKey, short version, byte[]? buffer = null)
     {
+        _buffer = buffer ?? new byte[InitialCapacity];
         _isFlexible = apiKey.IsFlexible(version);
         var clientId = "gitopskafka"u8;
         Int16((short)apiKey).Int16(version).Int32(0); // correlation id, constant because requests are not pipelined
         // The client id keeps its non-compact encoding, so that brokers of any version can parse it.
         Int16((short)clientId.Length);
-        _body.Write(clientId);
+        Append(clientId);
         NoTags();
     }
 
     public RequestWriter Int16(short value)
     {
-        BinaryPrimitives.WriteInt16BigEndian(_body.GetSpan(2), value);
-        _body.Advance(2);
+        BinaryPrimitives.WriteInt16BigEndian(Take(2), value);
         return this;
     }
 
     public RequestWriter Int32(int value)
     {
-        BinaryPrimitives.WriteInt32BigEndian(_body.GetSpan(4), value);
-        _body.Advance(4);
+        BinaryPrimitives.WriteInt32BigEndian(Take(4), value);
         return this;
     }
 
     public RequestWriter Int64(long value)
     {
-        BinaryPrimitives.WriteInt64BigEndian(_body.GetSpan(8), value);
-        _body.Advance(8);
+        BinaryPrimitives.WriteInt64BigEndian(Take(8), value);
         return this;
     }
 
     public RequestWriter Float64(double value)
     {
-        BinaryPrimitives.WriteDoubleBigEndian(_body.GetSpan(8), value);
-        _body.Advance(8);
+        BinaryPrimitives.WriteDoubleBigEndian(Take(8), value);
         return this;
     }
 
     public RequestWriter Byte(byte value)
     {
-        _body.Write<byte>([value]);
+        Take(1)[0] = value;
         return this;
     }
 
@@ -65,7 +64,7 @@ internal sealed class RequestWriter
 
     public RequestWriter Uuid(Guid value)
     {
-        _body.Write<byte>(value.ToByteArray(bigEndian: true));
+        Append(value.ToByteArray(bigEndian: true));
         return this;
     }
 
@@ -75,16 +74,18 @@ internal sealed class RequestWriter
         var length = bytes?.Length ?? NullLength;
         if (_isFlexible)
             ArrayLength(length);
+        else if (length <= short.MaxValue)
+            Int16((short)length);
         else
-            Int16(checked((short)length));
-        _body.Write<byte>(bytes);
+            throw new IOException($"a name has {length} bytes, but Kafka allows at most {short.MaxValue}");
+        Append(bytes);
         return this;
     }
 
     public RequestWriter Bytes(ReadOnlySpan<byte> value)
     {
         ArrayLength(value.Length);
-        _body.Write(value);
+        Append(value);
         return this;
     }
 
@@ -116,11 +117,23 @@ internal sealed class RequestWriter
     public RequestWriter NoTags() => _isFlexible ? Byte(0) : this;
 
     /// <summary>Returns the complete request, including its size prefix.</summary>
-    public byte[] ToArray()
+    public byte[] ToArray() => AsMemory().ToArray();
+
+    /// <summary>Returns the same bytes as <see cref="ToArray"/> without copying them.</summary>
+    public ReadOnlyMemory<byte> AsMemory()
     {
-        var request = new byte[4 + _body.WrittenCount];
-        BinaryPrimitives.WriteInt32BigEndian(request, _body.WrittenCount);
-        _body.WrittenSpan.CopyTo(request.AsSpan(4));
-        return request;
+        BinaryPrimitives.WriteInt32BigEndian(_buffer, _length - sizeof(int));
+        return _buffer.AsMemory(0, _length);
+    }
+
+    private void Append(ReadOnlySpan<byte> bytes) => bytes.CopyTo(Take(bytes.Length));
+
+    private Span<byte> Take(int length)
+    {
+        if (_length + length > _buffer.Length)
+            Array.Resize(ref _buffer, Math.Max(_length + length, 2 * _buffer.Length));
+        var taken = _buffer.AsSpan(_length, length);
+        _length += length;
+        return taken;
     }
 }

@@ -12,4 +12,11 @@ internal sealed record TopicMetadataResponse(
     ErrorCode Error,
     bool IsInternal,
     ImmutableArray<PartitionView> Partitions
-);
+)
+{
+    /// <summary>Empty if the broker or the topic has no topic ids.</summary>
+    public required Guid Id { get; init; }
+
+    /// <summary>The leader epoch of each of the <see cref="Partitions"/>.</summary>
+    public required ImmutableArray<int> LeaderEpochs { get; init; }
+}

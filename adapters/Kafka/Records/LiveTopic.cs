@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace GitOpsKafka.Adapters.Kafka.Records;
 
 /// <summary>A topic that exists. Immutable.</summary>
-/// <param name="Id">The topic id, which changes when the topic is recreated.</param>
+/// <param name="Id">The topic id, which changes when the topic is recreated. Empty if it has none.</param>
 /// <param name="Partitions">The partitions, sorted by number from 0.</param>
 internal sealed record LiveTopic(string Name, Guid Id, bool IsInternal, ImmutableArray<LivePartition> Partitions)
 {

@@ -1,13 +1,12 @@
 using System.Buffers;
-using System.Buffers.Binary;
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Kafka.Protocol;
 
 namespace GitOpsKafka.Adapters.Kafka.Records;
 
 /// <summary>
-/// InitProducerId version 2 and Produce version 9 (Kafka 2.8 and later). See decision 0045 for why Confluent's
-/// producer is not used. Source: https://kafka.apache.org/protocol#The_Messages_Produce and
+/// InitProducerId version 2 and Produce versions 7 to 9. See decision 0045 for why Confluent's producer is not
+/// used. Source: https://kafka.apache.org/protocol#The_Messages_Produce and
 /// #The_Messages_InitProducerId.
 /// </summary>
 internal static class ProduceMessage
@@ -36,66 +35,56 @@ internal static class ProduceMessage
     public static BrokerRequest<ProduceResponse> Create(IReadOnlyList<RecordBatch> batches, byte[] buffer) =>
         new(
             "write records",
-            new ApiRange(ApiKey.Produce, 9, 9),
-            version => buffer[..Write(version, batches, buffer)],
-            static (_, bytes) => Read(bytes)
+            new ApiRange(ApiKey.Produce, 7, 9),
+            version => Write(version, batches, buffer).ToArray(),
+            static (version, bytes) => Read(version, bytes)
         )
         {
-            WriteBuffered = version => buffer.AsMemory(0, Write(version, batches, buffer)),
+            WriteBuffered = version => Write(version, batches, buffer),
         };
 
-    /// <returns>The length of the request.</returns>
-    private static int Write(short version, IReadOnlyList<RecordBatch> batches, byte[] buffer)
+    private static ReadOnlyMemory<byte> Write(short version, IReadOnlyList<RecordBatch> batches, byte[] buffer)
     {
         var topics = batches.ToLookup(batch => batch.Partition.Topic, StringComparer.Ordinal);
-        var start = new RequestWriter(ApiKey.Produce, version)
+        var request = new RequestWriter(ApiKey.Produce, version, buffer)
             .Text(null) // transactional id
             .Int16(AllReplicas)
             .Int32(ReplicationTimeoutMs)
             .ArrayLength(topics.Count);
-        var request = new WireWriter(buffer);
-        request.Bytes(start.ToArray());
         foreach (var topic in topics)
         {
-            request.CompactString(topic.Key);
-            request.CompactLength(topic.Count());
+            request.Text(topic.Key).ArrayLength(topic.Count());
             foreach (var batch in topic)
-            {
-                request.Int32(batch.Partition.Partition);
-                request.CompactLength(batch.Bytes.Length);
-                request.Bytes(batch.Bytes);
-                request.Byte(0); // no tagged fields
-            }
-
-            request.Byte(0);
+                request.Int32(batch.Partition.Partition).Bytes(batch.Bytes).NoTags();
+            request.NoTags();
         }
 
-        request.Byte(0);
-        BinaryPrimitives.WriteInt32BigEndian(buffer, request.Length - sizeof(int));
-        return request.Length;
+        return request.NoTags().AsMemory();
     }
 
-    private static ProduceResponse Read(ReadOnlySpan<byte> bytes)
+    private static ProduceResponse Read(short version, ReadOnlySpan<byte> bytes)
     {
-        var response = new ResponseReader(bytes);
+        var response = new ResponseReader(bytes, ApiKey.Produce.IsFlexible(version));
         var results = new Dictionary<PartitionId, (Error, long)>();
         for (var topics = response.ReadArrayLength(); topics > 0; topics--)
         {
             var topic = response.ReadString() ?? "";
             for (var partitions = response.ReadArrayLength(); partitions > 0; partitions--)
-                results[new PartitionId(topic, response.ReadInt32())] = ReadPartition(ref response);
+                results[new PartitionId(topic, response.ReadInt32())] = ReadPartition(version, ref response);
             response.SkipTaggedFields();
         }
 
         return new ProduceResponse(results, TimeSpan.FromMilliseconds(response.ReadInt32()));
     }
 
-    private static (Error Error, long BaseOffset) ReadPartition(ref ResponseReader response)
+    private static (Error Error, long BaseOffset) ReadPartition(short version, ref ResponseReader response)
     {
         var code = (ErrorCode)response.ReadInt16();
         var baseOffset = response.ReadInt64();
         response.ReadInt64(); // log append time
         response.ReadInt64(); // log start offset
+        if (version < 8)
+            return (new Error(code), baseOffset);
         for (var errors = response.ReadArrayLength(); errors > 0; errors--)
         {
             response.ReadInt32(); // index of the record

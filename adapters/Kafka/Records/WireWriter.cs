@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Numerics;
-using System.Text;
 
 namespace GitOpsKafka.Adapters.Kafka.Records;
 
@@ -30,16 +29,6 @@ internal ref struct WireWriter(Span<byte> buffer)
 
     /// <summary>Writes a signed number, as the fields of a record are encoded.</summary>
     public void Varint(long value) => UnsignedVarint(ZigZag(value));
-
-    /// <summary>Writes the length of an array, a string or bytes in a flexible request.</summary>
-    public void CompactLength(int length) => UnsignedVarint((ulong)length + 1);
-
-    public void CompactString(string value)
-    {
-        var length = Encoding.UTF8.GetByteCount(value);
-        CompactLength(length);
-        Encoding.UTF8.GetBytes(value, Take(length));
-    }
 
     private static ulong ZigZag(long value) => (ulong)((value << 1) ^ (value >> 63));
 

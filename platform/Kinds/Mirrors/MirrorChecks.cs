@@ -45,8 +45,8 @@ public static class MirrorChecks
     ) => [.. results.Select(result => result.Type == CaughtUp ? CheckGaps(result, status, doubt) : result)];
 
     /// <summary>
-    /// Returns whether records are certainly waiting. In a source before Kafka 3.1, a transaction marker counts as lag,
-    /// so a lag of one offset in a partition can be permanent.
+    /// Returns whether records are certainly waiting. If the worker cannot read the source, a transaction marker counts
+    /// as lag, so a lag of one offset in a partition can be permanent.
     /// </summary>
     internal static bool HasBacklog(MirrorProgress progress) => progress.MaxPartitionLag > 1;
 

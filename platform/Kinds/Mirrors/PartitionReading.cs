@@ -9,7 +9,7 @@ namespace GitOpsKafka.Platform.Kinds.Mirrors;
 /// <param name="Position">The offset after the last record that Kafka Connect has stored as copied, or 0.</param>
 /// <param name="TargetEnd">The end offset in the target, or 0 if the partition does not exist there.</param>
 /// <param name="BacklogStart">The first offset of the source that may have a record to copy.</param>
-/// <param name="TopicId">Null if the source is older than Kafka 3.1.</param>
+/// <param name="TopicId">Null if the source has no topic IDs.</param>
 public sealed record PartitionReading(
     long Position,
     long TargetEnd,

@@ -1,7 +1,9 @@
 using System.Buffers.Binary;
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using GitOpsKafka.Tests.Integration.External;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 
@@ -13,11 +15,18 @@ internal sealed class RewritingProxy : IAsyncDisposable
     private readonly IPEndPoint _broker;
     private readonly List<(byte[] Client, byte[] Broker)> _replacements;
     private readonly List<Task> _connections = [];
+    private readonly OfferedVersions? _versions;
     private readonly Task _accepting;
 
     /// <param name="isAdvertised">Whether the proxy also takes the place of the broker's advertised address.</param>
-    private RewritingProxy(string broker, bool isAdvertised, List<(byte[] Client, byte[] Broker)> replacements)
+    private RewritingProxy(
+        string broker,
+        bool isAdvertised,
+        List<(byte[] Client, byte[] Broker)> replacements,
+        OfferedVersions? versions = null
+    )
     {
+        _versions = versions;
         _broker = IPEndPoint.Parse(broker);
         _listener.Start();
         _replacements = replacements;
@@ -50,6 +59,10 @@ internal sealed class RewritingProxy : IAsyncDisposable
             [(earlier.ToByteArray(bigEndian: true), current.ToByteArray(bigEndian: true))]
         );
 
+    /// <summary>Makes a broker offer only the API versions of an older server.</summary>
+    public static RewritingProxy WithVersions(string broker, OfferedVersions versions) =>
+        new(broker, isAdvertised: true, [], versions);
+
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
@@ -80,17 +93,22 @@ internal sealed class RewritingProxy : IAsyncDisposable
         using var client = accepted;
         using var server = new TcpClient();
         await server.ConnectAsync(_broker, _stop.Token);
-        await Task.WhenAny(
-            CopyAsync(client.GetStream(), server.GetStream(), _replacements),
-            CopyAsync(
-                server.GetStream(),
-                client.GetStream(),
-                _replacements.ConvertAll(pair => (pair.Broker, pair.Client))
-            )
-        );
+        var pending = new ConcurrentQueue<byte[]>();
+        var reversed = _replacements.ConvertAll(pair => (pair.Broker, pair.Client));
+        await Task.WhenAny(CopyAsync(client.GetStream(), server.GetStream(), _replacements, request =>
+            {
+                _versions?.Check(request);
+                pending.Enqueue(request);
+                return request;
+            }), CopyAsync(server.GetStream(), client.GetStream(), reversed, response => pending.TryDequeue(out var request) && _versions is not null ? _versions.Limit(request, response) : response));
     }
 
-    private async Task CopyAsync(NetworkStream from, NetworkStream to, List<(byte[], byte[])> replacements)
+    private async Task CopyAsync(
+        NetworkStream from,
+        NetworkStream to,
+        List<(byte[], byte[])> replacements,
+        Func<byte[], byte[]> convert
+    )
     {
         while (true)
         {
@@ -104,7 +122,7 @@ internal sealed class RewritingProxy : IAsyncDisposable
                     replacement.CopyTo(frame, index);
             }
 
-            await to.WriteAsync(frame, _stop.Token);
+            await to.WriteAsync(convert(frame), _stop.Token);
         }
     }
 }

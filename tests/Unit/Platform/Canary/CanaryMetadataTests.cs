@@ -27,6 +27,14 @@ public sealed class CanaryMetadataTests
         Assert.Empty(known.UpdatedWith(Metadata(Old)).Partitions);
     }
 
+    [Fact]
+    public void Topic_without_an_id_can_return_to_an_earlier_epoch()
+    {
+        var recreated = Metadata(Guid.Empty, 5, 5).UpdatedWith(Metadata(Guid.Empty, 0));
+
+        Assert.Equal(0, Assert.Single(recreated.Partitions).LeaderEpoch);
+    }
+
     private static CanaryMetadata Metadata(Guid topic, params int[] epochs) =>
         new([], [.. epochs.Select((epoch, number) => new CanaryPartition(topic, number, null, epoch, [number], []))]);
 }
