@@ -172,7 +172,8 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
             {
                 Cause = cause with { ChangedIn = _origins.Find(change, FindLive(change.Key)) },
             },
-            { Cause: Cause.FromDrift drift, Operation: ChangeOperation.Restore, Desired: { } desired } => change with
+            { Cause: Cause.FromDrift drift, Desired: { } desired }
+                when FindLive(change.Key) is null or { IsTerminating: true } => change with
             {
                 Cause = drift with { LastChangeSha = _origins.FindLastChange(desired)?.Sha },
             },
