@@ -16,7 +16,7 @@ public sealed record ClusterState
     /// <summary>The reassignments that are in progress.</summary>
     public Polled<IReadOnlyList<ReassignmentView>> Reassignments { get; init; } = new();
 
-    /// <summary>The users by name. The name <c>*</c> is the wildcard principal.</summary>
+    /// <summary>The users by name, of which only the ACLs are reliable. <c>*</c> is the wildcard principal.</summary>
     public Polled<ImmutableSortedDictionary<string, UserView>> Users { get; init; } = new();
 
     /// <summary>The configuration of the topics that were viewed recently, by topic name.</summary>

@@ -41,7 +41,12 @@ internal sealed class ClusterStateReader(IKafkaAdmin admin, TimeProvider time)
             Reassignments = await TryReadAsync<IReadOnlyList<ReassignmentView>>(previous.Reassignments, async () =>
                 await admin.ListReassignmentsAsync(cancellationToken)
             ),
-            Users = await TryReadAsync(previous.Users, () => admin.DescribeUsersAsync(null, cancellationToken)),
+            Users = await TryReadAsync(previous.Users, async () =>
+            {
+                // Many hosted services report no passwords or quotas, and the pages show only the ACLs.
+                var listing = await admin.ListUsersAsync(null, cancellationToken);
+                return listing.AclsFailure is { } failure ? throw failure : listing.Users;
+            }),
             ViewedTopics =
                 topics.Count == 0
                     ? new()

@@ -1,10 +1,13 @@
+using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Queries.KafkaState;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Backups;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Integration.Import;
 using GitOpsKafka.Tests.Integration.Users;
+using Microsoft.Extensions.Logging.Abstractions;
 using Xunit.Abstractions;
 using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
 
@@ -71,6 +74,7 @@ public sealed class OlderBrokerTests(OldServerPlatform platform, ITestOutputHelp
             }
 
             await AssertImportWorksAndBackupNamesWhatIsMissingAsync(proxy.Address);
+            await AssertConsoleReadsAclsAndDisksAsync(proxy.Address);
             await Eventually.TrueAsync(
                 async () => await ReadLagsAsync(@namespace) is ["1", "2"],
                 "the lag of both groups",
@@ -99,6 +103,19 @@ public sealed class OlderBrokerTests(OldServerPlatform platform, ITestOutputHelp
         );
         Assert.Equal(2, backup.ExitCode);
         Assert.Contains("of Metadata, but GitOpsKafka requires version 12. Upgrade the brokers.", backup.Error);
+    }
+
+    private static async Task AssertConsoleReadsAclsAndDisksAsync(string address)
+    {
+        using var admin = new KafkaAdmin(address, Deadline, NullLogger<KafkaAdmin>.Instance);
+        var state = await new ClusterStateReader(admin, TimeProvider.System).ReadAsync(
+            ClusterState.Unknown,
+            null,
+            [],
+            default
+        );
+        Assert.Equal((null, null), (state.Users.Error, state.Disks.Error));
+        Assert.Single(state.Users.Value!["CN=export"].Acls);
     }
 
     private async Task<List<string>> ReadLagsAsync(string @namespace) =>

@@ -198,10 +198,13 @@ public sealed class KafkaStatePollerTests : IAsyncLifetime
             CancellationToken cancellationToken
         ) => Task.FromResult(ImmutableArray<ReassignmentView>.Empty);
 
-        public override Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
-            string? name,
-            CancellationToken cancellationToken
-        ) => throw new KafkaAdminException(isRejection: true, "not authorized");
+        public override Task<UserListing> ListUsersAsync(string? name, CancellationToken cancellationToken) =>
+            Task.FromResult(
+                new UserListing(ImmutableSortedDictionary<string, UserView>.Empty)
+                {
+                    AclsFailure = new KafkaAdminException(isRejection: true, "not authorized"),
+                }
+            );
 
         public override Task<ConsumerGroupsView> DescribeGroupsAsync(
             NameSelection groups,
