@@ -34,7 +34,7 @@ internal sealed class ExternalUserRemover(
     {
         var name = user.Status!.UserName!;
         var listing = await admin.ListUsersAsync(name, cancellationToken);
-        if ((listing.AclsFailure ?? (user.Spec.Quotas is null ? null : listing.QuotasFailure)) is { } failure)
+        if (listing.FailureOfRemoval(declaresQuotas: user.Spec.Quotas is not null) is { } failure)
             throw failure;
 
         var view = listing.ViewOf(name);

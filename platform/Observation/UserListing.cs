@@ -10,6 +10,9 @@ namespace GitOpsKafka.Platform.Observation;
 /// <param name="Users">The users by name. A missing user has no password, ACLs or quotas.</param>
 public sealed record UserListing(ImmutableSortedDictionary<string, UserView> Users)
 {
+    /// <summary>Kafka's error code UNSUPPORTED_VERSION.</summary>
+    private const int Unsupported = 35;
+
     /// <summary>Why Kafka rejected the request for the SCRAM credentials, or null.</summary>
     public KafkaAdminException? PasswordsFailure { get; init; }
 
@@ -33,6 +36,13 @@ public sealed record UserListing(ImmutableSortedDictionary<string, UserView> Use
     /// <summary>Returns the first failure among the ACLs and the other parts that a caller needs, or null.</summary>
     public IRequestFailure? FindFailure(bool needsPasswords, bool needsQuotas) =>
         AclsFailure ?? (needsPasswords ? PasswordsFailure : null) ?? (needsQuotas ? QuotasFailure : null);
+
+    /// <summary>
+    /// Returns the failure that prevents the removal of a user. A server that does not support the quotas of users has
+    /// none to remove, which must not keep their ACLs in effect.
+    /// </summary>
+    public KafkaAdminException? FailureOfRemoval(bool declaresQuotas) =>
+        AclsFailure ?? (declaresQuotas && QuotasFailure?.Code != Unsupported ? QuotasFailure : null);
 
     public UserView ViewOf(string user) => Users.GetValueOrDefault(user, UserView.None);
 }

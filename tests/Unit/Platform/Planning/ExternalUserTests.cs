@@ -33,6 +33,21 @@ public sealed class ExternalUserTests
         Assert.Equal(principal, KafkaPrincipal.Of(name));
     }
 
+    [Theory]
+    [InlineData(Confluent.Kafka.ErrorCode.UnsupportedVersion, false)]
+    [InlineData(Confluent.Kafka.ErrorCode.ClusterAuthorizationFailed, true)]
+    public void Unreadable_quotas_prevent_a_removal_only_if_they_can_exist(
+        Confluent.Kafka.ErrorCode error,
+        bool isPrevented
+    )
+    {
+        var failure = new KafkaAdminException(isRejection: true, "describe quotas") { Code = (int)error };
+        var listing = new ExternalWorld().Users with { QuotasFailure = failure };
+
+        Assert.Equal(isPrevented, listing.FailureOfRemoval(declaresQuotas: true) is not null);
+        Assert.Null(listing.FailureOfRemoval(declaresQuotas: false));
+    }
+
     [Fact]
     public void Declared_quota_is_merged_with_the_others()
     {
