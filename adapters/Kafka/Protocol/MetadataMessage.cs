@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
@@ -39,7 +40,18 @@ internal static class MetadataMessage
         ForLeaders(topics) with
         {
             Versions = Versions with { MinVersion = 12 },
+            Read = static (version, response) => RequireIds(LiveCluster.Of(ReadResponse(version, response))),
         };
+
+    private static LiveCluster RequireIds(LiveCluster cluster)
+    {
+        if (cluster.Topics.Count == 0 || cluster.Topics.Values.Any(topic => topic.Id != Guid.Empty))
+            return cluster;
+        throw new KafkaAdminException(
+            isRejection: true,
+            "the topics have no IDs; set inter.broker.protocol.version to 2.8 or later"
+        );
+    }
 
     private static byte[] Write(short version, IReadOnlyCollection<string>? topics)
     {

@@ -1,6 +1,7 @@
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
 using static GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol.Hex;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
@@ -56,6 +57,22 @@ public sealed class MetadataMessageTests
     [InlineData($"{ResponseHeader} 03 00000002 02 68")]
     public void Response_that_is_truncated_or_lists_no_brokers_throws(string response) =>
         Assert.Throws<IOException>(() => Read(response));
+
+    [Fact]
+    public void Backup_rejects_a_recent_broker_whose_topics_have_no_ids()
+    {
+        var response = Bytes(
+            $"""
+            {ResponseHeader} 02 00000001 02 67 00002384 00 00 02 63 ffffffff
+              02 0000 02 61 {Guid.Empty:N} 00 01 80000000 00 00
+            """
+        );
+
+        var failure = Assert.Throws<KafkaAdminException>(() => MetadataMessage.WithTopicIds(null).Read(12, response));
+
+        Assert.Contains("inter.broker.protocol.version", failure.Message, StringComparison.Ordinal);
+        Assert.Single(MetadataMessage.ForLeaders(null).Read(12, response).Topics);
+    }
 
     private static MetadataView Read(string response) => MetadataMessage.Create(null).Read(9, Bytes(response));
 }
