@@ -45,11 +45,18 @@ internal static class LogDirsMessage
         var directories = new List<LogDirContents>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
             directories.Add(ReadDirectory(version, ref response));
-        // Version 2 has no error code. Source: handleDescribeLogDirsRequest in Kafka 2.8.
-        if (version < 3 && directories.Count == 0)
+        // Version 2 has no error code. A denied request gets no directory from Kafka, and an empty remote one from
+        // Redpanda. Sources: handleDescribeLogDirsRequest in Kafka 2.8, and describe_log_dirs.cc in Redpanda 24.3.
+        var isDenied = directories.Count == 0 || directories.Exists(found => IsRemote(found) && found.Replicas.IsEmpty);
+        if (version < 3 && isDenied)
             KafkaErrors.ThrowIfError(Operation, (short)ErrorCode.ClusterAuthorizationFailed);
+        directories.RemoveAll(IsRemote);
         return [.. directories.OrderBy(directory => directory.LogDir.Path, StringComparer.Ordinal)];
     }
+
+    /// <summary>Redpanda lists its tiered storage as a directory, which uses no space on the broker.</summary>
+    private static bool IsRemote(LogDirContents directory) =>
+        directory.LogDir.Path.StartsWith("remote://", StringComparison.Ordinal);
 
     private static LogDirContents ReadDirectory(short version, ref ResponseReader response)
     {

@@ -62,7 +62,9 @@ internal static class QuotasMessage
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {
             var entity = ReadEntity(ref response);
-            quotas[entity] = ReadLimits(ref response);
+            var limits = ReadLimits(ref response);
+            if (entity is not null)
+                quotas[entity] = limits;
             response.SkipTaggedFields();
         }
 
@@ -70,7 +72,8 @@ internal static class QuotasMessage
     }
 
     /// <summary>Reads an entity, which has the same encoding in the response to a change.</summary>
-    public static QuotaEntity ReadEntity(ref ResponseReader response)
+    /// <returns>Null if a part has an unknown type, such as Redpanda's <c>client-id-prefix</c>.</returns>
+    public static QuotaEntity? ReadEntity(ref ResponseReader response)
     {
         var entity = new QuotaEntity();
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -79,11 +82,12 @@ internal static class QuotasMessage
             response.SkipTaggedFields();
             entity = type switch
             {
+                _ when entity is null => null,
                 User => entity with { User = name },
                 ClientId => entity with { ClientId = name },
                 Ip => entity with { Ip = name },
-                // If the unknown entity type were ignored, the quota would be attributed to the wrong entity.
-                _ => throw new IOException($"the quota entity type {type} is not supported"),
+                // If only the unknown part were ignored, the quota would be attributed to the wrong entity.
+                _ => null,
             };
         }
 

@@ -57,7 +57,8 @@ internal static class SetQuotaMessage
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {
             var error = response.ReadItemError();
-            errors[QuotasMessage.ReadEntity(ref response)] = error;
+            if (QuotasMessage.ReadEntity(ref response) is { } entity)
+                errors[entity] = error;
             response.SkipTaggedFields();
         }
 

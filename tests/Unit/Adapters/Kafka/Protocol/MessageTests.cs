@@ -9,6 +9,7 @@ namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
 /// <summary>Checks requests and responses byte by byte against https://kafka.apache.org/protocol.</summary>
 public sealed class MessageTests
 {
+    private const string RemoteDirectory = "0a 72656d6f74653a2f2f";
     private const string Client = "000b 6769746f70736b61666b61"; // gitopskafka
 
     private const string MetadataTopic = "13 5f5f636c75737465725f6d65746164617461"; // __cluster_metadata
@@ -136,6 +137,31 @@ public sealed class MessageTests
                 )
                 .AsEnumerable()
         );
+
+    [Fact]
+    public void Tiered_storage_of_Redpanda_is_no_log_directory()
+    {
+        var response = Bytes(
+            $"""
+            00000000 00 00000000 03 0000 03 2f61 01 00
+              0000 {RemoteDirectory} 02 02 78 02 00000001 0000000000000002 0000000000000000 00 00 00 00 00
+            """
+        );
+
+        Assert.Equal("/a", Assert.Single(LogDirsMessage.Request.Read(2, response)).Path);
+    }
+
+    [Theory]
+    [InlineData("01")]
+    [InlineData($"03 0000 03 2f61 01 00 0000 {RemoteDirectory} 01 00")]
+    public void Denied_log_directories_do_not_look_empty_in_version_2(string directories)
+    {
+        var response = Bytes($"00000000 00 00000000 {directories} 00");
+
+        var failure = Assert.Throws<KafkaAdminException>(() => LogDirsMessage.WithReplicas.Read(2, response));
+
+        Assert.Contains("ClusterAuthorizationFailed", failure.Message, StringComparison.Ordinal);
+    }
 
     [Fact]
     public void Min_ISR_of_several_topics_is_queried_in_one_request() =>

@@ -58,8 +58,8 @@ public sealed class QuotaMessageTests
     }
 
     [Fact]
-    public void Unknown_entity_type_throws_instead_of_matching_another_entity() =>
-        Assert.Throws<IOException>(() =>
+    public void Unknown_entity_type_is_skipped_instead_of_matching_another_entity() =>
+        Assert.Empty(
             QuotasMessage.Request.Read(
                 1,
                 Bytes($"00000000 00 00000000 0000 00 02 03 {User} {Anna} 00 02 78 02 79 00 01 00 00")
