@@ -5,6 +5,7 @@ using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Upgrades;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Status;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -90,8 +91,20 @@ internal sealed class ClusterStatusLoop(
     private Work? GetCurrentWork(KubeObject cluster, ObservedState observed)
     {
         var key = ResourceKinds.ResourceOf(cluster.Key);
-        if (WorkTracker.Get(key) is { IsRetried: true } failed && ClusterStatus.IsDone(cluster, observed))
+        if (
+            WorkTracker.Get(key) is { IsRetried: true } failed
+            && ClusterStatus.IsDone(cluster, observed)
+            && !AwaitsConfirmation(failed, cluster, observed)
+        )
             WorkTracker.Remove(key, failed);
         return WorkTracker.Get(key) ?? UnmanagedClusterWork.Of(cluster, observed);
     }
+
+    /// <summary>
+    /// The retry of a pending configuration can be refused before the status has shown that it started. Without the
+    /// failure, the status would not change, and the reconciler would wait for that attempt for minutes.
+    /// </summary>
+    private static bool AwaitsConfirmation(Work failed, KubeObject cluster, ObservedState observed) =>
+        failed.Failure?.Code == FailedAttempt.UpdateUnconfirmed
+        && PendingSettings.Exist(ReadableClusters.Read(cluster), observed);
 }

@@ -46,6 +46,20 @@ public sealed class OutageTests(ITestOutputHelper output)
         }
     }
 
+    [Fact]
+    public void Retry_of_a_configuration_that_precedes_the_new_worker_is_confirmed_promptly()
+    {
+        var outage = new OutageCase(KafkaCluster.KindName, OutageRestart.BothAtReturn, Seed: 34)
+        {
+            HasUnrelatedCommits = true,
+        };
+
+        var report = OutageHistory.Run(outage);
+
+        Assert.Contains(report.Trace, line => line.Contains("must confirm this update", StringComparison.Ordinal));
+        AssertRecovered(outage, report);
+    }
+
     [Theory]
     [Trait("Category", "Soak")]
     [InlineData(false)]
