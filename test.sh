@@ -197,9 +197,8 @@ for folder in "${folders[@]}"; do
   code=0
   case $name in Integration | EndToEnd) await_publishing ;; esac
   if [ "$name" = EndToEnd ] && [ -n "$bases" ]; then wait "$bases" || true; bases=''; fi
-  # Tests that wait for servers leave CPU idle, and simulations use a virtual clock. Under soak, the simulations start
-  # later, because the integration tests then measure latencies.
-  case $tier$shard/$name in all/Integration | soak/EndToEnd)
+  # Tests that wait for pods leave CPU idle, and simulations use a virtual clock. The integration tests use every CPU.
+  case $tier$shard/$name in all/EndToEnd | soak/EndToEnd)
     run "$simulation" in_background > "$results/beside.log" 2>&1 &
     beside=$! ;;
   esac
