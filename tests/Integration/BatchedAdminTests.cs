@@ -20,6 +20,7 @@ public sealed class BatchedAdminTests
 
     /// <summary>One test has all the steps, because starting the broker takes most of the time.</summary>
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Invalid_call_fails_alone_and_the_client_survives_a_broker_restart()
     {
         Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);

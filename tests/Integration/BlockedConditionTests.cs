@@ -24,6 +24,7 @@ public sealed class BlockedConditionTests
         """;
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Status_write_neither_removes_a_block_nor_brings_one_back()
     {
         var skipReason = TestDependencies.Current.ControllersSkipReason;

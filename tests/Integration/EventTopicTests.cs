@@ -89,6 +89,7 @@ public abstract class EventTopicTests(LivePlatform platform, ITestOutputHelper o
 
     /// <summary>Needs the npm registry, and is skipped if the registry is unreachable.</summary>
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task JavaScript_CloudEvents_sdk_reads_every_record() =>
         RunOnPlatformAsync(async () =>
         {

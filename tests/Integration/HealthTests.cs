@@ -19,6 +19,7 @@ public sealed class HealthTests(ITestOutputHelper output)
 
     [SkippableTheory]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
+    [Trait("Category", "Soak")]
     public async Task Health_reports_under_replicated_partitions_a_lagging_voter_and_a_lost_quorum(string version)
     {
         Skip.If(

@@ -39,6 +39,7 @@ public sealed class JmxExporterTests(ITestOutputHelper output)
 
     [SkippableTheory]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
+    [Trait("Category", "Soak")]
     public async Task Broker_exports_the_metrics_that_dashboards_and_alerts_need(string version)
     {
         Skip.If(

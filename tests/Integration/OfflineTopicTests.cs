@@ -18,6 +18,7 @@ public sealed class OfflineTopicTests
     private static readonly CancellationToken None = CancellationToken.None;
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Topic_without_an_in_sync_replica_is_still_described()
     {
         Skip.If(

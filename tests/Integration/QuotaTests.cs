@@ -17,6 +17,7 @@ public sealed class QuotaTests
 
     [SkippableTheory]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
+    [Trait("Category", "Soak")]
     public async Task Quotas_are_set_read_back_and_removed(string version)
     {
         Skip.If(

@@ -27,6 +27,7 @@ public abstract class RotationTests(LivePlatform platform, ITestOutputHelper out
     private static TimeSpan WarmUpTime => TimeSpan.FromSeconds(Campaign.IsSoak ? 30 : 0);
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Certificate_rotation_fails_no_request() =>
         RunOnPlatformAsync(async () =>
         {

@@ -35,6 +35,7 @@ public sealed class ScalingTests(ITestOutputHelper output)
 
     [SkippableTheory]
     [InlineData("4.2.1", "4.3.1")]
+    [Trait("Category", "Soak")]
     public Task Admin_client_moves_replicas_elects_leaders_changes_voters_and_upgrades_features(
         string version,
         string? nextVersion

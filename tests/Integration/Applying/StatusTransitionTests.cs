@@ -29,6 +29,7 @@ public sealed class StatusTransitionTests(BareApiServers servers, ITestOutputHel
 
     [SkippableTheory]
     [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
+    [Trait("Category", "Soak")]
     public async Task Every_optional_field_can_be_emptied_omitted_and_restored(bool isModern)
     {
         var (plane, api) = await servers.GetAsync(isModern);

@@ -116,6 +116,7 @@ public sealed partial class CelTests(ITestOutputHelper output)
     /// manifest specifies.
     /// </summary>
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Server_drops_no_field_of_the_crds_and_policies()
     {
         Skip.If(

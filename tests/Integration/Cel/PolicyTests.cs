@@ -118,6 +118,7 @@ public sealed class PolicyTests(ITestOutputHelper output)
     /// the desired hash is unchanged.
     /// </summary>
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Policy_allows_the_worker_to_revert_a_manual_change()
     {
         Skip.If(
@@ -152,6 +153,7 @@ public sealed class PolicyTests(ITestOutputHelper output)
 
     /// <summary>The change was made before the policy existed, and the planner asks the user to revert it.</summary>
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Policy_allows_reverting_a_blocked_cluster_change()
     {
         Skip.If(

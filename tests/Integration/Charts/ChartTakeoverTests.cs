@@ -37,6 +37,7 @@ public sealed class ChartTakeoverTests : IAsyncLifetime
 
     /// <summary>The steps share one test, because the upgrade needs the release.</summary>
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Release_takes_over_the_CRDs_and_is_upgraded_without_a_conflict()
     {
         await ApplyCrdsOfAnotherVersionAsync();

@@ -47,6 +47,7 @@ public sealed class RejectedSettingTests
 
     [SkippableTheory]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
+    [Trait("Category", "Soak")]
     public async Task Value_that_a_broker_rejects_never_stays_in_the_ConfigMap(string version)
     {
         Skip.If(

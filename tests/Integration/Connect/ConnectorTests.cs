@@ -78,6 +78,7 @@ public sealed class ConnectorTests(SharedConnect sharedConnect) : IClassFixture<
     }
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Connector_resolves_secrets_pauses_and_reports_why_it_failed()
     {
         Skip.If(

@@ -137,6 +137,7 @@ public sealed class ServedDemoTests(ServedDemo demo) : IClassFixture<ServedDemo>
     }
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Console_works_with_a_keyboard()
     {
         var browser = await demo.BrowserAsync();
