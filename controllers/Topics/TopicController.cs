@@ -86,9 +86,10 @@ internal sealed class TopicController(
         var view = ViewOf(topic, resizes.Count > 0 ? await ObserveAsync(run, cancellationToken) : observed);
         if (view is null || view.Partitions.Length < topic.Spec.Partitions)
             return TopicWriter.WaitForReport;
+        var factor = await replicator.ConfirmFactorAsync(run, observed, view, cancellationToken);
         await status.WriteAsync(
             run.Resource,
-            live => TopicStatus.UpToDate(live, topic, view, status.Now),
+            live => TopicStatus.UpToDate(live, view, factor, status.Now),
             cancellationToken
         );
         return run.Complete(observed);

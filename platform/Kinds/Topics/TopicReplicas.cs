@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Observation;
@@ -39,6 +40,21 @@ public static class TopicReplicas
         }
 
         return null;
+    }
+
+    /// <summary>
+    /// Returns whether this many brokers store each partition. Every broker reports its own disks, so one broker with
+    /// outdated metadata cannot hide the replicas of the others.
+    /// </summary>
+    public static bool AreStoredOn(int brokers, TopicView view, KafkaPlacementView placement)
+    {
+        var copies = placement
+            .LogDirs.Values.OfType<Observed<ImmutableArray<LogDirContents>>.Known>()
+            .SelectMany(logDirs => logDirs.Value)
+            .SelectMany(logDir => logDir.Replicas)
+            .Where(replica => replica.Partition.Topic == view.Name && !replica.IsFuture)
+            .ToLookup(replica => replica.Partition);
+        return view.Partitions.All(partition => copies[new PartitionId(view.Name, partition.Id)].Count() == brokers);
     }
 
     /// <param name="cluster">The live cluster. Brokers beyond its desired count are about to be removed.</param>

@@ -25,10 +25,11 @@ public static class TopicStatus
     }
 
     /// <summary>Returns the status of a topic in a managed cluster that matches its manifest.</summary>
-    public static KafkaTopicStatus UpToDate(KubeObject live, KafkaTopic topic, TopicView view, DateTimeOffset now)
+    /// <param name="factor">The replication factor, if a source that is more reliable than the view confirms it.</param>
+    public static KafkaTopicStatus UpToDate(KubeObject live, TopicView view, int? factor, DateTimeOffset now)
     {
-        var status = Of(live, view, new Health.Ready("TopicReady", $"topic {topic.TopicName} is up to date"), now);
-        return status with { ReplicationFactor = topic.Spec.ReplicationFactor ?? status.ReplicationFactor };
+        var status = Of(live, view, new Health.Ready("TopicReady", $"topic {view.Name} is up to date"), now);
+        return status with { ReplicationFactor = factor ?? status.ReplicationFactor };
     }
 
     /// <summary>

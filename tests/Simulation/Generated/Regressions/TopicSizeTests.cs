@@ -28,10 +28,30 @@ public sealed class TopicSizeTests
         string operation
     ) => AssertStatusIsCurrent(WithTopicField(field, from), WithTopicField(field, to), operation);
 
-    private static ManifestSet WithTopicField(string field, int value)
+    [Fact]
+    public void Status_keeps_a_removed_factor_that_a_lagging_broker_does_not_report()
+    {
+        HistoryStep[] steps =
+        [
+            new("install", WithTopicField("replicationFactor", 2).ToFiles()),
+            new("raise", WithTopicField("replicationFactor", 3).ToFiles()),
+            new("remove", WithTopicField("replicationFactor", null).ToFiles()),
+        ];
+        var sweep = new WorkloadSweep(new Workload("raise", Prerequisites.For(steps), [steps[0]], steps[1], steps[2]));
+        var write = sweep.Writes.First(recorded => recorded.Write.Operation == "alter-topic").Write;
+
+        var (failures, _) = sweep.Run(new Fault.KafkaLagsAtNextCommit(write));
+
+        Assert.Empty(failures);
+    }
+
+    private static ManifestSet WithTopicField(string field, int? value)
     {
         var topic = ThreeBrokers.Manifests.Get(ThreeBrokers.SubjectOf(KafkaTopic.KindName)!);
-        topic["spec"]![field] = value;
+        if (value is null)
+            topic["spec"]!.AsObject().Remove(field);
+        else
+            topic["spec"]![field] = value;
         return ThreeBrokers.Manifests.With(topic);
     }
 
